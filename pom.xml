@@ -611,7 +611,7 @@
                 <ignoreSignaturesOfMissingClasses>true</ignoreSignaturesOfMissingClasses>
                 <failOnMissingClasses>false</failOnMissingClasses>
                 <excludes>
-                  <exclude>io/gossip/transport/internal/vertx/VertxTimers.class</exclude>
+                  <exclude>io/gossip/transport/internal/vertx/CancellableVertxTimers.class</exclude>
                 </excludes>
               </configuration>
             </execution>
@@ -652,7 +652,7 @@
                   <exclude>io/gossip/benchmarks/**</exclude>
                   <exclude>io/gossip/cli/**</exclude>
                   <exclude>io/gossip/examples/**</exclude>
-                  <exclude>io/gossip/transport/internal/logging/Loggers.class</exclude>
+                  <exclude>io/gossip/transport/internal/logging/LoggerProvider.class</exclude>
                 </excludes>
               </configuration>
             </execution>

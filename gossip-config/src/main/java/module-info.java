@@ -12,6 +12,8 @@ module io.gossip.config {
 
     exports io.gossip.config.internal.file to
             io.gossip.transport;
+    exports io.gossip.config.internal.fileparser to
+            io.gossip.transport;
     exports io.gossip.config.internal.key to
             io.gossip.transport;
     exports io.gossip.config.internal.source to

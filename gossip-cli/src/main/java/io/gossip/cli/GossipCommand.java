@@ -2,7 +2,7 @@
 package io.gossip.cli;
 
 import io.gossip.cli.config.ConfigFlags;
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.node.DemoCommand;
 import io.gossip.cli.node.NodeCommand;
 import java.util.Objects;
@@ -46,9 +46,9 @@ public final class GossipCommand implements Callable<Integer> {
     @Nullable
     CommandSpec spec;
 
-    private final Streams streams;
+    private final CommandStreams streams;
 
-    GossipCommand(Streams streams) {
+    GossipCommand(CommandStreams streams) {
         this.streams = streams;
     }
 

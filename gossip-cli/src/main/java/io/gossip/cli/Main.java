@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli;
 
-import io.gossip.cli.console.FailureMessages;
+import io.gossip.cli.console.CommandStreams;
+import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.cli.console.OutputWriteError;
-import io.gossip.cli.console.Streams;
 import io.gossip.cli.log.LogConfigurator;
 import picocli.CommandLine.ExitCode;
 
@@ -18,14 +18,14 @@ public final class Main {
      * @param args the command and its options
      */
     public static void main(String[] args) {
-        int status = run(Streams.ofProcess(), RawArguments.recover(args));
+        int status = run(CommandStreams.ofProcess(), Utf8ArgumentRecovery.recover(args));
         LogConfigurator.flushAndStop();
         System.exit(status);
     }
 
-    private static int run(Streams streams, String[] args) {
+    private static int run(CommandStreams streams, String[] args) {
         try {
-            return CommandTree.create(streams).execute(args);
+            return CommandTreeBuilder.create(streams).execute(args);
         } catch (OutputWriteError lost) {
             if (lost.isReaderClosed()) {
                 return 0;
@@ -33,7 +33,7 @@ public final class Main {
             streams.printError(lost.reason());
             return ExitCode.SOFTWARE;
         } catch (LinkageError noNativeCode) {
-            streams.printError(FailureMessages.reason(noNativeCode));
+            streams.printError(FailureMessageFormatter.reason(noNativeCode));
             return ExitCode.SOFTWARE;
         }
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli;
 
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.console.CommandStreams;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -14,8 +14,8 @@ final class BackgroundCommand implements AutoCloseable {
 
     BackgroundCommand(String... arguments) {
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        Streams streams = new Streams(InputStream.nullInputStream(), out, out);
-        thread = new Thread(() -> CommandTree.create(streams).execute(arguments), "following");
+        CommandStreams streams = new CommandStreams(InputStream.nullInputStream(), out, out);
+        thread = new Thread(() -> CommandTreeBuilder.create(streams).execute(arguments), "following");
         thread.start();
     }
 

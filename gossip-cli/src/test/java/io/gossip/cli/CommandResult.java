@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli;
 
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.console.CommandStreams;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -19,8 +19,8 @@ public record CommandResult(int status, String out, String err) {
     public static CommandResult of(byte[] input, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Streams streams = new Streams(new ByteArrayInputStream(input), print(out), print(err));
-        int status = CommandTree.create(streams).execute(args);
+        CommandStreams streams = new CommandStreams(new ByteArrayInputStream(input), print(out), print(err));
+        int status = CommandTreeBuilder.create(streams).execute(args);
         return new CommandResult(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

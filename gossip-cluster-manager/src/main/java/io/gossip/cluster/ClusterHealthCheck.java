@@ -46,6 +46,6 @@ public interface ClusterHealthCheck extends Handler<Promise<Status>> {
      * @return the procedure to register with {@code HealthChecks}
      */
     static ClusterHealthCheck createProcedure(Vertx vertx, boolean detailed) {
-        return new HealthProcedure(Objects.requireNonNull(vertx, "vertx"), detailed);
+        return new ClusterHealthCheckProcedure(Objects.requireNonNull(vertx, "vertx"), detailed);
     }
 }

@@ -3,7 +3,7 @@ package io.gossip.cluster;
 
 import io.gossip.cluster.internal.vertx.VertxInternals;
 import io.gossip.common.internal.status.ClusterManagerMeters;
-import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -48,9 +48,9 @@ public final class ClusterMetrics implements AutoCloseable {
      * @throws IllegalStateException if Vert.x is not clustered with a {@link GossipClusterManager}, or has left the cluster
      */
     public static ClusterMetrics register(Vertx vertx, MeterRegistry registry) {
-        GossipNode node = ManagerLookup.of(vertx, ClusterMetrics.class).node();
+        GossipNode node = ClusterManagerLookup.of(vertx, ClusterMetrics.class).node();
         if (node == null) {
-            throw new IllegalStateException(ManagerLookup.NOT_JOINED);
+            throw new IllegalStateException(ClusterManagerLookup.NOT_JOINED);
         }
         ClusterMetrics metrics = new ClusterMetrics(vertx, node, registry);
         node.termination().onComplete(ended -> metrics.close());
@@ -62,7 +62,7 @@ public final class ClusterMetrics implements AutoCloseable {
         if (!closed) {
             VertxInternals.timer(context, 1, TimeUnit.SECONDS).onSuccess(elapsed -> sample());
             NodeInternals.of(node)
-                    .extension(ClusterManagerMonitor.class)
+                    .extension(ClusterManagerStatusSupplier.class)
                     .ifPresent(monitor -> meters.update(monitor.status()));
         }
     }

@@ -2,27 +2,27 @@
 package io.gossip.cluster;
 
 import io.gossip.cluster.internal.consistent.ConsistentBackend;
-import io.gossip.cluster.internal.consistent.ConsistentDataErrors;
-import io.gossip.cluster.internal.consistent.RaftBackend;
-import io.gossip.cluster.internal.eventbus.EventBusRegistry;
-import io.gossip.cluster.internal.eventbus.ListenerDispatcher;
+import io.gossip.cluster.internal.consistent.ConsistentDataUnavailableErrors;
+import io.gossip.cluster.internal.consistent.RaftConsistentBackend;
+import io.gossip.cluster.internal.eventbus.BusMemberAndConsumerRegistry;
+import io.gossip.cluster.internal.eventbus.ManagerListenerDispatcher;
 import io.gossip.cluster.internal.keyed.KeyedBusState;
 import io.gossip.cluster.internal.lifecycle.ClusterManagerNode;
 import io.gossip.cluster.internal.maps.EventuallyConsistentMap;
-import io.gossip.cluster.internal.maps.conflict.ConflictCheckingMap;
-import io.gossip.cluster.internal.maps.conflict.MapConflictDetector;
-import io.gossip.cluster.internal.vertx.EventBusAddress;
-import io.gossip.cluster.internal.vertx.EventBusTls;
-import io.gossip.common.internal.keys.BusKeys;
+import io.gossip.cluster.internal.maps.conflict.KindConflictCheckingMap;
+import io.gossip.cluster.internal.maps.conflict.MapKindConflictDetector;
+import io.gossip.cluster.internal.vertx.EventBusAddressConfigurer;
+import io.gossip.cluster.internal.vertx.EventBusSharedSecretTls;
+import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.address.StartupAddresses;
-import io.gossip.transport.internal.logging.Loggers;
-import io.gossip.transport.internal.node.ClusterManagerMarker;
+import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.vertx.CallbackDispatcher;
-import io.gossip.transport.internal.vertx.VertxVersion;
+import io.gossip.transport.internal.vertx.CallbackThreadDispatcher;
+import io.gossip.transport.internal.vertx.MinimumVertxVersionCheck;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -69,19 +69,19 @@ import org.jspecify.annotations.Nullable;
  * it was set without one.
  */
 public class GossipClusterManager implements ClusterManager {
-    private static final Logger LOG = Loggers.of(GossipClusterManager.class);
+    private static final Logger LOG = LoggerProvider.of(GossipClusterManager.class);
 
     private final Supplier<GossipNodeOptions> options;
-    private final ListenerDispatcher listeners;
+    private final ManagerListenerDispatcher listeners;
     private volatile @Nullable Vertx vertx;
-    private volatile @Nullable EventBusRegistry members;
+    private volatile @Nullable BusMemberAndConsumerRegistry members;
     private volatile @Nullable ClusterManagerNode managerNode;
     private volatile @Nullable KeyedBusState keyed;
-    private volatile @Nullable EventBusTls tls;
+    private volatile @Nullable EventBusSharedSecretTls tls;
     private volatile @Nullable NodeInfo info;
     private volatile @Nullable ConsistentBackend consistent;
     private volatile boolean lacksConsistentModule;
-    private volatile Set<String> eventualMaps = Set.of(MapConflictDetector.WEB_SESSIONS);
+    private volatile Set<String> eventualMaps = Set.of(MapKindConflictDetector.WEB_SESSIONS);
 
     /**
      * Creates a cluster manager that is configured by its process: by system properties such as {@code -Dgossip.seed},
@@ -95,8 +95,8 @@ public class GossipClusterManager implements ClusterManager {
      * @throws IllegalStateException if the version of Vert.x is older than 5
      */
     public GossipClusterManager() {
-        VertxVersion.require(); // Vert.x 4 calls no other method before it fails
-        listeners = new ListenerDispatcher();
+        MinimumVertxVersionCheck.require(); // Vert.x 4 calls no other method before it fails
+        listeners = new ManagerListenerDispatcher();
         options = () -> withManagerDefaults(GossipNodeOptions.ofProcess());
     }
 
@@ -111,8 +111,8 @@ public class GossipClusterManager implements ClusterManager {
      * @throws IllegalStateException if the version of Vert.x is older than 5
      */
     public GossipClusterManager(GossipNodeOptions options) {
-        VertxVersion.require();
-        listeners = new ListenerDispatcher();
+        MinimumVertxVersionCheck.require();
+        listeners = new ManagerListenerDispatcher();
         GossipNodeOptions own = withManagerDefaults(options);
         this.options = () -> own;
     }
@@ -161,7 +161,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void init(Vertx vertx) {
-        ClusterManagerMarker.mark(vertx);
+        ClusteredVertxMarker.mark(vertx);
         this.vertx = vertx;
         listeners.init(vertx);
     }
@@ -179,7 +179,7 @@ public class GossipClusterManager implements ClusterManager {
                 }))
                 .compose(joined -> {
                     managerNode = joined;
-                    tls = EventBusTls.of(owner, joined.node());
+                    tls = EventBusSharedSecretTls.of(owner, joined.node());
                     return joined.listEventualMaps(eventualMaps)
                             .compose(listed -> joined.join())
                             .compose(ready -> joinGroup(joined));
@@ -194,10 +194,10 @@ public class GossipClusterManager implements ClusterManager {
             return Future.succeededFuture();
         }
         try {
-            return RaftBackend.join(node).compose(data -> {
+            return RaftConsistentBackend.join(node).compose(data -> {
                 consistent = data;
                 // Members without consistent data stop serving these maps before this member begins.
-                return joined.announce(MapConflictDetector.CONSISTENT_KEY, "");
+                return joined.announce(MapKindConflictDetector.CONSISTENT_KEY, "");
             });
         } catch (NoClassDefFoundError missing) {
             lacksConsistentModule = true;
@@ -235,7 +235,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public List<String> getNodes() {
-        EventBusRegistry registry = members;
+        BusMemberAndConsumerRegistry registry = members;
         return registry == null ? List.of() : registry.present();
     }
 
@@ -251,8 +251,8 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void setNodeInfo(NodeInfo own, Completable<Void> promise) {
-        Objects.requireNonNull(tls, ManagerLookup.NOT_JOINED).verify();
-        whileJoined(running -> announce(running, EventBusAddress.reachable(own, running.node())), promise);
+        Objects.requireNonNull(tls, ClusterManagerLookup.NOT_JOINED).verify();
+        whileJoined(running -> announce(running, EventBusAddressConfigurer.reachable(own, running.node())), promise);
     }
 
     private Future<Void> announce(ClusterManagerNode running, NodeInfo own) {
@@ -262,10 +262,11 @@ public class GossipClusterManager implements ClusterManager {
                     .orElseThrow();
             LOG.log(
                     Level.INFO,
-                    report.logLine(EventBusAddress.text(own), getNodes().size()));
+                    report.logLine(
+                            EventBusAddressConfigurer.text(own), getNodes().size()));
         }
         info = own;
-        return running.announce(BusKeys.NODE, BusKeys.write(own));
+        return running.announce(EventBusReservedKeys.NODE, EventBusReservedKeys.write(own));
     }
 
     @Override
@@ -326,21 +327,21 @@ public class GossipClusterManager implements ClusterManager {
         if (eventualMaps.contains(name)) {
             return Future.succeededFuture(eventual);
         }
-        MapConflictDetector conflicts = running.mapConflicts();
-        CallbackDispatcher callbacks = NodeInternals.of(running.node()).callbacks();
+        MapKindConflictDetector conflicts = running.mapConflicts();
+        CallbackThreadDispatcher callbacks = NodeInternals.of(running.node()).callbacks();
         ConsistentBackend data = consistent;
         if (data != null) {
-            return Future.succeededFuture(new ConflictCheckingMap<>(
+            return Future.succeededFuture(new KindConflictCheckingMap<>(
                     data.map(name), () -> conflicts.conflictOfConsistentMap(name), callbacks));
         }
         if (running.node().options().getExpectedMembers() == null) {
             return Future.succeededFuture(
-                    new ConflictCheckingMap<>(eventual, () -> conflicts.conflictOfUnlistedMap(name), callbacks));
+                    new KindConflictCheckingMap<>(eventual, () -> conflicts.conflictOfUnlistedMap(name), callbacks));
         }
         return Future.failedFuture(
                 lacksConsistentModule
-                        ? ConsistentDataErrors.missingModule(name)
-                        : new IllegalStateException(ManagerLookup.NOT_JOINED));
+                        ? ConsistentDataUnavailableErrors.missingModule(name)
+                        : new IllegalStateException(ClusterManagerLookup.NOT_JOINED));
     }
 
     /**
@@ -359,7 +360,7 @@ public class GossipClusterManager implements ClusterManager {
     public void getLockWithTimeout(String name, long timeoutMillis, Completable<Lock> promise) {
         ConsistentBackend data = consistent;
         if (data == null) {
-            promise.fail(ConsistentDataErrors.notEnabled("a lock"));
+            promise.fail(ConsistentDataUnavailableErrors.notEnabled("a lock"));
         } else {
             data.lock(name, timeoutMillis).onComplete(promise);
         }
@@ -369,7 +370,7 @@ public class GossipClusterManager implements ClusterManager {
     public void getCounter(String name, Completable<Counter> promise) {
         ConsistentBackend data = consistent;
         if (data == null) {
-            promise.fail(ConsistentDataErrors.notEnabled("a counter"));
+            promise.fail(ConsistentDataUnavailableErrors.notEnabled("a counter"));
         } else {
             promise.succeed(data.counter(name));
         }
@@ -388,7 +389,7 @@ public class GossipClusterManager implements ClusterManager {
     private <T> void whileJoined(Function<ClusterManagerNode, Future<T>> task, Completable<T> promise) {
         ClusterManagerNode running = managerNode;
         if (running == null) {
-            promise.fail(new IllegalStateException(ManagerLookup.NOT_JOINED));
+            promise.fail(new IllegalStateException(ClusterManagerLookup.NOT_JOINED));
         } else {
             task.apply(running).onComplete(promise);
         }
@@ -397,12 +398,12 @@ public class GossipClusterManager implements ClusterManager {
     private ClusterManagerNode joined() {
         ClusterManagerNode running = managerNode;
         if (running == null) {
-            throw new IllegalStateException(ManagerLookup.NOT_JOINED);
+            throw new IllegalStateException(ClusterManagerLookup.NOT_JOINED);
         }
         return running;
     }
 
-    private EventBusRegistry registry() {
-        return Objects.requireNonNull(members, ManagerLookup.NOT_JOINED);
+    private BusMemberAndConsumerRegistry registry() {
+        return Objects.requireNonNull(members, ClusterManagerLookup.NOT_JOINED);
     }
 }

@@ -2,9 +2,9 @@
 package io.gossip.cluster;
 
 import io.gossip.cluster.internal.keyed.KeyedBusState;
-import io.gossip.cluster.internal.keyed.KeyedRoutes;
-import io.gossip.cluster.internal.keyed.RoutingTarget;
-import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.cluster.internal.keyed.RefCountedConsumerTarget;
+import io.gossip.cluster.internal.keyed.RoutingTableRegistry;
+import io.gossip.transport.internal.logging.LoggerProvider;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
  * caller's context.
  */
 public final class KeyedConsumer {
-    private static final Logger LOG = Loggers.of(KeyedBus.class);
+    private static final Logger LOG = LoggerProvider.of(KeyedBus.class);
 
     private final Vertx vertx;
     private final Context context;
     private final ClusterManager manager;
     private final KeyedBusState state;
     private final String name;
-    private final Function<String, @Nullable RoutingTarget> owner;
+    private final Function<String, @Nullable RefCountedConsumerTarget> owner;
     private final Promise<Void> registered = Promise.promise();
     private final Promise<Void> stopRequested = Promise.promise();
     private final Promise<Void> stopped = Promise.promise();
@@ -47,7 +47,10 @@ public final class KeyedConsumer {
     private volatile @Nullable Runnable changeHandler;
 
     private KeyedConsumer(
-            ClusterManager manager, KeyedBusState state, String name, Function<String, @Nullable RoutingTarget> owner) {
+            ClusterManager manager,
+            KeyedBusState state,
+            String name,
+            Function<String, @Nullable RefCountedConsumerTarget> owner) {
         this.vertx = state.vertx();
         this.context = vertx.getOrCreateContext();
         this.manager = manager;
@@ -60,7 +63,7 @@ public final class KeyedConsumer {
             ClusterManager manager,
             KeyedBusState state,
             String name,
-            Function<String, @Nullable RoutingTarget> owner,
+            Function<String, @Nullable RefCountedConsumerTarget> owner,
             Handler<Message<T>> handler) {
         KeyedConsumer consumer = new KeyedConsumer(manager, state, name, owner);
         consumer.start(handler);
@@ -70,7 +73,7 @@ public final class KeyedConsumer {
     // The consumer listens before it owns keys, and owns none before it stops listening.
     private <T> void start(Handler<Message<T>> handler) {
         int number = state.add(name, new KeyedBusState.LocalConsumer(registered.future(), this::ownershipChanged));
-        String ownAddress = KeyedRoutes.consumerAddress(name, manager.getNodeId(), number);
+        String ownAddress = RoutingTableRegistry.consumerAddress(name, manager.getNodeId(), number);
         address = ownAddress;
         MessageConsumer<T> listener;
         try {
@@ -81,7 +84,7 @@ public final class KeyedConsumer {
             throw rejected;
         }
         RegistrationInfo share = new RegistrationInfo(manager.getNodeId(), number, false);
-        String owners = KeyedRoutes.ownersAddress(name);
+        String owners = RoutingTableRegistry.ownersAddress(name);
         Future<String> hook = vertx.deployVerticle(new StopHook()).andThen(deployed -> isHookSettled.set(true));
         Future.all(listener.completion(), hook)
                 .compose(listening -> isUndeployed
@@ -142,7 +145,7 @@ public final class KeyedConsumer {
      * too. A consumer owns nothing before it is registered, after it has begun to stop, or below the minimum number of members.
      */
     public boolean owns(String key) {
-        RoutingTarget target = owner.apply(key);
+        RefCountedConsumerTarget target = owner.apply(key);
         return target != null && target.address().equals(address);
     }
 

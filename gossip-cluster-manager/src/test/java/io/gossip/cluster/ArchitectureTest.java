@@ -65,13 +65,13 @@ class ArchitectureTest {
     void optionalLibrariesAreUsedOnlyByTheClassesThatNeedThem() {
         assertThat(uses(type -> type.startsWith("io.gossip.consistent.")))
                 .extracting(Dependency::from)
-                .containsOnly(INTERNAL + "consistent.RaftBackend");
+                .containsOnly(INTERNAL + "consistent.RaftConsistentBackend");
         assertThat(uses(type -> type.startsWith("io.micrometer.") || type.endsWith(".ClusterManagerMeters")))
                 .extracting(Dependency::from)
                 .containsOnly(ROOT + ".ClusterMetrics");
         assertThat(uses(type -> type.startsWith("io.vertx.ext.")))
                 .extracting(Dependency::from)
-                .containsOnly(ROOT + ".ClusterHealthCheck", ROOT + ".HealthProcedure");
+                .containsOnly(ROOT + ".ClusterHealthCheck", ROOT + ".ClusterHealthCheckProcedure");
     }
 
     @Test

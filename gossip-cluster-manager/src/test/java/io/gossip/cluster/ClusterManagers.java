@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.transport.GossipNodeOptions;
@@ -45,7 +45,7 @@ public final class ClusterManagers {
 
     public static ClusterManagerStatus status(GossipClusterManager manager) {
         return NodeInternals.of(Objects.requireNonNull(manager.node()))
-                .extension(ClusterManagerMonitor.class)
+                .extension(ClusterManagerStatusSupplier.class)
                 .orElseThrow()
                 .status();
     }

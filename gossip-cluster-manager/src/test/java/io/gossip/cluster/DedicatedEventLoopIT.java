@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.common.internal.keys.BusKeys;
+import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.GossipLock;
 import io.gossip.transport.GossipNode;
@@ -223,7 +223,7 @@ class DedicatedEventLoopIT {
 
         assertThat(added.get(60, SECONDS)).isEqualTo(second.manager().getNodeId());
         boolean isAcknowledged = await(second.node()
-                .withState(access -> access.getVersioned(first.node().self(), BusKeys.JOIN_ACKNOWLEDGEMENT)
+                .withState(access -> access.getVersioned(first.node().self(), EventBusReservedKeys.JOIN_ACKNOWLEDGEMENT)
                         .isPresent()));
         assertThat(isAcknowledged).isTrue();
     }

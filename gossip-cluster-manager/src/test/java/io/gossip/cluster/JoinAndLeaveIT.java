@@ -3,7 +3,7 @@ package io.gossip.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cluster.internal.vertx.EventBusConnections;
+import io.gossip.cluster.internal.vertx.EventBusReconnector;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -160,7 +160,7 @@ class JoinAndLeaveIT {
         listen(other, "a").await();
         vertx.eventBus().sender("a").write("before").await();
 
-        new EventBusConnections(vertx).reconnect(manager(other).getNodeId());
+        new EventBusReconnector(vertx).reconnect(manager(other).getNodeId());
         vertx.eventBus().send("a", "after");
 
         Future.all(reconnected.future(), oldClosed.future()).await();

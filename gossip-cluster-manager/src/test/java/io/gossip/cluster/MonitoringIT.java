@@ -4,7 +4,7 @@ package io.gossip.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.MapUsage;
@@ -150,7 +150,8 @@ class MonitoringIT {
     private void report(List<Problem> problems, List<MapUsage> maps) {
         ClusterManagerStatus status =
                 new ClusterManagerStatus(problems, maps, 0, 1 << 20, List.of(), List.of(), 0, Map.of());
-        NodeInternals.of(Objects.requireNonNull(manager.node())).attach(ClusterManagerMonitor.class, () -> status);
+        NodeInternals.of(Objects.requireNonNull(manager.node()))
+                .attach(ClusterManagerStatusSupplier.class, () -> status);
     }
 
     private static int serveReadiness(Vertx vertx) {

@@ -25,7 +25,7 @@ class ArchitectureTest {
     private static final String RELEASED = "io.gossip.transport.option";
 
     /** Each package may use only those before it. */
-    private static final List<String> LAYERS = Stream.of("text", "file", "type", "value", "key", "source")
+    private static final List<String> LAYERS = Stream.of("text", "file", "type", "value", "key", "source", "fileparser")
             .map(name -> INTERNAL + name)
             .toList();
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.internal.singleton.StopLimits;
+import io.gossip.consistent.internal.singleton.SingletonStopTimeouts;
 import io.gossip.core.identity.Utf8;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
@@ -71,7 +71,7 @@ public final class ClusterSingleton extends VerticleBase {
             throw new IllegalArgumentException(
                     "The name of a singleton has " + bytes + " bytes. Shorten it to at most " + MAX_NAME_BYTES);
         }
-        this.stopMarginMillis = StopLimits.defaultMarginMillis(data.leaseMillis());
+        this.stopMarginMillis = SingletonStopTimeouts.defaultMarginMillis(data.leaseMillis());
     }
 
     /**
@@ -98,11 +98,11 @@ public final class ClusterSingleton extends VerticleBase {
      */
     public ClusterSingleton setStopMargin(Duration margin) {
         long millis = inRange("stop margin", margin).toMillis();
-        long maxMillis = StopLimits.maxMarginMillis(data.leaseMillis());
+        long maxMillis = SingletonStopTimeouts.maxMarginMillis(data.leaseMillis());
         if (millis > maxMillis) {
             throw new IllegalArgumentException("A stop margin of " + millis + " ms would let a Raft election stop the"
                     + " singleton. Lower it to " + maxMillis + " ms, or raise lock-lease to "
-                    + ((millis + StopLimits.ELECTION_MILLIS) * 10 / 9 + 1) + " ms");
+                    + ((millis + SingletonStopTimeouts.ELECTION_MILLIS) * 10 / 9 + 1) + " ms");
         }
         stopMarginMillis = millis;
         return this;
@@ -138,9 +138,11 @@ public final class ClusterSingleton extends VerticleBase {
         if (own.getClassLoader() == null) {
             own.setClassLoader(Thread.currentThread().getContextClassLoader());
         }
-        StopLimits limits = new StopLimits(stopTimeout.toMillis(), stopMarginMillis);
+        SingletonStopTimeouts limits = new SingletonStopTimeouts(stopTimeout.toMillis(), stopMarginMillis);
         return data.addSingleton(
-                name, limits, (token, node) -> new VerticleInstance(name, token, factory, vertx, node).deploy(own));
+                name,
+                limits,
+                (token, node) -> new SingletonVerticleDeployment(name, token, factory, vertx, node).deploy(own));
     }
 
     @Override

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.internal.group.GroupSettings;
-import io.gossip.consistent.internal.member.GroupMember;
-import io.gossip.consistent.internal.node.NodeEnvironment;
-import io.gossip.consistent.internal.node.NodeSingletons;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.member.RaftGroupMember;
+import io.gossip.consistent.internal.node.RaftMemberGossipAdapter;
+import io.gossip.consistent.internal.node.SingletonGossipAdapter;
 import io.gossip.consistent.internal.singleton.SingletonInstance;
-import io.gossip.consistent.internal.singleton.StopLimits;
-import io.gossip.consistent.internal.state.Command;
+import io.gossip.consistent.internal.singleton.SingletonStopTimeouts;
 import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.state.StateMachineCommand;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
@@ -17,7 +17,7 @@ import io.gossip.transport.SingletonDirectory;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.vertx.CallbackDispatcher;
+import io.gossip.transport.internal.vertx.CallbackThreadDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.shareddata.AsyncMap;
@@ -69,21 +69,21 @@ public final class ConsistentData implements GroupPart {
     /** The instance of each running node. A node that joined twice could cast two votes in one election. */
     private static final Map<GossipNode, Future<ConsistentData>> JOINED = new ConcurrentHashMap<>();
 
-    private final GroupSettings settings;
-    private final NodeEnvironment environment;
-    private final OperationQueue operations;
-    private final GroupMember member;
-    private final CallbackDispatcher callbacks;
-    private final NodeSingletons singletons;
+    private final RaftMemberSettings settings;
+    private final RaftMemberGossipAdapter environment;
+    private final BoundedOperationDispatcher operations;
+    private final RaftGroupMember member;
+    private final CallbackThreadDispatcher callbacks;
+    private final SingletonGossipAdapter singletons;
     private final SingletonDirectory directory;
 
-    private ConsistentData(GossipNode node, GroupSettings settings, NodeEnvironment environment) {
+    private ConsistentData(GossipNode node, RaftMemberSettings settings, RaftMemberGossipAdapter environment) {
         this.callbacks = NodeInternals.of(node).callbacks();
-        this.singletons = new NodeSingletons(node, environment);
+        this.singletons = new SingletonGossipAdapter(node, environment);
         this.directory = new SingletonDirectory(node);
         this.settings = settings;
         this.environment = environment;
-        this.operations = new OperationQueue(environment.context(), callbacks);
+        this.operations = new BoundedOperationDispatcher(environment.context(), callbacks);
         this.member = environment.member();
     }
 
@@ -121,7 +121,7 @@ public final class ConsistentData implements GroupPart {
     private static Future<ConsistentData> create(GossipNode node, int expected) {
         boolean mayBootstrap = expected > 1 || !node.options().hasSeeds();
         GossipNodeOptions options = node.options();
-        GroupSettings settings = new GroupSettings(
+        RaftMemberSettings settings = new RaftMemberSettings(
                 expected,
                 mayBootstrap,
                 VOTERS,
@@ -130,9 +130,9 @@ public final class ConsistentData implements GroupPart {
                 cappedMillis(options.getBootstrapTimeout()),
                 options.getQuorumRecovery() == QuorumRecovery.AVAILABLE
                         ? cappedMillis(options.getQuorumRecoveryTimeout())
-                        : GroupSettings.NEVER,
+                        : RaftMemberSettings.NEVER,
                 options.getMaxConsistentBytes());
-        return NodeEnvironment.join(node, settings).map(joined -> {
+        return RaftMemberGossipAdapter.join(node, settings).map(joined -> {
             ConsistentData data = new ConsistentData(node, settings, joined);
             node.termination().onComplete(ended -> joined.context().runOnContext(now -> data.stop()));
             NodeInternals.of(node).registerGroup(data);
@@ -152,7 +152,7 @@ public final class ConsistentData implements GroupPart {
      * @throws IllegalArgumentException if the name contains an unpaired surrogate or exceeds 500,000 characters
      */
     public <K, V> AsyncMap<K, V> map(String name) {
-        return new GroupMap<>(this, requireValidName(name));
+        return new RaftMap<>(this, requireValidName(name));
     }
 
     /**
@@ -162,7 +162,7 @@ public final class ConsistentData implements GroupPart {
      * @throws IllegalArgumentException if the name contains an unpaired surrogate or exceeds 500,000 characters
      */
     public Counter counter(String name) {
-        return new GroupCounter(this, requireValidName(name));
+        return new RaftCounter(this, requireValidName(name));
     }
 
     /**
@@ -181,7 +181,7 @@ public final class ConsistentData implements GroupPart {
         long timeoutMillis = timeout.isNegative() ? 0 : cappedMillis(timeout);
         return operations
                 .run(() -> member.acquire(lock, timeoutMillis))
-                .map(held -> new GroupLock(operations, callbacks, held));
+                .map(held -> new RaftLockHandle(operations, callbacks, held));
     }
 
     /** {@return the directory that reports which member runs each {@link ClusterSingleton}} */
@@ -197,7 +197,8 @@ public final class ConsistentData implements GroupPart {
      * Makes this member a candidate. {@code launcher} is called on the node's context, with a fencing token and an
      * executor for that context.
      */
-    Future<Void> addSingleton(String name, StopLimits limits, BiFunction<Long, Executor, SingletonInstance> launcher) {
+    Future<Void> addSingleton(
+            String name, SingletonStopTimeouts limits, BiFunction<Long, Executor, SingletonInstance> launcher) {
         return operations.run(() -> {
             singletons.scheduler().add(name, limits, token -> launcher.apply(token, singletons::execute));
             return CompletableFuture.completedFuture(null);
@@ -235,7 +236,7 @@ public final class ConsistentData implements GroupPart {
         return operations.run(() -> CompletableFuture.completedFuture(environment.status(operations.rejected())));
     }
 
-    <T> Future<T> submit(Command command, Function<CommandResponse, T> reader) {
+    <T> Future<T> submit(StateMachineCommand command, Function<CommandResponse, T> reader) {
         return command.length() > MAX_CHARACTERS
                 ? Future.failedFuture(
                         new IllegalArgumentException("The operation is too large: its name, key and values have "

@@ -4,9 +4,9 @@ package io.gossip.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.consistent.internal.message.GroupMessage;
-import io.gossip.consistent.internal.message.GroupMessageCodec;
-import io.gossip.consistent.internal.node.NodeEnvironment;
+import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
+import io.gossip.consistent.internal.node.RaftMemberGossipAdapter;
 import io.gossip.consistent.internal.simulation.TestSettings;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
@@ -240,11 +240,11 @@ class ConsistentDataIT {
         Path key = directory.resolve("identity.pem");
         String signer = createSigner(key);
         GossipNode node = await(GossipNode.start(vertx, options().setTrustedSigners(List.of(signer))));
-        NodeEnvironment reader = await(NodeEnvironment.join(node, TestSettings.of(3, 5_000, 100)));
+        RaftMemberGossipAdapter reader = await(RaftMemberGossipAdapter.join(node, TestSettings.of(3, 5_000, 100)));
         NodeIdentity unsigned = new NodeIdentity("unsigned", 1, GossipAddress.parse("127.0.0.1:1"));
 
         GroupStatus status = await(node.withState(access -> {
-            reader.received(unsigned, GroupMessageCodec.write(new GroupMessage.GroupExists("9-other")));
+            reader.received(unsigned, RaftGroupMessageCodec.write(new RaftGroupMessage.GroupExists("9-other")));
             return reader.status(0);
         }));
 

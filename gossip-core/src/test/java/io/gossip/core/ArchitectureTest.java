@@ -39,7 +39,7 @@ class ArchitectureTest {
             "internal.effects",
             "internal.membership",
             "internal.admission",
-            "internal.failuredetection",
+            "internal.memberliveness",
             "internal.signedstate",
             "internal.negotiation",
             "internal.protocolv2",

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.common.internal.keys.BusKeys;
-import io.gossip.common.internal.keys.RaftGroupKey;
+import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.internal.keys.RaftGroupAnnouncement;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
@@ -74,8 +74,8 @@ public record BusPicture(
                     if (entry.status() != EntryStatus.TOMBSTONE) {
                         read(member.identity(), entry, members, consumers);
                         if (entry.key().equals(ReservedKeys.GROUP)) {
-                            RaftGroupKey.read(entry.value())
-                                    .filter(RaftGroupKey::votes)
+                            RaftGroupAnnouncement.read(entry.value())
+                                    .filter(RaftGroupAnnouncement::votes)
                                     .ifPresent(role ->
                                             voters.add(new Voter(member.identity(), role.group(), role.leads())));
                         }
@@ -91,15 +91,16 @@ public record BusPicture(
             KeyMutation entry,
             List<Member> members,
             Map<String, Map<NodeIdentity, Integer>> consumers) {
-        if (entry.key().equals(BusKeys.NODE)) {
-            BusKeys.readNode(entry.value())
+        if (entry.key().equals(EventBusReservedKeys.NODE)) {
+            EventBusReservedKeys.readNode(entry.value())
                     .ifPresent(address -> members.add(new Member(member, address.host(), address.port())));
-        } else if (entry.key().startsWith(BusKeys.CONSUMERS)) {
-            int count = BusKeys.countNumbers(entry.value());
+        } else if (entry.key().startsWith(EventBusReservedKeys.CONSUMERS)) {
+            int count = EventBusReservedKeys.countNumbers(entry.value());
             if (count > 0) {
                 consumers
                         .computeIfAbsent(
-                                entry.key().substring(BusKeys.CONSUMERS.length()), same -> new LinkedHashMap<>())
+                                entry.key().substring(EventBusReservedKeys.CONSUMERS.length()),
+                                same -> new LinkedHashMap<>())
                         .put(member, count);
             }
         }

@@ -6,9 +6,9 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.ownership.Rendezvous;
-import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.eventbus.internal.json.SnapshotJson;
-import io.gossip.eventbus.internal.snapshot.MemberTable;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.eventbus.internal.json.SnapshotJsonWriter;
+import io.gossip.eventbus.internal.snapshot.ImmutableSortedMemberTable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public final class ClusterPicture {
     private final long sequence;
     private final String clusterId;
     private final NodeIdentity self;
-    private final MemberTable members;
+    private final ImmutableSortedMemberTable members;
     private final List<GossipAddress> seedAddresses;
     private final List<String> requiredKeys;
 
@@ -48,7 +48,7 @@ public final class ClusterPicture {
             long sequence,
             String clusterId,
             NodeIdentity self,
-            MemberTable members,
+            ImmutableSortedMemberTable members,
             List<GossipAddress> seedAddresses,
             List<String> requiredKeys) {
         this.sequence = sequence;
@@ -93,7 +93,7 @@ public final class ClusterPicture {
                 sequence,
                 snapshot.clusterId(),
                 snapshot.self(),
-                MemberTable.of(members),
+                ImmutableSortedMemberTable.of(members),
                 snapshot.seedAddresses(),
                 requiredKeys);
     }
@@ -299,7 +299,7 @@ public final class ClusterPicture {
      * "required_keys":[…]}}.
      */
     public JsonObject toJson() {
-        return SnapshotJson.write(this);
+        return SnapshotJsonWriter.write(this);
     }
 
     /**
@@ -309,14 +309,14 @@ public final class ClusterPicture {
      */
     public static ClusterPicture fromJson(JsonObject json) {
         return new ClusterPicture(
-                JsonFields.unsigned(json, "sequence"),
-                JsonFields.text(json, "cluster_id"),
-                JsonFields.identity(JsonFields.object(json, "self")),
-                MemberTable.of(JsonFields.array(json, "members", MemberPicture::fromJson)),
-                JsonFields.texts(json, "seed_addrs").stream()
+                JsonFieldCodec.unsigned(json, "sequence"),
+                JsonFieldCodec.text(json, "cluster_id"),
+                JsonFieldCodec.identity(JsonFieldCodec.object(json, "self")),
+                ImmutableSortedMemberTable.of(JsonFieldCodec.array(json, "members", MemberPicture::fromJson)),
+                JsonFieldCodec.texts(json, "seed_addrs").stream()
                         .map(GossipAddress::parse)
                         .toList(),
-                JsonFields.texts(json, "required_keys"));
+                JsonFieldCodec.texts(json, "required_keys"));
     }
 
     @Override
@@ -324,12 +324,12 @@ public final class ClusterPicture {
         return clusterId + " #" + Long.toUnsignedString(sequence) + " " + members;
     }
 
-    private ClusterPicture next(long newSequence, MemberTable newMembers) {
+    private ClusterPicture next(long newSequence, ImmutableSortedMemberTable newMembers) {
         return new ClusterPicture(newSequence, clusterId, self, newMembers, seedAddresses, requiredKeys);
     }
 
-    private MemberTable membersAfter(MembersPublication change) {
-        MemberTable changed = withJoined(change.joined());
+    private ImmutableSortedMemberTable membersAfter(MembersPublication change) {
+        ImmutableSortedMemberTable changed = withJoined(change.joined());
         changed = withState(changed, change.alive(), MemberState.LIVE);
         changed = withState(changed, change.dead(), MemberState.DEAD);
         changed = withState(changed, change.left(), MemberState.LEFT);
@@ -337,12 +337,12 @@ public final class ClusterPicture {
             return changed;
         }
         Set<NodeIdentity> removed = Set.copyOf(change.removed());
-        return MemberTable.of(changed.stream()
+        return ImmutableSortedMemberTable.of(changed.stream()
                 .filter(member -> !removed.contains(member.identity()))
                 .toList());
     }
 
-    private MemberTable withJoined(List<NodeIdentity> joined) {
+    private ImmutableSortedMemberTable withJoined(List<NodeIdentity> joined) {
         List<MemberPicture> unknown = joined.stream()
                 .distinct()
                 .filter(identity -> members.indexOf(identity) < 0)
@@ -350,12 +350,13 @@ public final class ClusterPicture {
                 .toList();
         return unknown.isEmpty()
                 ? members
-                : MemberTable.of(
+                : ImmutableSortedMemberTable.of(
                         Stream.concat(members.stream(), unknown.stream()).toList());
     }
 
-    private static MemberTable withState(MemberTable members, List<NodeIdentity> changed, MemberState state) {
-        MemberTable result = members;
+    private static ImmutableSortedMemberTable withState(
+            ImmutableSortedMemberTable members, List<NodeIdentity> changed, MemberState state) {
+        ImmutableSortedMemberTable result = members;
         for (NodeIdentity identity : changed) {
             int at = result.indexOf(identity);
             if (at >= 0) {

@@ -2,7 +2,7 @@
 package io.gossip.eventbus;
 
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
-import io.gossip.eventbus.internal.json.JsonTextCodec;
+import io.gossip.eventbus.internal.json.JsonEventBusCodec;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.json.JsonObject;
@@ -84,7 +84,7 @@ public final class GossipCodecs {
     private record Entry<T>(
             Class<T> type, String name, Function<T, JsonObject> toJson, Function<JsonObject, T> fromJson) {
         void addTo(EventBus bus) {
-            bus.registerDefaultCodec(type, new JsonTextCodec<>("gossip." + name, toJson, fromJson));
+            bus.registerDefaultCodec(type, new JsonEventBusCodec<>("gossip." + name, toJson, fromJson));
         }
     }
 

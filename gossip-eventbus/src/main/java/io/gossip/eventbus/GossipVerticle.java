@@ -4,14 +4,14 @@ package io.gossip.eventbus;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.eventbus.internal.inprocess.LocalDelivery;
-import io.gossip.eventbus.internal.inprocess.LocalMember;
-import io.gossip.eventbus.internal.lifecycle.DefaultServiceAddress;
-import io.gossip.eventbus.internal.lifecycle.GatedTransport;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
+import io.gossip.eventbus.internal.inprocess.LocalOnlyDeliveryOptions;
+import io.gossip.eventbus.internal.lifecycle.DefaultServiceAddressUpdater;
+import io.gossip.eventbus.internal.lifecycle.ReceiveDelayingTransport;
 import io.gossip.eventbus.internal.lifecycle.ReconfigurableMember;
 import io.gossip.eventbus.internal.metrics.NodeMeters;
-import io.gossip.eventbus.internal.publication.ChangePublisher;
-import io.gossip.eventbus.internal.publication.JsonPublisher;
+import io.gossip.eventbus.internal.publication.ClusterChangePublisher;
+import io.gossip.eventbus.internal.publication.JsonRepublisher;
 import io.gossip.eventbus.internal.service.JsonRequestHandler;
 import io.gossip.eventbus.internal.service.LocalGossipService;
 import io.gossip.transport.GossipNode;
@@ -20,7 +20,7 @@ import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.Subscription;
 import io.gossip.transport.Transport;
 import io.gossip.transport.UdpTransport;
-import io.gossip.transport.internal.node.ClusterManagerMarker;
+import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.store.MemberStore;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -186,7 +186,7 @@ public class GossipVerticle extends VerticleBase {
 
     /** A second node with the settings of the cluster manager would take its address and its node id. */
     static boolean readsProcessSettings(Vertx vertx, JsonObject config) {
-        return config.getValue("node") == null && !ClusterManagerMarker.isIn(vertx);
+        return config.getValue("node") == null && !ClusteredVertxMarker.isIn(vertx);
     }
 
     private Future<?> startWith(GossipOptions options) {
@@ -199,7 +199,7 @@ public class GossipVerticle extends VerticleBase {
         }
         Transport transport = givenTransport != null ? givenTransport : UdpTransport.of(options.getNode());
         Future<?> awaited = serviceGate(options);
-        LocalMember member = claim(addresses); // must come last: only later failures release the claim
+        InProcessMemberHandle member = claim(addresses); // must come last: only later failures release the claim
         transport.streams().ifPresent(member::setStreamTransport);
         return Future.<Void>succeededFuture()
                 .compose(nothing -> givenNode != null
@@ -208,7 +208,7 @@ public class GossipVerticle extends VerticleBase {
                                 vertx,
                                 options.getNode(),
                                 self -> configuredKeys(self, options, types),
-                                awaited == null ? transport : new GatedTransport(transport, awaited),
+                                awaited == null ? transport : new ReceiveDelayingTransport(transport, awaited),
                                 store))
                 .compose(started -> serve(started, member, addresses, options, types))
                 .recover(failure -> stop().transform(done -> Future.failedFuture(failure)));
@@ -309,9 +309,13 @@ public class GossipVerticle extends VerticleBase {
     }
 
     private Future<?> serve(
-            GossipNode node, LocalMember member, GossipAddresses addresses, GossipOptions options, ServiceTypes types) {
-        DefaultServiceAddress host =
-                new DefaultServiceAddress(node.self().gossipAddress(), node.formerConfiguration(), httpStarted != null);
+            GossipNode node,
+            InProcessMemberHandle member,
+            GossipAddresses addresses,
+            GossipOptions options,
+            ServiceTypes types) {
+        DefaultServiceAddressUpdater host = new DefaultServiceAddressUpdater(
+                node.self().gossipAddress(), node.formerConfiguration(), httpStarted != null);
         ReconfigurableMember serving = new ReconfigurableMember(
                 node, givenNode == null, types, host, new GossipOptions(options), GossipOptions::differences);
         LocalGossipService service = new LocalGossipService(vertx, serving, member);
@@ -330,7 +334,7 @@ public class GossipVerticle extends VerticleBase {
         // node.
         Executor publishing = NodeInternals.of(node).callbacks().executor();
         member.setNotificationExecutor(publishing);
-        ChangePublisher publisher = new ChangePublisher(
+        ClusterChangePublisher publisher = new ClusterChangePublisher(
                 node.clusterId(), publicationSink(member, addresses, publishing, options.isJsonPublications()));
         return consumer.completion()
                 .compose(registered -> node.configure(host.toPersist(Optional.empty()), access -> {
@@ -383,11 +387,11 @@ public class GossipVerticle extends VerticleBase {
 
     /** Returns the consumers of each publication. The snapshot is updated first, because subscribers may read it. */
     private Consumer<ClusterPublication> publicationSink(
-            LocalMember member, GossipAddresses addresses, Executor publishing, boolean asJson) {
+            InProcessMemberHandle member, GossipAddresses addresses, Executor publishing, boolean asJson) {
         Consumer<ClusterPublication> all = member::apply;
-        all = all.andThen(publication -> publishing.execute(
-                () -> vertx.eventBus().publish(address(addresses, publication), publication, LocalDelivery.options())));
-        return asJson ? all.andThen(new JsonPublisher(vertx, addresses)) : all;
+        all = all.andThen(publication -> publishing.execute(() -> vertx.eventBus()
+                .publish(address(addresses, publication), publication, LocalOnlyDeliveryOptions.options())));
+        return asJson ? all.andThen(new JsonRepublisher(vertx, addresses)) : all;
     }
 
     private Future<?> startMeters(GossipNode node, LocalGossipService service) {
@@ -423,8 +427,8 @@ public class GossipVerticle extends VerticleBase {
         return publication instanceof MembersPublication ? addresses.members() : addresses.keys();
     }
 
-    private LocalMember claim(GossipAddresses addresses) {
-        LocalMember member = LocalMember.claim(vertx, addresses);
+    private InProcessMemberHandle claim(GossipAddresses addresses) {
+        InProcessMemberHandle member = InProcessMemberHandle.claim(vertx, addresses);
         try {
             GossipCodecs.acquire(vertx);
         } catch (RuntimeException failure) {

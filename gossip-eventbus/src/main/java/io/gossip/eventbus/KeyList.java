@@ -3,7 +3,7 @@ package io.gossip.eventbus;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
-import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -23,8 +23,8 @@ public record KeyList(NodeIdentity node, List<KeyMutation> keys) {
     /** {@return the reply as JSON} */
     public JsonObject toJson() {
         JsonArray array = new JsonArray();
-        keys.forEach(entry -> array.add(JsonFields.entry(entry)));
-        return new JsonObject().put("node", JsonFields.identity(node)).put("keys", array);
+        keys.forEach(entry -> array.add(JsonFieldCodec.entry(entry)));
+        return new JsonObject().put("node", JsonFieldCodec.identity(node)).put("keys", array);
     }
 
     /**
@@ -34,7 +34,7 @@ public record KeyList(NodeIdentity node, List<KeyMutation> keys) {
      */
     public static KeyList fromJson(JsonObject json) {
         return new KeyList(
-                JsonFields.identity(JsonFields.object(json, "node")),
-                JsonFields.array(json, "keys", JsonFields::entry));
+                JsonFieldCodec.identity(JsonFieldCodec.object(json, "node")),
+                JsonFieldCodec.array(json, "keys", JsonFieldCodec::entry));
     }
 }

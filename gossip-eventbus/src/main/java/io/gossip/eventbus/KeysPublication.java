@@ -3,7 +3,7 @@ package io.gossip.eventbus;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
-import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -35,15 +35,16 @@ public record KeysPublication(
     @Override
     public JsonObject toJson() {
         return new JsonObject()
-                .put("sequence", JsonFields.unsigned(sequence))
+                .put("sequence", JsonFieldCodec.unsigned(sequence))
                 .put("cluster_id", clusterId)
-                .put("node", JsonFields.identity(node))
+                .put("node", JsonFieldCodec.identity(node))
                 .put("reset", reset)
-                .put("max_version", JsonFields.unsigned(maxVersion))
-                .put("last_gc_version", JsonFields.unsigned(lastGcVersion))
+                .put("max_version", JsonFieldCodec.unsigned(maxVersion))
+                .put("last_gc_version", JsonFieldCodec.unsigned(lastGcVersion))
                 .put(
                         "changes",
-                        new JsonArray(changes.stream().map(JsonFields::change).toList()));
+                        new JsonArray(
+                                changes.stream().map(JsonFieldCodec::change).toList()));
     }
 
     /**
@@ -53,12 +54,12 @@ public record KeysPublication(
      */
     public static KeysPublication fromJson(JsonObject json) {
         return new KeysPublication(
-                JsonFields.unsigned(json, "sequence"),
-                JsonFields.text(json, "cluster_id"),
-                JsonFields.identity(JsonFields.object(json, "node")),
-                JsonFields.bool(json, "reset"),
-                JsonFields.unsigned(json, "max_version"),
-                JsonFields.unsigned(json, "last_gc_version"),
-                JsonFields.array(json, "changes", JsonFields::change));
+                JsonFieldCodec.unsigned(json, "sequence"),
+                JsonFieldCodec.text(json, "cluster_id"),
+                JsonFieldCodec.identity(JsonFieldCodec.object(json, "node")),
+                JsonFieldCodec.bool(json, "reset"),
+                JsonFieldCodec.unsigned(json, "max_version"),
+                JsonFieldCodec.unsigned(json, "last_gc_version"),
+                JsonFieldCodec.array(json, "changes", JsonFieldCodec::change));
     }
 }

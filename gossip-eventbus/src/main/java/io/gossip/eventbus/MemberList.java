@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -23,7 +23,7 @@ public record MemberList(long sequence, String clusterId, List<MemberSummary> me
         JsonArray array = new JsonArray();
         members.forEach(member -> array.add(member.toJson()));
         return new JsonObject()
-                .put("sequence", JsonFields.unsigned(sequence))
+                .put("sequence", JsonFieldCodec.unsigned(sequence))
                 .put("cluster_id", clusterId)
                 .put("members", array);
     }
@@ -35,8 +35,8 @@ public record MemberList(long sequence, String clusterId, List<MemberSummary> me
      */
     public static MemberList fromJson(JsonObject json) {
         return new MemberList(
-                JsonFields.unsigned(json, "sequence"),
-                JsonFields.text(json, "cluster_id"),
-                JsonFields.array(json, "members", MemberSummary::fromJson));
+                JsonFieldCodec.unsigned(json, "sequence"),
+                JsonFieldCodec.text(json, "cluster_id"),
+                JsonFieldCodec.array(json, "members", MemberSummary::fromJson));
     }
 }

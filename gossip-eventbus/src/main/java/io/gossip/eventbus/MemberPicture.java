@@ -9,8 +9,8 @@ import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
-import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.eventbus.internal.snapshot.KeyTable;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.eventbus.internal.snapshot.ImmutableSortedKeyTable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class MemberPicture {
     private final long heartbeat;
     private final long maxVersion;
     private final long lastGcVersion;
-    private final KeyTable keys;
+    private final ImmutableSortedKeyTable keys;
 
     // Parsed lazily. Two threads may race, and compute the same result.
     private @Nullable Parsed parsed;
@@ -47,7 +47,7 @@ public final class MemberPicture {
             long heartbeat,
             long maxVersion,
             long lastGcVersion,
-            KeyTable keys) {
+            ImmutableSortedKeyTable keys) {
         this.identity = identity;
         this.state = state;
         this.since = since;
@@ -66,12 +66,12 @@ public final class MemberPicture {
                 node.heartbeat(),
                 node.maxVersion(),
                 node.lastGcVersion(),
-                KeyTable.of(node.entries()));
+                ImmutableSortedKeyTable.of(node.entries()));
     }
 
     /** Returns a newly listed member, which is dead and has no keys until later publications update it. */
     static MemberPicture joined(NodeIdentity identity) {
-        return new MemberPicture(identity, MemberState.DEAD, Instant.now(), 0, 0, 0, KeyTable.EMPTY);
+        return new MemberPicture(identity, MemberState.DEAD, Instant.now(), 0, 0, 0, ImmutableSortedKeyTable.EMPTY);
     }
 
     MemberPicture with(MemberState newState) {
@@ -86,7 +86,7 @@ public final class MemberPicture {
 
     MemberPicture with(KeysPublication change) {
         List<KeyChange> changes = change.changes();
-        KeyTable newKeys = (change.reset() ? KeyTable.EMPTY : keys).with(changes);
+        ImmutableSortedKeyTable newKeys = (change.reset() ? ImmutableSortedKeyTable.EMPTY : keys).with(changes);
         MemberPicture next = new MemberPicture(
                 identity, state, since, heartbeat, change.maxVersion(), change.lastGcVersion(), newKeys);
         if (!change.reset() && changes.stream().noneMatch(one -> one.key().equals(ServiceInfo.KEY))) {
@@ -205,12 +205,12 @@ public final class MemberPicture {
 
     static MemberPicture fromJson(JsonObject json) {
         return new MemberPicture(
-                JsonFields.identity(JsonFields.object(json, "id")),
-                MemberState.valueOf(JsonFields.text(json, "state").toUpperCase(Locale.ROOT)),
+                JsonFieldCodec.identity(JsonFieldCodec.object(json, "id")),
+                MemberState.valueOf(JsonFieldCodec.text(json, "state").toUpperCase(Locale.ROOT)),
                 json.getValue("since_ms") instanceof Number millis ? Instant.ofEpochMilli(millis.longValue()) : null,
-                JsonFields.unsigned(json, "heartbeat"),
-                JsonFields.unsigned(json, "max_version"),
-                JsonFields.unsigned(json, "last_gc_version"),
-                KeyTable.of(List.copyOf(JsonFields.array(json, "entries", JsonFields::entry))));
+                JsonFieldCodec.unsigned(json, "heartbeat"),
+                JsonFieldCodec.unsigned(json, "max_version"),
+                JsonFieldCodec.unsigned(json, "last_gc_version"),
+                ImmutableSortedKeyTable.of(List.copyOf(JsonFieldCodec.array(json, "entries", JsonFieldCodec::entry))));
     }
 }

@@ -3,7 +3,7 @@ package io.gossip.eventbus;
 
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -29,12 +29,12 @@ public record MemberSummary(
     /** {@return the summary as JSON} */
     public JsonObject toJson() {
         return new JsonObject()
-                .put("id", JsonFields.identity(identity))
-                .put("state", JsonFields.enumName(state))
+                .put("id", JsonFieldCodec.identity(identity))
+                .put("state", JsonFieldCodec.enumName(state))
                 .put("service", service == null ? null : service.toJson())
                 .put("keys", keys)
-                .put("max_version", JsonFields.unsigned(maxVersion))
-                .put("last_gc_version", JsonFields.unsigned(lastGcVersion));
+                .put("max_version", JsonFieldCodec.unsigned(maxVersion))
+                .put("last_gc_version", JsonFieldCodec.unsigned(lastGcVersion));
     }
 
     /**
@@ -44,11 +44,11 @@ public record MemberSummary(
      */
     public static MemberSummary fromJson(JsonObject json) {
         return new MemberSummary(
-                JsonFields.identity(JsonFields.object(json, "id")),
-                MemberState.valueOf(JsonFields.text(json, "state").toUpperCase(Locale.ROOT)),
-                json.getValue("service") == null ? null : ServiceInfo.fromJson(JsonFields.object(json, "service")),
-                (int) JsonFields.unsigned(json, "keys"),
-                JsonFields.unsigned(json, "max_version"),
-                JsonFields.unsigned(json, "last_gc_version"));
+                JsonFieldCodec.identity(JsonFieldCodec.object(json, "id")),
+                MemberState.valueOf(JsonFieldCodec.text(json, "state").toUpperCase(Locale.ROOT)),
+                json.getValue("service") == null ? null : ServiceInfo.fromJson(JsonFieldCodec.object(json, "service")),
+                (int) JsonFieldCodec.unsigned(json, "keys"),
+                JsonFieldCodec.unsigned(json, "max_version"),
+                JsonFieldCodec.unsigned(json, "last_gc_version"));
     }
 }

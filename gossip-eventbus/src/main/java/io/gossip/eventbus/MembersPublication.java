@@ -2,7 +2,7 @@
 package io.gossip.eventbus;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
@@ -42,14 +42,14 @@ public record MembersPublication(
     @Override
     public JsonObject toJson() {
         return new JsonObject()
-                .put("sequence", JsonFields.unsigned(sequence))
+                .put("sequence", JsonFieldCodec.unsigned(sequence))
                 .put("cluster_id", clusterId)
-                .put("joined", JsonFields.identities(joined))
-                .put("alive", JsonFields.identities(alive))
-                .put("dead", JsonFields.identities(dead))
-                .put("left", JsonFields.identities(left))
-                .put("removed", JsonFields.identities(removed))
-                .put("live_nodes", JsonFields.identities(liveNodes));
+                .put("joined", JsonFieldCodec.identities(joined))
+                .put("alive", JsonFieldCodec.identities(alive))
+                .put("dead", JsonFieldCodec.identities(dead))
+                .put("left", JsonFieldCodec.identities(left))
+                .put("removed", JsonFieldCodec.identities(removed))
+                .put("live_nodes", JsonFieldCodec.identities(liveNodes));
     }
 
     /**
@@ -59,13 +59,13 @@ public record MembersPublication(
      */
     public static MembersPublication fromJson(JsonObject json) {
         return new MembersPublication(
-                JsonFields.unsigned(json, "sequence"),
-                JsonFields.text(json, "cluster_id"),
-                JsonFields.array(json, "joined", JsonFields::identity),
-                JsonFields.array(json, "alive", JsonFields::identity),
-                JsonFields.array(json, "dead", JsonFields::identity),
-                JsonFields.array(json, "left", JsonFields::identity),
-                JsonFields.array(json, "removed", JsonFields::identity),
-                JsonFields.array(json, "live_nodes", JsonFields::identity));
+                JsonFieldCodec.unsigned(json, "sequence"),
+                JsonFieldCodec.text(json, "cluster_id"),
+                JsonFieldCodec.array(json, "joined", JsonFieldCodec::identity),
+                JsonFieldCodec.array(json, "alive", JsonFieldCodec::identity),
+                JsonFieldCodec.array(json, "dead", JsonFieldCodec::identity),
+                JsonFieldCodec.array(json, "left", JsonFieldCodec::identity),
+                JsonFieldCodec.array(json, "removed", JsonFieldCodec::identity),
+                JsonFieldCodec.array(json, "live_nodes", JsonFieldCodec::identity));
     }
 }

@@ -6,7 +6,7 @@ import io.gossip.core.engine.MemberVitals;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ProtocolVersion;
-import io.gossip.eventbus.internal.json.StatusJson;
+import io.gossip.eventbus.internal.json.NodeStatusJsonWriter;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.vertx.core.json.JsonObject;
@@ -64,6 +64,6 @@ public record NodeStatus(
      * "removed_in_ms","heartbeat"}…]}}.
      */
     public JsonObject toJson() {
-        return StatusJson.write(this);
+        return NodeStatusJsonWriter.write(this);
     }
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public record ServiceInfo(String type, boolean sharded, long shard, String host)
         return new JsonObject()
                 .put("type", type)
                 .put("sharded", sharded)
-                .put("shard", JsonFields.unsigned(shard))
+                .put("shard", JsonFieldCodec.unsigned(shard))
                 .put("host", host);
     }
 
@@ -48,9 +48,9 @@ public record ServiceInfo(String type, boolean sharded, long shard, String host)
      */
     public static ServiceInfo fromJson(JsonObject json) {
         return new ServiceInfo(
-                JsonFields.text(json, "type"),
-                JsonFields.bool(json, "sharded"),
-                JsonFields.unsigned(json, "shard"),
-                JsonFields.text(json, "host"));
+                JsonFieldCodec.text(json, "type"),
+                JsonFieldCodec.bool(json, "sharded"),
+                JsonFieldCodec.unsigned(json, "shard"),
+                JsonFieldCodec.text(json, "host"));
     }
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +28,8 @@ public record ServiceOffer(
      */
     public static ServiceOffer fromJson(JsonObject json) {
         return new ServiceOffer(
-                JsonFields.text(json, "type"),
-                json.getValue("shard") == null ? 0 : JsonFields.unsigned(json, "shard"),
-                json.getValue("host") == null ? null : JsonFields.text(json, "host"));
+                JsonFieldCodec.text(json, "type"),
+                json.getValue("shard") == null ? 0 : JsonFieldCodec.unsigned(json, "shard"),
+                json.getValue("host") == null ? null : JsonFieldCodec.text(json, "host"));
     }
 }

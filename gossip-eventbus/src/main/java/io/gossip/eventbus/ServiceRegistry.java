@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.eventbus.internal.view.ProviderWatcher;
+import io.gossip.eventbus.internal.view.ServiceProviderWatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.time.Duration;
@@ -140,7 +140,7 @@ public final class ServiceRegistry {
      * @return a registration that removes the handler when it is closed
      */
     public Registration onProviders(String type, Handler<? super List<ServiceProvider>> handler) {
-        return ProviderWatcher.start(view, type, handler);
+        return ServiceProviderWatcher.start(view, type, handler);
     }
 
     /**

@@ -2,7 +2,7 @@
 package io.gossip.eventbus;
 
 import io.gossip.core.engine.WriteResult;
-import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 
@@ -17,8 +17,8 @@ public record WriteReply(long version, WriteResult.Outcome outcome) {
     /** {@return the reply as JSON} */
     public JsonObject toJson() {
         return new JsonObject()
-                .put("version", JsonFields.unsigned(version))
-                .put("outcome", JsonFields.enumName(outcome));
+                .put("version", JsonFieldCodec.unsigned(version))
+                .put("outcome", JsonFieldCodec.enumName(outcome));
     }
 
     /**
@@ -27,7 +27,7 @@ public record WriteReply(long version, WriteResult.Outcome outcome) {
      * @throws IllegalArgumentException if a field is missing or malformed
      */
     public static WriteReply fromJson(JsonObject json) {
-        String outcome = JsonFields.text(json, "outcome").toUpperCase(Locale.ROOT);
-        return new WriteReply(JsonFields.unsigned(json, "version"), WriteResult.Outcome.valueOf(outcome));
+        String outcome = JsonFieldCodec.text(json, "outcome").toUpperCase(Locale.ROOT);
+        return new WriteReply(JsonFieldCodec.unsigned(json, "version"), WriteResult.Outcome.valueOf(outcome));
     }
 }

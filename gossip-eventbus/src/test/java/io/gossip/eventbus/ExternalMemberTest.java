@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.WriteResult;
 import io.gossip.core.state.KeyMutation;
-import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
@@ -45,7 +45,7 @@ class ExternalMemberTest {
             case "get", "keys" -> message.reply(new KeyList(actual.self(), List.of(entry)));
             case "set" -> message.reply(new WriteReply(9, WriteResult.Outcome.CREATED));
             case "awaitKnown" ->
-                message.reply(new JsonObject().put("unconfirmed", JsonFields.identities(List.of(actual.self()))));
+                message.reply(new JsonObject().put("unconfirmed", JsonFieldCodec.identities(List.of(actual.self()))));
             case "leave" -> message.reply(new JsonObject().put("status", true));
             default -> message.fail(422, "not supported");
         }

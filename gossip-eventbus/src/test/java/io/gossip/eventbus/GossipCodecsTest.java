@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.engine.WriteResult;
-import io.gossip.eventbus.internal.json.JsonTextCodec;
+import io.gossip.eventbus.internal.json.JsonEventBusCodec;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -61,7 +61,8 @@ class GossipCodecsTest {
     @Test
     void rollsBackRegistrationOnCodecConflict() {
         vertx.eventBus()
-                .registerDefaultCodec(KeyList.class, new JsonTextCodec<>("others", KeyList::toJson, KeyList::fromJson));
+                .registerDefaultCodec(
+                        KeyList.class, new JsonEventBusCodec<>("others", KeyList::toJson, KeyList::fromJson));
         assertThatThrownBy(() -> GossipCodecs.register(vertx)).isInstanceOf(IllegalStateException.class);
 
         vertx.eventBus().unregisterDefaultCodec(KeyList.class);
@@ -70,8 +71,8 @@ class GossipCodecsTest {
 
     @Test
     void encodesAsLengthPrefixedJson() {
-        JsonTextCodec<KeysPublication> codec =
-                new JsonTextCodec<>("gossip.keys", KeysPublication::toJson, KeysPublication::fromJson);
+        JsonEventBusCodec<KeysPublication> codec =
+                new JsonEventBusCodec<>("gossip.keys", KeysPublication::toJson, KeysPublication::fromJson);
         KeysPublication body = Samples.keys(2, Samples.B, Samples.set("ключ", "😀", -7));
         Buffer wire = Buffer.buffer("before");
         codec.encodeToWire(wire, body);

@@ -8,7 +8,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.internal.node.ClusterManagerMarker;
+import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
@@ -33,7 +33,7 @@ class GossipVerticleTest {
         assertThat(GossipVerticle.readsProcessSettings(cluster.vertx, new JsonObject()))
                 .isTrue();
 
-        ClusterManagerMarker.mark(cluster.vertx);
+        ClusteredVertxMarker.mark(cluster.vertx);
 
         assertThat(GossipVerticle.readsProcessSettings(cluster.vertx, new JsonObject()))
                 .isFalse();

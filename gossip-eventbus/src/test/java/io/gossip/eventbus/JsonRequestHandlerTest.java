@@ -3,8 +3,8 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.eventbus.internal.service.PinnedSnapshots;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.eventbus.internal.service.PaginationSnapshotCache;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
@@ -68,7 +68,7 @@ class JsonRequestHandlerTest {
         JsonObject done = new JsonObject().put("status", true);
         assertThat(ask(action("gossip").put("address", "127.0.0.1:7002"))).isEqualTo(done);
         JsonObject other =
-                JsonFields.identity(view.current().member("b").orElseThrow().identity());
+                JsonFieldCodec.identity(view.current().member("b").orElseThrow().identity());
         Waiting.result(cluster.service("b").leave());
         Views.until(view, picture -> picture.liveMembers().size() == 1);
         assertThat(ask(action("remove").put("node", other))).isEqualTo(done);
@@ -119,7 +119,7 @@ class JsonRequestHandlerTest {
         JsonObject request = action("snapshot").put("page_bytes", 1_024);
         String first = ask(request).getString("next");
         ask(request); // a second reader of the same snapshot
-        for (int i = 1; i < PinnedSnapshots.MAX_SNAPSHOTS; i++) {
+        for (int i = 1; i < PaginationSnapshotCache.MAX_SNAPSHOTS; i++) {
             Waiting.result(service.set("x", "" + i));
             assertThat(ask(request).getString("next")).isNotEqualTo(first);
         }

@@ -3,7 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.internal.inprocess.LocalMember;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import java.util.Random;
@@ -13,13 +13,13 @@ final class ScriptedNode implements AutoCloseable {
     private static final GossipAddresses GOSSIP = new GossipAddresses("gossip");
 
     final Vertx vertx = Vertx.vertx();
-    private LocalMember member;
+    private InProcessMemberHandle member;
     private boolean missed;
     ClusterPicture actual = Samples.alone(0);
 
     ScriptedNode() {
         GossipCodecs.register(vertx);
-        member = LocalMember.claim(vertx, GOSSIP);
+        member = InProcessMemberHandle.claim(vertx, GOSSIP);
         member.reset(actual);
     }
 
@@ -64,7 +64,7 @@ final class ScriptedNode implements AutoCloseable {
     /** Replaces the member with a new one at the same prefix. */
     void restart(ClusterPicture first) {
         member.release();
-        member = LocalMember.claim(vertx, GOSSIP);
+        member = InProcessMemberHandle.claim(vertx, GOSSIP);
         actual = first;
         member.reset(first);
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
-import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import org.junit.jupiter.api.Test;
 
 class StatusNameTest {
@@ -21,16 +21,16 @@ class StatusNameTest {
     @Test
     void parsesEveryName() {
         for (EntryStatus status : EntryStatus.values()) {
-            assertThat(JsonFields.status(StatusName.of(status))).isEqualTo(status);
+            assertThat(JsonFieldCodec.status(StatusName.of(status))).isEqualTo(status);
         }
         for (KeyChange.Kind kind : KeyChange.Kind.values()) {
-            assertThat(JsonFields.kind(StatusName.of(kind))).isEqualTo(kind);
+            assertThat(JsonFieldCodec.kind(StatusName.of(kind))).isEqualTo(kind);
         }
     }
 
     @Test
     void rejectsUnknownName() {
-        assertThatThrownBy(() -> JsonFields.status("Expired")).hasMessage("unknown status of a key: Expired");
-        assertThatThrownBy(() -> JsonFields.kind("set")).hasMessage("unknown status of a key change: set");
+        assertThatThrownBy(() -> JsonFieldCodec.status("Expired")).hasMessage("unknown status of a key: Expired");
+        assertThatThrownBy(() -> JsonFieldCodec.kind("set")).hasMessage("unknown status of a key change: set");
     }
 }

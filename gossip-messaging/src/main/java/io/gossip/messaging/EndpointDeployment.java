@@ -4,9 +4,9 @@ package io.gossip.messaging;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipVerticle;
-import io.gossip.eventbus.internal.inprocess.LocalMember;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
 import io.gossip.transport.Reconfiguration;
-import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.logging.LoggerProvider;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the type of the endpoint
  */
-final class EndpointDeployment<E extends MessagingEndpoint> {
+final class EndpointDeployment<E extends AbstractMessagingEndpoint> {
     private static final Cleaner CLEANER = Cleaner.create();
 
     private final Vertx vertx;
@@ -46,12 +46,12 @@ final class EndpointDeployment<E extends MessagingEndpoint> {
     }
 
     /** The verticle that hosts an endpoint. */
-    private static final class EndpointVerticle<E extends MessagingEndpoint> extends VerticleBase {
+    private static final class EndpointVerticle<E extends AbstractMessagingEndpoint> extends VerticleBase {
         private final String addressPrefix;
-        private final Function<MessagingEndpoint.Environment, E> factory;
+        private final Function<AbstractMessagingEndpoint.Environment, E> factory;
         private @Nullable E endpoint;
 
-        EndpointVerticle(String addressPrefix, Function<MessagingEndpoint.Environment, E> factory) {
+        EndpointVerticle(String addressPrefix, Function<AbstractMessagingEndpoint.Environment, E> factory) {
             this.addressPrefix = addressPrefix;
             this.factory = factory;
         }
@@ -60,9 +60,14 @@ final class EndpointDeployment<E extends MessagingEndpoint> {
         public Future<?> start() {
             return ClusterView.follow(vertx, addressPrefix).compose(view -> {
                 GossipAddresses addresses = new GossipAddresses(addressPrefix);
-                ConnectionSecurity security = LocalMember.security(vertx, addresses);
-                E created = factory.apply(new MessagingEndpoint.Environment(
-                        vertx, context, addressPrefix, view, security, LocalMember.streams(vertx, addresses)));
+                ConnectionSecurity security = InProcessMemberHandle.security(vertx, addresses);
+                E created = factory.apply(new AbstractMessagingEndpoint.Environment(
+                        vertx,
+                        context,
+                        addressPrefix,
+                        view,
+                        security,
+                        InProcessMemberHandle.streams(vertx, addresses)));
                 endpoint = created;
                 return created.open();
             });
@@ -79,26 +84,26 @@ final class EndpointDeployment<E extends MessagingEndpoint> {
     }
 
     /** Deploys the gossip verticle and then the endpoint. If the endpoint fails, undeploys the verticle again. */
-    static <E extends MessagingEndpoint> Future<EndpointDeployment<E>> start(
+    static <E extends AbstractMessagingEndpoint> Future<EndpointDeployment<E>> start(
             Vertx vertx,
             GossipVerticle verticle,
             String addressPrefix,
-            Function<MessagingEndpoint.Environment, E> factory) {
+            Function<AbstractMessagingEndpoint.Environment, E> factory) {
         return vertx.deployVerticle(verticle)
                 .compose(gossipId -> deploy(vertx, addressPrefix, factory, new OwnGossip(verticle, gossipId))
                         .recover(failure -> vertx.undeploy(gossipId).transform(done -> Future.failedFuture(failure))));
     }
 
     /** Deploys an endpoint for a member whose gossip verticle is already running. */
-    static <E extends MessagingEndpoint> Future<EndpointDeployment<E>> join(
-            Vertx vertx, String addressPrefix, Function<MessagingEndpoint.Environment, E> factory) {
+    static <E extends AbstractMessagingEndpoint> Future<EndpointDeployment<E>> join(
+            Vertx vertx, String addressPrefix, Function<AbstractMessagingEndpoint.Environment, E> factory) {
         return deploy(vertx, addressPrefix, factory, null);
     }
 
-    private static <E extends MessagingEndpoint> Future<EndpointDeployment<E>> deploy(
+    private static <E extends AbstractMessagingEndpoint> Future<EndpointDeployment<E>> deploy(
             Vertx vertx,
             String addressPrefix,
-            Function<MessagingEndpoint.Environment, E> factory,
+            Function<AbstractMessagingEndpoint.Environment, E> factory,
             @Nullable OwnGossip gossip) {
         EndpointVerticle<E> host = new EndpointVerticle<>(addressPrefix, factory);
         return vertx.deployVerticle(host).map(id -> new EndpointDeployment<>(vertx, host.running(), id, gossip));
@@ -164,7 +169,7 @@ final class EndpointDeployment<E extends MessagingEndpoint> {
      * it.
      */
     record LeakWarning(Vertx vertx, String deploymentId, String name) implements Runnable {
-        private static final Logger LOG = Loggers.of(EndpointDeployment.class);
+        private static final Logger LOG = LoggerProvider.of(EndpointDeployment.class);
 
         @Override
         public void run() {

@@ -3,7 +3,7 @@ package io.gossip.messaging;
 
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.transport.Transport;
-import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.logging.LoggerProvider;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("exports") // Micrometer is optional, so it is not required transitively
 public final class MessageNode {
-    private static final Logger LOG = Loggers.of(MessageNode.class);
+    private static final Logger LOG = LoggerProvider.of(MessageNode.class);
 
-    private final EndpointDeployment<NodeEndpoint> deployment;
+    private final EndpointDeployment<MessageNodeEndpoint> deployment;
     private final SendOperations messenger;
 
-    private MessageNode(EndpointDeployment<NodeEndpoint> deployment) {
+    private MessageNode(EndpointDeployment<MessageNodeEndpoint> deployment) {
         this.deployment = deployment;
         this.messenger = deployment.endpoint().messenger();
     }
@@ -64,7 +64,7 @@ public final class MessageNode {
      */
     public static Future<MessageNode> start(
             Vertx vertx, MessageNodeOptions options, @Nullable MeterRegistry registry, ChannelMetrics channels) {
-        MetricsSetup metering = new MetricsSetup(registry, channels);
+        OptionalMetricsHolder metering = new OptionalMetricsHolder(registry, channels);
         return start(vertx, options, metering, metering.gossip(options.gossip(), null));
     }
 
@@ -80,28 +80,28 @@ public final class MessageNode {
             Transport transport,
             @Nullable MeterRegistry registry,
             ChannelMetrics channels) {
-        MetricsSetup metering = new MetricsSetup(registry, channels);
+        OptionalMetricsHolder metering = new OptionalMetricsHolder(registry, channels);
         return start(vertx, options, metering, metering.gossip(options.gossip(), transport));
     }
 
     /** Starts a member with a verticle that was created from the gossip options and is not yet deployed. */
     static Future<MessageNode> start(
-            Vertx vertx, MessageNodeOptions options, MetricsSetup metering, GossipVerticle verticle) {
+            Vertx vertx, MessageNodeOptions options, OptionalMetricsHolder metering, GossipVerticle verticle) {
         String prefix = options.gossip().getAddressPrefix();
         return EndpointDeployment.start(vertx, verticle, prefix, endpoint(options.messaging(), metering))
                 .map(MessageNode::new);
     }
 
     private static Future<MessageNode> join(
-            Vertx vertx, String addressPrefix, MessagingOptions options, MetricsSetup metering) {
+            Vertx vertx, String addressPrefix, MessagingOptions options, OptionalMetricsHolder metering) {
         return EndpointDeployment.join(vertx, addressPrefix, endpoint(options, metering))
                 .map(MessageNode::new);
     }
 
-    private static Function<MessagingEndpoint.Environment, NodeEndpoint> endpoint(
-            MessagingOptions options, MetricsSetup metering) {
+    private static Function<AbstractMessagingEndpoint.Environment, MessageNodeEndpoint> endpoint(
+            MessagingOptions options, OptionalMetricsHolder metering) {
         MessagingOptions copy = new MessagingOptions(options);
-        return environment -> new NodeEndpoint(environment, copy, metering);
+        return environment -> new MessageNodeEndpoint(environment, copy, metering);
     }
 
     /**
@@ -109,7 +109,7 @@ public final class MessageNode {
      * MeterRegistry, ChannelMetrics)}.
      */
     public static Future<MessageNode> join(Vertx vertx, String addressPrefix, MessagingOptions options) {
-        return join(vertx, addressPrefix, options, MetricsSetup.NONE);
+        return join(vertx, addressPrefix, options, OptionalMetricsHolder.NONE);
     }
 
     /**
@@ -118,7 +118,7 @@ public final class MessageNode {
      */
     public static Future<MessageNode> join(
             Vertx vertx, String addressPrefix, MessagingOptions options, @Nullable MeterRegistry registry) {
-        return join(vertx, addressPrefix, options, new MetricsSetup(registry));
+        return join(vertx, addressPrefix, options, new OptionalMetricsHolder(registry));
     }
 
     /**
@@ -137,7 +137,7 @@ public final class MessageNode {
             MessagingOptions options,
             @Nullable MeterRegistry registry,
             ChannelMetrics channels) {
-        return join(vertx, addressPrefix, options, new MetricsSetup(registry, channels));
+        return join(vertx, addressPrefix, options, new OptionalMetricsHolder(registry, channels));
     }
 
     /**

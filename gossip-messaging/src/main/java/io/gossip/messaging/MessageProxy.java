@@ -3,7 +3,7 @@ package io.gossip.messaging;
 
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.transport.Transport;
-import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.logging.LoggerProvider;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("exports") // Micrometer is optional, so it is not required transitively
 public final class MessageProxy {
-    private static final Logger LOG = Loggers.of(MessageProxy.class);
+    private static final Logger LOG = LoggerProvider.of(MessageProxy.class);
 
-    private final EndpointDeployment<ProxyEndpoint> deployment;
+    private final EndpointDeployment<MessageProxyEndpoint> deployment;
 
-    private MessageProxy(EndpointDeployment<ProxyEndpoint> deployment) {
+    private MessageProxy(EndpointDeployment<MessageProxyEndpoint> deployment) {
         this.deployment = deployment;
     }
 
@@ -34,7 +34,7 @@ public final class MessageProxy {
      * MeterRegistry)}.
      */
     public static Future<MessageProxy> start(Vertx vertx, MessageNodeOptions options) {
-        return start(vertx, options, null, MetricsSetup.NONE);
+        return start(vertx, options, null, OptionalMetricsHolder.NONE);
     }
 
     /**
@@ -46,7 +46,7 @@ public final class MessageProxy {
      */
     public static Future<MessageProxy> start(
             Vertx vertx, MessageNodeOptions options, @Nullable MeterRegistry registry) {
-        return start(vertx, options, null, new MetricsSetup(registry));
+        return start(vertx, options, null, new OptionalMetricsHolder(registry));
     }
 
     /**
@@ -57,21 +57,21 @@ public final class MessageProxy {
      */
     public static Future<MessageProxy> start(
             Vertx vertx, MessageNodeOptions options, Transport transport, @Nullable MeterRegistry registry) {
-        return start(vertx, options, transport, new MetricsSetup(registry));
+        return start(vertx, options, transport, new OptionalMetricsHolder(registry));
     }
 
     private static Future<MessageProxy> start(
-            Vertx vertx, MessageNodeOptions options, @Nullable Transport transport, MetricsSetup metering) {
+            Vertx vertx, MessageNodeOptions options, @Nullable Transport transport, OptionalMetricsHolder metering) {
         String prefix = options.gossip().getAddressPrefix();
         GossipVerticle verticle = metering.gossip(options.gossip(), transport);
         return EndpointDeployment.start(vertx, verticle, prefix, endpoint(options.messaging(), metering))
                 .map(MessageProxy::new);
     }
 
-    private static Function<MessagingEndpoint.Environment, ProxyEndpoint> endpoint(
-            MessagingOptions options, MetricsSetup metering) {
+    private static Function<AbstractMessagingEndpoint.Environment, MessageProxyEndpoint> endpoint(
+            MessagingOptions options, OptionalMetricsHolder metering) {
         MessagingOptions copy = new MessagingOptions(options);
-        return environment -> new ProxyEndpoint(environment, copy, metering);
+        return environment -> new MessageProxyEndpoint(environment, copy, metering);
     }
 
     /** Turns a running member into a proxy, without metrics. */
@@ -90,7 +90,7 @@ public final class MessageProxy {
      */
     public static Future<MessageProxy> join(
             Vertx vertx, String addressPrefix, MessagingOptions options, @Nullable MeterRegistry registry) {
-        return EndpointDeployment.join(vertx, addressPrefix, endpoint(options, new MetricsSetup(registry)))
+        return EndpointDeployment.join(vertx, addressPrefix, endpoint(options, new OptionalMetricsHolder(registry)))
                 .map(MessageProxy::new);
     }
 

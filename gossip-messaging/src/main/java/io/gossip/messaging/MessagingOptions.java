@@ -4,7 +4,7 @@ package io.gossip.messaging;
 import static io.gossip.messaging.MessagingOptionTable.*;
 
 import io.gossip.config.internal.value.OptionValues;
-import io.gossip.messaging.internal.connection.MessagingLimits;
+import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
 import io.gossip.transport.option.Option;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -345,8 +345,8 @@ public class MessagingOptions {
         return set(TLS, value);
     }
 
-    MessagingLimits limits() {
-        return new MessagingLimits(
+    MessagingLimitsSnapshot limits() {
+        return new MessagingLimitsSnapshot(
                 getMaxPayloadBytes(),
                 getMaxUnconfirmedMessages(),
                 getMaxUnconfirmedBytes(),

@@ -2,7 +2,7 @@
 package io.gossip.messaging;
 
 import io.gossip.config.internal.value.OptionValues;
-import io.gossip.messaging.internal.connection.StreamProvider;
+import io.gossip.messaging.internal.connection.ByteStreamProvider;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionTable;
@@ -117,8 +117,8 @@ public record MessagingTls(String certificatePath, String keyPath, String trustP
                 : json.put("trustedKeys", new JsonArray(List.copyOf(new TreeSet<>(trustedKeys))));
     }
 
-    StreamProvider.Keys keys() {
-        return new StreamProvider.Keys(
+    ByteStreamProvider.Keys keys() {
+        return new ByteStreamProvider.Keys(
                 new PemKeyCertOptions().addCertPath(certificatePath).addKeyPath(keyPath), trust());
     }
 

@@ -5,7 +5,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.peers.AdvertisedPeer;
-import io.gossip.messaging.internal.peers.Advertisement;
+import io.gossip.messaging.internal.peers.MessagingAdvertisement;
 import io.gossip.transport.HostPort;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ public record Peer(
         int maxPayloadBytes,
         @Nullable HttpAddress http) {
     /** The maximum payload size of a member that advertises no limit. */
-    public static final int NOT_SAID = Advertisement.UNLIMITED;
+    public static final int NOT_SAID = MessagingAdvertisement.UNLIMITED;
 
     public Peer {
         proxies = List.copyOf(proxies);
@@ -42,7 +42,7 @@ public record Peer(
     }
 
     static Peer of(AdvertisedPeer contact) {
-        Advertisement advertisement = contact.advertisement();
+        MessagingAdvertisement advertisement = contact.advertisement();
         return new Peer(
                 contact.identity(),
                 advertisement.run(),

@@ -8,10 +8,10 @@ import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.ReconnectingLink;
 import io.gossip.messaging.internal.metrics.CounterType;
 import io.gossip.messaging.internal.metrics.MessageCounters;
-import io.gossip.messaging.internal.outgoing.OutgoingMessage;
+import io.gossip.messaging.internal.outgoing.InFlightMessage;
+import io.gossip.messaging.internal.outgoing.LinkTransmitter;
 import io.gossip.messaging.internal.outgoing.PeerSendQueue;
-import io.gossip.messaging.internal.outgoing.SendPath;
-import io.gossip.messaging.internal.peers.MessageRoutes;
+import io.gossip.messaging.internal.peers.NextHopTable;
 import io.gossip.messaging.internal.peers.PeerDirectory;
 import io.gossip.transport.HostPort;
 import io.vertx.core.Future;
@@ -31,16 +31,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Confined to one event loop.
  */
-final class ReliableSender implements SendPath.MessageSource {
+final class ReliableSender implements LinkTransmitter.MessageSource {
     /** The number of resend timer ticks without progress after which messages through a proxy are retransmitted. */
     static final int RESEND_TICKS = 2;
 
-    private final MessagingEndpoint endpoint;
+    private final AbstractMessagingEndpoint endpoint;
     private final MessageCounters counters;
     private final ChannelMetrics channels;
     private final Map<PeerId, PeerSendQueue> queues = new HashMap<>();
-    private final Map<HostPort, SendPath> paths = new LinkedHashMap<>();
-    private final Map<PeerId, SendPath> pathOf = new HashMap<>();
+    private final Map<HostPort, LinkTransmitter> paths = new LinkedHashMap<>();
+    private final Map<PeerId, LinkTransmitter> pathOf = new HashMap<>();
     private Set<HostPort> persistentAddresses = Set.of();
     private long lastSequence;
     private @Nullable BroadcastFrame lastBroadcast;
@@ -48,7 +48,7 @@ final class ReliableSender implements SendPath.MessageSource {
     /** The last encoded broadcast frame. It is cached because most receivers get the same frame in succession. */
     private record BroadcastFrame(long sequence, long previous, Buffer bytes) {}
 
-    ReliableSender(MessagingEndpoint endpoint, ChannelMetrics channels) {
+    ReliableSender(AbstractMessagingEndpoint endpoint, ChannelMetrics channels) {
         this.endpoint = endpoint;
         this.counters = endpoint.counters;
         this.channels = channels;
@@ -61,15 +61,15 @@ final class ReliableSender implements SendPath.MessageSource {
      * @param receivers the immutable set of peers that must acknowledge it
      * @return the message, whose outcome completes when it is acknowledged or has failed for every receiver
      */
-    OutgoingMessage send(
+    InFlightMessage send(
             @Nullable PeerId target, Set<PeerId> receivers, Frame.Kind kind, long replyTo, Buffer payload) {
         MessagingOptions options = endpoint.options;
         boolean subscribersOnly = target == null && options.getProxies().isEmpty() && options.getSubscribe() == null;
         Frame.Data data = new Frame.Data(
                 endpoint.self, target, target == null, ++lastSequence, 0, kind, replyTo, 0, subscribersOnly, payload);
-        OutgoingMessage message = new OutgoingMessage(data, receivers);
+        InFlightMessage message = new InFlightMessage(data, receivers);
         for (PeerId receiver : receivers) {
-            SendPath path = enqueue(message, receiver) ? pathOf.get(receiver) : null;
+            LinkTransmitter path = enqueue(message, receiver) ? pathOf.get(receiver) : null;
             if (path != null) {
                 path.add(receiver);
             }
@@ -82,18 +82,18 @@ final class ReliableSender implements SendPath.MessageSource {
 
     private void transmit(Set<PeerId> receivers) {
         if (receivers.size() > 1) {
-            List.copyOf(paths.values()).forEach(SendPath::transmit);
+            List.copyOf(paths.values()).forEach(LinkTransmitter::transmit);
             return;
         }
         for (PeerId receiver : receivers) {
-            SendPath path = pathOf.get(receiver);
+            LinkTransmitter path = pathOf.get(receiver);
             if (path != null) {
                 path.transmit();
             }
         }
     }
 
-    private void report(OutgoingMessage message) {
+    private void report(InFlightMessage message) {
         if (channels != ChannelMetrics.NONE && message.missing() > 0) {
             String channel = message.isBroadcast() ? ChannelMetrics.BROADCAST : ChannelMetrics.DIRECT;
             channels.report(channel, 1);
@@ -101,7 +101,7 @@ final class ReliableSender implements SendPath.MessageSource {
         }
     }
 
-    private boolean enqueue(OutgoingMessage message, PeerId receiver) {
+    private boolean enqueue(InFlightMessage message, PeerId receiver) {
         PeerSendQueue queue = queues.computeIfAbsent(receiver, this::newQueue);
         int bytes = message.bytes();
         if (!queue.accepts(message)) {
@@ -134,7 +134,7 @@ final class ReliableSender implements SendPath.MessageSource {
         return true;
     }
 
-    private static DeliveryException tooLarge(OutgoingMessage message, PeerSendQueue queue) {
+    private static DeliveryException tooLarge(InFlightMessage message, PeerSendQueue queue) {
         return new DeliveryException(
                 Reason.TOO_LARGE,
                 "The payload has " + message.payloadBytes() + " bytes, at most " + queue.maxPayloadBytes()
@@ -155,7 +155,7 @@ final class ReliableSender implements SendPath.MessageSource {
     }
 
     private boolean isDirect(PeerId peer) {
-        SendPath path = pathOf.get(peer);
+        LinkTransmitter path = pathOf.get(peer);
         return path != null && !persistentAddresses.contains(path.link().address());
     }
 
@@ -172,7 +172,7 @@ final class ReliableSender implements SendPath.MessageSource {
             }
         }
         counters.add(CounterType.ACKS_RECEIVED, acknowledged);
-        SendPath path = pathOf.get(receiver);
+        LinkTransmitter path = pathOf.get(receiver);
         if (path != null && sequences.length == 0) {
             retransmit(path, queue);
         } else if (path != null && queue.next() != null) {
@@ -181,7 +181,7 @@ final class ReliableSender implements SendPath.MessageSource {
         }
     }
 
-    private void retransmit(SendPath path, PeerSendQueue queue) {
+    private void retransmit(LinkTransmitter path, PeerSendQueue queue) {
         counters.add(CounterType.RESENT, queue.shrinkWindow());
         path.retransmitAll(queue.peer());
     }
@@ -189,7 +189,7 @@ final class ReliableSender implements SendPath.MessageSource {
     // A frame without a target reaches every member behind every proxy, so its predecessor must be right for all of
     // them. Otherwise a receiver could overlook a gap.
     @Override
-    public boolean canShareFrame(OutgoingMessage message, long previous) {
+    public boolean canShareFrame(InFlightMessage message, long previous) {
         if (!message.isBroadcast()) {
             return false;
         }
@@ -205,7 +205,7 @@ final class ReliableSender implements SendPath.MessageSource {
     }
 
     @Override
-    public Buffer broadcastFrame(OutgoingMessage message, long previous) {
+    public Buffer broadcastFrame(InFlightMessage message, long previous) {
         BroadcastFrame last = lastBroadcast;
         if (last == null || last.sequence != message.sequence() || last.previous != previous) {
             last = new BroadcastFrame(message.sequence(), previous, FrameCodec.encode(message.frame(null, previous)));
@@ -220,18 +220,18 @@ final class ReliableSender implements SendPath.MessageSource {
     }
 
     /** Applies new routes after a change in membership or in the reachability of a proxy. */
-    void follow(MessageRoutes routes) {
+    void follow(NextHopTable routes) {
         persistentAddresses = routes.persistentAddresses();
         pathOf.clear();
         routes.peersByNextHop().forEach((address, peers) -> {
-            SendPath path = path(address);
+            LinkTransmitter path = path(address);
             peers.forEach(peer -> pathOf.put(peer, path));
         });
         queues.forEach((peer, queue) ->
                 giveUp(peer, queue.setMaxPayloadBytes(maxPayloadBytes(peer)), message -> tooLarge(message, queue)));
         routes.peersByNextHop().forEach((address, peers) -> path(address).setPeers(peers));
         persistentAddresses.forEach(address -> path(address).link().enable());
-        for (SendPath path : List.copyOf(paths.values())) {
+        for (LinkTransmitter path : List.copyOf(paths.values())) {
             HostPort address = path.link().address();
             if (!routes.peersByNextHop().containsKey(address)) {
                 path.setPeers(Set.of());
@@ -243,20 +243,20 @@ final class ReliableSender implements SendPath.MessageSource {
         }
     }
 
-    private SendPath path(HostPort address) {
-        return paths.computeIfAbsent(address, to -> new SendPath(endpoint.link(to), this));
+    private LinkTransmitter path(HostPort address) {
+        return paths.computeIfAbsent(address, to -> new LinkTransmitter(endpoint.link(to), this));
     }
 
     /** Retransmits all unacknowledged messages on a link that has just connected. */
     void opened(ReconnectingLink link) {
-        SendPath path = paths.get(link.address());
+        LinkTransmitter path = paths.get(link.address());
         if (path != null) {
             path.retransmitAll();
         }
     }
 
     void writable(ReconnectingLink link) {
-        SendPath path = paths.get(link.address());
+        LinkTransmitter path = paths.get(link.address());
         if (path != null) {
             path.drain();
         }
@@ -264,7 +264,7 @@ final class ReliableSender implements SendPath.MessageSource {
 
     /** Handles a failed link. A direct link reconnects only if it has something to send. */
     void failed(ReconnectingLink link) {
-        SendPath path = paths.get(link.address());
+        LinkTransmitter path = paths.get(link.address());
         if (path != null && !persistentAddresses.contains(link.address()) && !path.hasUnacknowledged()) {
             link.stopReconnecting();
         }
@@ -274,7 +274,7 @@ final class ReliableSender implements SendPath.MessageSource {
     void resendStalled() {
         for (PeerId peer : List.copyOf(queues.keySet())) {
             PeerSendQueue queue = queues.get(peer);
-            SendPath path = pathOf.get(peer);
+            LinkTransmitter path = pathOf.get(peer);
             if (queue != null
                     && path != null
                     && persistentAddresses.contains(path.link().address())
@@ -295,7 +295,7 @@ final class ReliableSender implements SendPath.MessageSource {
     }
 
     private void giveUp(
-            PeerId peer, List<OutgoingMessage> messages, Function<OutgoingMessage, DeliveryException> cause) {
+            PeerId peer, List<InFlightMessage> messages, Function<InFlightMessage, DeliveryException> cause) {
         counters.add(CounterType.GIVEN_UP, messages.size());
         messages.forEach(message -> message.giveUp(peer, cause.apply(message)));
     }
@@ -318,7 +318,7 @@ final class ReliableSender implements SendPath.MessageSource {
 
     /** Returns a future that completes when all messages now in the queues are acknowledged or have failed. */
     Future<Void> flushed() {
-        List<Future<OutgoingMessage>> open = new ArrayList<>();
+        List<Future<InFlightMessage>> open = new ArrayList<>();
         queues.values().forEach(queue -> queue.messages().forEach(message -> open.add(message.outcome())));
         return open.isEmpty() ? Future.succeededFuture() : Future.join(open).mapEmpty();
     }

@@ -4,10 +4,10 @@ package io.gossip.messaging;
 import io.gossip.messaging.DeliveryException.Reason;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.internal.outgoing.OutgoingMessage;
-import io.gossip.messaging.internal.outgoing.PendingReplies;
+import io.gossip.messaging.internal.outgoing.InFlightMessage;
+import io.gossip.messaging.internal.outgoing.PendingRequestTable;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.VertxTimers;
+import io.gossip.transport.internal.vertx.CancellableVertxTimers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
 final class SendOperations {
     private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
-    private final MessagingEndpoint endpoint;
+    private final AbstractMessagingEndpoint endpoint;
     private final ReliableSender sender;
-    private final PendingReplies replies;
+    private final PendingRequestTable replies;
     private boolean closing;
 
-    SendOperations(MessagingEndpoint endpoint, ReliableSender sender, PendingReplies replies) {
+    SendOperations(AbstractMessagingEndpoint endpoint, ReliableSender sender, PendingRequestTable replies) {
         this.endpoint = endpoint;
         this.sender = sender;
         this.replies = replies;
@@ -50,7 +50,7 @@ final class SendOperations {
         return endpoint.loop.call(() -> {
             closing = true;
             Promise<Void> finished = Promise.promise();
-            TimerHandle timer = VertxTimers.setTimer(
+            TimerHandle timer = CancellableVertxTimers.setTimer(
                     endpoint.vertx, endpoint.options.getCloseTimeout().toMillis(), () -> finished.tryComplete());
             sender.flushed().onComplete(done -> finished.tryComplete());
             return finished.future().map(nothing -> {
@@ -78,7 +78,7 @@ final class SendOperations {
                 .map(message -> new Delivery(message.confirmed(), failures(message))));
     }
 
-    private static Map<PeerId, DeliveryException> failures(OutgoingMessage message) {
+    private static Map<PeerId, DeliveryException> failures(InFlightMessage message) {
         Map<PeerId, DeliveryException> failures = new HashMap<>();
         message.failed().forEach((peer, cause) -> failures.put(peer, (DeliveryException) cause));
         return failures;
@@ -104,7 +104,7 @@ final class SendOperations {
         check(payload, timeout);
         return endpoint.loop.call(() -> {
             PeerId peer = requireReceiver(nodeId);
-            OutgoingMessage request = enqueue(peer, Set.of(peer), Frame.Kind.REQUEST, 0, payload);
+            InFlightMessage request = enqueue(peer, Set.of(peer), Frame.Kind.REQUEST, 0, payload);
             return replies.await(request, Set.of(peer), timeout).compose(received -> {
                 Buffer reply = received.get(peer);
                 return reply != null
@@ -114,7 +114,7 @@ final class SendOperations {
         });
     }
 
-    private RuntimeException noReply(OutgoingMessage request, PeerId peer, Duration timeout) {
+    private RuntimeException noReply(InFlightMessage request, PeerId peer, Duration timeout) {
         RuntimeException notDelivered = request.failed().get(peer);
         return notDelivered != null
                 ? notDelivered
@@ -142,7 +142,7 @@ final class SendOperations {
         });
     }
 
-    private OutgoingMessage enqueue(
+    private InFlightMessage enqueue(
             @Nullable PeerId target, Set<PeerId> receivers, Frame.Kind kind, long replyTo, Buffer payload) {
         if (closing) {
             throw new DeliveryException(Reason.CLOSED, "Cannot send: the node is closed");
@@ -182,7 +182,7 @@ final class SendOperations {
         });
     }
 
-    private static void completeOnOutcome(OutgoingMessage message, PeerId receiver, Promise<Void> sent) {
+    private static void completeOnOutcome(InFlightMessage message, PeerId receiver, Promise<Void> sent) {
         message.outcome().onSuccess(settled -> {
             RuntimeException failure = settled.failed().get(receiver);
             if (failure == null) {

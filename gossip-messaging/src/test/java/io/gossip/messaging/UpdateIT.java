@@ -10,7 +10,7 @@ import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.ServiceOffer;
-import io.gossip.messaging.internal.peers.Advertisement;
+import io.gossip.messaging.internal.peers.MessagingAdvertisement;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
@@ -189,7 +189,7 @@ class UpdateIT {
         MessageNode node = Waiting.result(MessageNode.start(
                 cluster.vertx,
                 new MessageNodeOptions(gossip, MessagingCluster.options()),
-                MetricsSetup.NONE,
+                OptionalMetricsHolder.NONE,
                 verticle));
 
         Future<ConfigurationUpdate> first = node.update(withColor(gossip, "red", 9));
@@ -252,7 +252,7 @@ class UpdateIT {
     private static String advertisement(GossipService service) {
         return Waiting.result(service.snapshot())
                 .member("n")
-                .flatMap(member -> member.value(Advertisement.KEY))
+                .flatMap(member -> member.value(MessagingAdvertisement.KEY))
                 .orElseThrow();
     }
 }

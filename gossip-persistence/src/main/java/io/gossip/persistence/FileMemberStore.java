@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.persistence;
 
-import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.logging.LoggerProvider;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberRecord;
 import io.gossip.transport.store.MemberStore;
@@ -49,9 +49,9 @@ public final class FileMemberStore implements MemberStore {
 
     private final Path directory;
     private final Path file;
-    private final LogFile log;
-    private final Logger logger = Loggers.of(FileMemberStore.class);
-    private @Nullable DirectoryLock lock;
+    private final StateLogFile log;
+    private final Logger logger = LoggerProvider.of(FileMemberStore.class);
+    private @Nullable DataDirectoryLock lock;
     private MemoryImage image = new MemoryImage();
     private boolean hasWarnedOfChange;
 
@@ -63,7 +63,7 @@ public final class FileMemberStore implements MemberStore {
     public FileMemberStore(Path directory) {
         this.directory = directory;
         this.file = directory.resolve("member.log");
-        this.log = new LogFile(file);
+        this.log = new StateLogFile(file);
     }
 
     /** {@return the data directory} */
@@ -78,8 +78,8 @@ public final class FileMemberStore implements MemberStore {
                     + " is in use: this store is already open. Create one store per member");
         }
         prepareDirectory();
-        boolean wasUsed = DirectoryLock.wasUsedBefore(directory);
-        DirectoryLock acquired = acquireLock();
+        boolean wasUsed = DataDirectoryLock.wasUsedBefore(directory);
+        DataDirectoryLock acquired = acquireLock();
         try {
             image = read(wasUsed);
             compact();
@@ -95,9 +95,9 @@ public final class FileMemberStore implements MemberStore {
         }
     }
 
-    private DirectoryLock acquireLock() throws IOException {
+    private DataDirectoryLock acquireLock() throws IOException {
         try {
-            return DirectoryLock.acquire(directory);
+            return DataDirectoryLock.acquire(directory);
         } catch (IOException e) {
             throw new IOException(messageWithDirectory(e), e);
         }
@@ -105,7 +105,7 @@ public final class FileMemberStore implements MemberStore {
 
     @Override
     public void append(List<MemberRecord> records) throws IOException {
-        DirectoryLock held = lock;
+        DataDirectoryLock held = lock;
         if (held == null) {
             throw new IOException(this + " is not open");
         }
@@ -159,7 +159,7 @@ public final class FileMemberStore implements MemberStore {
 
     @Override
     public void close() {
-        DirectoryLock held = lock;
+        DataDirectoryLock held = lock;
         lock = null;
         if (held != null) {
             release(held);
@@ -172,7 +172,7 @@ public final class FileMemberStore implements MemberStore {
         return "data directory " + directory;
     }
 
-    private void release(DirectoryLock held) {
+    private void release(DataDirectoryLock held) {
         closeLog();
         try {
             held.release();
@@ -183,7 +183,7 @@ public final class FileMemberStore implements MemberStore {
 
     private void prepareDirectory() throws IOException {
         try {
-            DurableFiles.createDirectory(directory);
+            DurableFileOperations.createDirectory(directory);
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(directory)) {
                 throw new IOException("data directory " + directory + " is a file. Specify a directory", e);
@@ -211,11 +211,11 @@ public final class FileMemberStore implements MemberStore {
             }
             return new MemoryImage();
         }
-        ParsedLog parsed;
+        ParsedStateLog parsed;
         try (InputStream in = Files.newInputStream(file)) {
-            parsed = ParsedLog.of(in);
+            parsed = ParsedStateLog.of(in);
         }
-        if (parsed.format() == ParsedLog.Format.LATER) {
+        if (parsed.format() == ParsedStateLog.Format.LATER) {
             throw new IOException(file.getFileName() + " was written by a later version. Run that version again, "
                     + "or use another directory to start without stored state");
         }
@@ -233,10 +233,10 @@ public final class FileMemberStore implements MemberStore {
 
     // Copies the log instead of moving it, because it is the best available data until its replacement is in place. The
     // copy is flushed before the log is replaced.
-    private void backUpDamagedLog(ParsedLog parsed) throws IOException {
+    private void backUpDamagedLog(ParsedStateLog parsed) throws IOException {
         Path backup = file.resolveSibling("member.log.damaged-" + TIMESTAMP.format(Instant.now()));
-        DurableFiles.copy(file, backup);
-        String problem = parsed.format() == ParsedLog.Format.KNOWN
+        DurableFileOperations.copy(file, backup);
+        String problem = parsed.format() == ParsedStateLog.Format.KNOWN
                 ? parsed.damagedLines() + " lines are damaged. Loading all other lines"
                 : "the header is invalid. Loading all intact lines";
         logger.log(Level.WARNING, file + ": " + problem + ". The damaged file was copied to " + backup);
@@ -244,7 +244,7 @@ public final class FileMemberStore implements MemberStore {
 
     private void compact() throws IOException {
         log.replace(out -> {
-            out.write(ParsedLog.HEADER);
+            out.write(ParsedStateLog.HEADER);
             RecordLineCodec.write(image.records(), out);
         });
     }

@@ -66,7 +66,7 @@ class CrashRecoveryTest {
     @Test
     void truncationAtAnyByteLosesNoAcknowledgedRecord() throws IOException {
         for (int end = firstRecordAt(); end <= log.length; end++) {
-            ParsedLog parsed = read(Arrays.copyOf(log, end));
+            ParsedStateLog parsed = read(Arrays.copyOf(log, end));
 
             assertThat(allowedAfterCrash(end))
                     .as("truncated at byte " + end)
@@ -80,7 +80,7 @@ class CrashRecoveryTest {
     @Test
     void damageAtAnyByteLeavesOtherLinesReadable() throws IOException {
         for (int at = 0; at < log.length; at++) {
-            ParsedLog parsed = read(damaged(at));
+            ParsedStateLog parsed = read(damaged(at));
 
             assertThat(parsed.image().memory()).as("damaged at byte " + at).isEqualTo(withoutLinesAt(at));
             boolean lastLineFeed = at == log.length - 1; // reads like an interrupted write
@@ -107,8 +107,8 @@ class CrashRecoveryTest {
         }
     }
 
-    private static ParsedLog read(byte[] bytes) throws IOException {
-        return ParsedLog.of(new ByteArrayInputStream(bytes));
+    private static ParsedStateLog read(byte[] bytes) throws IOException {
+        return ParsedStateLog.of(new ByteArrayInputStream(bytes));
     }
 
     private byte[] damaged(int at) {

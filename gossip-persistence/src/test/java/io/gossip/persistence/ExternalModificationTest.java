@@ -167,7 +167,7 @@ class ExternalModificationTest {
 
     private List<String> keysInTheLog() throws IOException {
         try (InputStream in = Files.newInputStream(log(directory))) {
-            ParsedLog parsed = ParsedLog.of(in);
+            ParsedStateLog parsed = ParsedStateLog.of(in);
             assertThat(parsed.isDamaged()).isFalse();
             return parsed.image().memory().keys().stream()
                     .map(MemberMemory.Key::key)

@@ -2,7 +2,7 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.internal.address.NetworkRoutes;
+import io.gossip.transport.internal.address.HostRoutingTable;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NoRouteToHostException;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The route to a seed is better evidence than the kind of an address, which memberlist and JGroups go by: a machine with a
  * Docker bridge or a VPN has several private addresses, and only the routing table knows which one faces the cluster.
  *
- * <p><b>Threads:</b> immutable. Methods block as far as {@link NetworkRoutes} does.
+ * <p><b>Threads:</b> immutable. Methods block as far as {@link HostRoutingTable} does.
  */
 final class AddressSelectionRules {
     private static final String ADVICE =
@@ -41,9 +41,9 @@ final class AddressSelectionRules {
 
     private final List<Seed> seeds;
     private final @Nullable InetAddress clusterHost;
-    private final NetworkRoutes routes;
+    private final HostRoutingTable routes;
 
-    AddressSelectionRules(List<Seed> seeds, @Nullable InetAddress clusterHost, NetworkRoutes routes) {
+    AddressSelectionRules(List<Seed> seeds, @Nullable InetAddress clusterHost, HostRoutingTable routes) {
         this.seeds = List.copyOf(seeds);
         this.clusterHost = clusterHost;
         this.routes = routes;

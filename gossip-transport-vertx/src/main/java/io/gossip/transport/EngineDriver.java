@@ -12,18 +12,19 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ProtocolVersion;
-import io.gossip.transport.internal.event.ActivePeers;
-import io.gossip.transport.internal.event.ClusterLog;
-import io.gossip.transport.internal.event.LeaveAcknowledgements;
-import io.gossip.transport.internal.event.NodeListeners;
-import io.gossip.transport.internal.liveness.LivenessMonitor;
-import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.event.ApplicationListenerDispatcher;
+import io.gossip.transport.internal.event.LeaveAcknowledgementTracker;
+import io.gossip.transport.internal.event.NodeActivityLogger;
+import io.gossip.transport.internal.event.PossiblyRunningPeerTracker;
+import io.gossip.transport.internal.liveness.TcpConnectionCrashDetector;
+import io.gossip.transport.internal.logging.LoggerProvider;
 import io.gossip.transport.internal.logging.RateLimitedLog;
-import io.gossip.transport.internal.peer.PeerPort;
-import io.gossip.transport.internal.persistence.NodePersistence;
-import io.gossip.transport.internal.timer.PendingTimers;
-import io.gossip.transport.internal.timer.RoundScheduler;
-import io.gossip.transport.internal.vertx.NodeContext;
+import io.gossip.transport.internal.peer.PeerTcpEndpoint;
+import io.gossip.transport.internal.persistence.NodeStateRecorder;
+import io.gossip.transport.internal.seeds.SeedDnsResolver;
+import io.gossip.transport.internal.timer.CancellableTimerGroup;
+import io.gossip.transport.internal.timer.GossipRoundScheduler;
+import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.lang.System.Logger;
@@ -59,24 +60,24 @@ final class EngineDriver {
         STOPPED
     }
 
-    private final NodeContext context;
+    private final NodeEventLoopContext context;
     private final Gossiper engine;
-    private final SocketSupervisor socket;
-    private final SeedResolver seeds;
-    private final RoundScheduler rounds;
-    private final ActivePeers peers;
-    private final NodeListeners listeners;
-    private final @Nullable NodePersistence persistence;
-    private final @Nullable LivenessMonitor liveness;
+    private final SocketReopenSupervisor socket;
+    private final SeedDnsResolver seeds;
+    private final GossipRoundScheduler rounds;
+    private final PossiblyRunningPeerTracker peers;
+    private final ApplicationListenerDispatcher listeners;
+    private final @Nullable NodeStateRecorder persistence;
+    private final @Nullable TcpConnectionCrashDetector liveness;
     private final Logger logger;
     private final RateLimitedLog rateLimitedLog;
-    private final ClusterLog log;
+    private final NodeActivityLogger log;
     private final Promise<Void> ended = Promise.promise();
     private volatile GossipNodeOptions options; // the object is never modified once assigned
     private Phase phase = Phase.RUNNING;
-    private final LeaveAcknowledgements leaveAcks;
+    private final LeaveAcknowledgementTracker leaveAcks;
     private Future<Void> lastSent = DONE;
-    private final PendingTimers timers;
+    private final CancellableTimerGroup timers;
     private final Map<Long, Promise<Set<NodeIdentity>>> pendingAcks = new HashMap<>();
     private long nextId;
 
@@ -85,33 +86,34 @@ final class EngineDriver {
      * connections.
      */
     EngineDriver(
-            NodeContext context,
+            NodeEventLoopContext context,
             GossipNodeOptions options,
             Gossiper engine,
-            SocketSupervisor socket,
-            SeedResolver seeds,
+            SocketReopenSupervisor socket,
+            SeedDnsResolver seeds,
             RandomGenerator jitter,
-            @Nullable NodePersistence persistence,
-            @Nullable PeerPort livenessPort,
+            @Nullable NodeStateRecorder persistence,
+            @Nullable PeerTcpEndpoint livenessPort,
             Logger logger) {
         this.context = context;
         this.options = options;
         this.engine = engine;
         this.socket = socket;
         this.seeds = seeds;
-        this.rounds = new RoundScheduler(context, jitter, this::round, options.getGossipIntervalMillis());
-        this.peers = new ActivePeers(engine.config().self());
-        this.leaveAcks = new LeaveAcknowledgements(engine.config().self(), peers);
-        this.timers = new PendingTimers(context);
+        this.rounds = new GossipRoundScheduler(context, jitter, this::round, options.getGossipIntervalMillis());
+        this.peers = new PossiblyRunningPeerTracker(engine.config().self());
+        this.leaveAcks = new LeaveAcknowledgementTracker(engine.config().self(), peers);
+        this.timers = new CancellableTimerGroup(context);
         this.persistence = persistence;
         this.liveness = livenessPort == null
                 ? null
-                : new LivenessMonitor(
+                : new TcpConnectionCrashDetector(
                         engine.config().self(), livenessPort, context, System::nanoTime, jitter, new LivenessActions());
         this.logger = logger;
         this.rateLimitedLog = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
-        this.listeners = new NodeListeners(rateLimitedLog);
-        this.log = new ClusterLog(Loggers.of(ClusterLog.class), engine.config().self(), System::nanoTime);
+        this.listeners = new ApplicationListenerDispatcher(rateLimitedLog);
+        this.log = new NodeActivityLogger(
+                LoggerProvider.of(NodeActivityLogger.class), engine.config().self(), System::nanoTime);
     }
 
     void begin() {
@@ -201,7 +203,7 @@ final class EngineDriver {
     }
 
     /** Carries out the requests of the liveness monitor. */
-    private final class LivenessActions implements LivenessMonitor.Node {
+    private final class LivenessActions implements TcpConnectionCrashDetector.Node {
         @Override
         public void sendSyn(GossipAddress member) {
             handle(new Input.GossipRequested(member));
@@ -317,7 +319,7 @@ final class EngineDriver {
         } else if (effect instanceof Effect.CatchUpSuggested) {
             listeners.catchUpSuggested();
         } else if (effect instanceof Effect.Refused refused) {
-            rateLimitedLog.log(Level.WARNING, refused.malformed().error(), () -> ClusterLog.text(refused));
+            rateLimitedLog.log(Level.WARNING, refused.malformed().error(), () -> NodeActivityLogger.text(refused));
         } else if (effect instanceof Effect.Notice notice) {
             logger.log(Level.WARNING, ErrorText.oneLine(notice.text()));
             listeners.noticed(notice);
@@ -408,7 +410,7 @@ final class EngineDriver {
         return options.getDeadNodeGraceMillis() / options.getGossipIntervalMillis();
     }
 
-    NodeListeners listeners() {
+    ApplicationListenerDispatcher listeners() {
         return listeners;
     }
 

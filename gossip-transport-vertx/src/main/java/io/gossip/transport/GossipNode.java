@@ -14,18 +14,18 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.Handover;
-import io.gossip.transport.internal.address.HostEnvironment;
+import io.gossip.transport.internal.address.AddressSelectionContext;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.peer.PeerChannel;
-import io.gossip.transport.internal.peer.PeerChannelFacade;
-import io.gossip.transport.internal.peer.PeerPort;
-import io.gossip.transport.internal.peer.PeerStreams;
-import io.gossip.transport.internal.persistence.NodePersistence;
-import io.gossip.transport.internal.vertx.CallbackDispatcher;
-import io.gossip.transport.internal.vertx.EventDelivery;
-import io.gossip.transport.internal.vertx.NodeContext;
-import io.gossip.transport.internal.vertx.NodeInvoker;
-import io.gossip.transport.internal.vertx.VertxVersion;
+import io.gossip.transport.internal.peer.BestEffortPeerChannel;
+import io.gossip.transport.internal.peer.DeprecatedMailFactory;
+import io.gossip.transport.internal.peer.PeerStreamConnector;
+import io.gossip.transport.internal.peer.PeerTcpEndpoint;
+import io.gossip.transport.internal.persistence.NodeStateRecorder;
+import io.gossip.transport.internal.vertx.CallbackThreadDispatcher;
+import io.gossip.transport.internal.vertx.CancellableSubscriptionExecutor;
+import io.gossip.transport.internal.vertx.MinimumVertxVersionCheck;
+import io.gossip.transport.internal.vertx.NodeContextInvoker;
+import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.lifeline.Mail;
 import io.gossip.transport.store.MemberStore;
 import io.gossip.transport.store.StoreHealth;
@@ -64,30 +64,30 @@ public final class GossipNode {
         NodeInternals.install(new InternalsProvider());
     }
 
-    private final NodeContext context;
+    private final NodeEventLoopContext context;
     private final NodeIdentity self;
-    private final SocketSupervisor socket;
-    private final @Nullable NodePersistence persistence;
+    private final SocketReopenSupervisor socket;
+    private final @Nullable NodeStateRecorder persistence;
     private final EngineDriver driver;
-    private final @Nullable PeerPort port;
-    private final NodeInvoker invoker;
+    private final @Nullable PeerTcpEndpoint port;
+    private final NodeContextInvoker invoker;
     private final Handover handover;
     private final NodeInternals internals = new Internals();
 
     GossipNode(
-            NodeContext context,
+            NodeEventLoopContext context,
             NodeIdentity self,
-            SocketSupervisor socket,
-            @Nullable NodePersistence persistence,
+            SocketReopenSupervisor socket,
+            @Nullable NodeStateRecorder persistence,
             EngineDriver driver,
-            @Nullable PeerPort port) {
+            @Nullable PeerTcpEndpoint port) {
         this.context = context;
         this.self = self;
         this.socket = socket;
         this.persistence = persistence;
         this.driver = driver;
         this.port = port;
-        invoker = new NodeInvoker(context, driver::isRunning, driver.ended());
+        invoker = new NodeContextInvoker(context, driver::isRunning, driver.ended());
         handover = new Handover(driver.ended());
     }
 
@@ -132,9 +132,14 @@ public final class GossipNode {
             Function<NodeIdentity, Map<String, String>> initialKeyValues,
             Transport transport,
             @Nullable MemberStore store) {
-        VertxVersion.require();
+        MinimumVertxVersionCheck.require();
         return NodeStarter.on(
-                vertx, new GossipNodeOptions(options), initialKeyValues, transport, store, HostEnvironment.NONE);
+                vertx,
+                new GossipNodeOptions(options),
+                initialKeyValues,
+                transport,
+                store,
+                AddressSelectionContext.NONE);
     }
 
     /** Starts a node over UDP without initial keys. See {@link #start(Vertx, GossipNodeOptions, Map, Transport)}. */
@@ -324,7 +329,7 @@ public final class GossipNode {
     }
 
     private Future<Subscription> observeOnCaller(Handler<ClusterSnapshot> first, Handler<List<ClusterEvent>> changes) {
-        EventDelivery delivery = new EventDelivery(callbacks());
+        CancellableSubscriptionExecutor delivery = new CancellableSubscriptionExecutor(callbacks());
         Promise<Void> begun = Promise.promise();
         Handler<ClusterSnapshot> begin = snapshot -> delivery.execute(() -> {
             try {
@@ -353,7 +358,7 @@ public final class GossipNode {
      * @return the subscription, once the listener is registered for all later changes
      */
     public Future<Subscription> subscribe(String prefix, PrefixListeners.KeyListener listener) {
-        EventDelivery delivery = new EventDelivery(callbacks());
+        CancellableSubscriptionExecutor delivery = new CancellableSubscriptionExecutor(callbacks());
         return context.call(() -> {
             PrefixListeners.Registration registration = driver.listeners()
                     .subscribe(
@@ -421,7 +426,7 @@ public final class GossipNode {
         return this;
     }
 
-    private CallbackDispatcher callbacks() {
+    private CallbackThreadDispatcher callbacks() {
         return context.callbacks();
     }
 
@@ -433,7 +438,7 @@ public final class GossipNode {
      * @return the subscription; cancel it to remove the observer
      */
     public Subscription observeRounds(Handler<Duration> observer) {
-        EventDelivery delivery = new EventDelivery(callbacks());
+        CancellableSubscriptionExecutor delivery = new CancellableSubscriptionExecutor(callbacks());
         Runnable remove =
                 driver.listeners().observeRounds(duration -> delivery.execute(() -> observer.handle(duration)));
         return subscriptionOf(() -> {
@@ -461,7 +466,7 @@ public final class GossipNode {
      */
     @Deprecated(since = "0.3.0")
     public Future<Mail> openMail(Mail.Reader reader) {
-        return internals.openChannel(reader::received).map(channel -> PeerChannelFacade.wrap(channel, Mail.class));
+        return internals.openChannel(reader::received).map(channel -> DeprecatedMailFactory.wrap(channel, Mail.class));
     }
 
     /**
@@ -531,12 +536,12 @@ public final class GossipNode {
 
     private final class Internals extends NodeInternals {
         @Override
-        public CallbackDispatcher callbacks() {
+        public CallbackThreadDispatcher callbacks() {
             return context.callbacks();
         }
 
         @Override
-        public Future<PeerChannel> openChannel(PeerChannel.Receiver receiver) {
+        public Future<BestEffortPeerChannel> openChannel(BestEffortPeerChannel.Receiver receiver) {
             return invoker.whileRunning(() -> port == null
                     ? Future.failedFuture(
                             new IllegalStateException(
@@ -545,7 +550,7 @@ public final class GossipNode {
         }
 
         @Override
-        public Future<Optional<PeerStreams>> openStreams(PeerStreams.Acceptor acceptor) {
+        public Future<Optional<PeerStreamConnector>> openStreams(PeerStreamConnector.Acceptor acceptor) {
             return invoker.whileRunning(
                     () -> Future.succeededFuture(Optional.ofNullable(port).map(open -> open.openStreams(acceptor))));
         }
@@ -574,7 +579,8 @@ public final class GossipNode {
         }
 
         @Override
-        public Future<GossipNode> startEmbedded(Vertx vertx, GossipNodeOptions options, HostEnvironment environment) {
+        public Future<GossipNode> startEmbedded(
+                Vertx vertx, GossipNodeOptions options, AddressSelectionContext environment) {
             return NodeStarter.on(
                     vertx,
                     new GossipNodeOptions(options),

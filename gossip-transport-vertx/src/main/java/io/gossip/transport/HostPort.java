@@ -2,7 +2,7 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.internal.dns.HostName;
+import io.gossip.transport.internal.dns.IdnHostNameConverter;
 import io.gossip.transport.option.OptionException;
 import java.util.Locale;
 import java.util.Optional;
@@ -88,7 +88,7 @@ public record HostPort(String host, int port) {
 
     private static String name(String setting, String text, String host) {
         try {
-            return HostName.toAscii(host);
+            return IdnHostNameConverter.toAscii(host);
         } catch (IllegalArgumentException e) {
             throw invalid(setting, ": " + e.getMessage(), text);
         }

@@ -2,9 +2,9 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.internal.udp.EventLoopBuffers;
 import io.gossip.transport.internal.udp.EventLoopReceiveAllocator;
-import io.gossip.transport.internal.vertx.NettyContext;
+import io.gossip.transport.internal.udp.SharedEventLoopUdpBuffers;
+import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -34,19 +34,20 @@ import org.jspecify.annotations.Nullable;
  * protocol. That socket also closes its channel silently after an exception.
  */
 final class NettyUdpSocket extends AbstractGossipSocket {
-    private final NettyContext context;
+    private final NettyChannelContextBridge context;
     private final DatagramChannel channel;
     private final Closeable closeHook = this::closeBecauseOfOwner;
     private GossipAddress localAddress;
 
-    private NettyUdpSocket(NettyContext context, DatagramChannel channel, GossipAddress listenAddress) {
+    private NettyUdpSocket(NettyChannelContextBridge context, DatagramChannel channel, GossipAddress listenAddress) {
         this.context = context;
         this.channel = channel;
         this.localAddress = listenAddress;
     }
 
     /** Opens a socket. Must be called on the event loop of the context. */
-    static Future<GossipSocket> open(NettyContext context, GossipAddress listenAddress, int receiveBufferBytes) {
+    static Future<GossipSocket> open(
+            NettyChannelContextBridge context, GossipAddress listenAddress, int receiveBufferBytes) {
         DatagramChannel channel = context.newDatagramChannel(listenAddress.isIpv6());
         try {
             configure(channel, receiveBufferBytes);
@@ -60,7 +61,10 @@ final class NettyUdpSocket extends AbstractGossipSocket {
 
     /** Registers and binds a new channel, and closes it if that fails. */
     static Future<NettyUdpSocket> open(
-            NettyContext context, DatagramChannel channel, GossipAddress listenAddress, ByteBufAllocator allocator) {
+            NettyChannelContextBridge context,
+            DatagramChannel channel,
+            GossipAddress listenAddress,
+            ByteBufAllocator allocator) {
         NettyUdpSocket socket = new NettyUdpSocket(context, channel, listenAddress);
         channel.pipeline().addLast(socket.new Inbound());
         Promise<NettyUdpSocket> opened = context.promise();
@@ -92,8 +96,8 @@ final class NettyUdpSocket extends AbstractGossipSocket {
 
     private void bound(ByteBufAllocator allocator, Promise<NettyUdpSocket> opened) {
         try {
-            EventLoopBuffers.acquire(allocator);
-            channel.closeFuture().addListener(closed -> EventLoopBuffers.release());
+            SharedEventLoopUdpBuffers.acquire(allocator);
+            channel.closeFuture().addListener(closed -> SharedEventLoopUdpBuffers.release());
             localAddress =
                     GossipAddress.of(localAddress.ip(), channel.localAddress().getPort());
             context.addCloseHook(closeHook);
@@ -117,7 +121,8 @@ final class NettyUdpSocket extends AbstractGossipSocket {
     @Override
     Future<Void> doSend(byte[] datagram, GossipAddress target) {
         InetSocketAddress recipient = socketAddress(target); // may throw, so it comes before the buffer is taken
-        ChannelFuture written = channel.writeAndFlush(new DatagramPacket(EventLoopBuffers.toSend(datagram), recipient));
+        ChannelFuture written =
+                channel.writeAndFlush(new DatagramPacket(SharedEventLoopUdpBuffers.toSend(datagram), recipient));
         return written.isSuccess() ? context.succeededFuture() : awaitWrite(written);
     }
 

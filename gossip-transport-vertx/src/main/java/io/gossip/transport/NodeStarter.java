@@ -8,22 +8,24 @@ import io.gossip.core.engine.Step;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.Compression;
-import io.gossip.transport.internal.address.HostEnvironment;
+import io.gossip.transport.internal.address.AddressSelectionContext;
 import io.gossip.transport.internal.address.NodeIdGenerator;
 import io.gossip.transport.internal.address.StartupAddresses;
-import io.gossip.transport.internal.address.SystemNetworkRoutes;
+import io.gossip.transport.internal.address.SystemRoutingTable;
 import io.gossip.transport.internal.dns.HostResolver;
-import io.gossip.transport.internal.dns.RetryingResolver;
-import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.dns.RetryingHostResolver;
+import io.gossip.transport.internal.logging.LoggerProvider;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.peer.PeerPort;
-import io.gossip.transport.internal.persistence.NodePersistence;
-import io.gossip.transport.internal.persistence.PersistedPeers;
-import io.gossip.transport.internal.persistence.RestorePlan;
-import io.gossip.transport.internal.persistence.StoreWriter;
+import io.gossip.transport.internal.peer.PeerTcpEndpoint;
+import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
+import io.gossip.transport.internal.persistence.KeyRestorePlan;
+import io.gossip.transport.internal.persistence.NodeStateRecorder;
+import io.gossip.transport.internal.persistence.RejoinPeerTracker;
 import io.gossip.transport.internal.security.IdentityKeyFile;
-import io.gossip.transport.internal.security.KeyringManager;
-import io.gossip.transport.internal.vertx.NodeContext;
+import io.gossip.transport.internal.security.SharedSecretManager;
+import io.gossip.transport.internal.seeds.SeedDnsResolver;
+import io.gossip.transport.internal.seeds.SeedSourcePoller;
+import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.option.OptionException;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberStore;
@@ -52,42 +54,42 @@ import org.jspecify.annotations.Nullable;
 final class NodeStarter {
     private static final long MAX_GENERATION = -1; // unsigned
 
-    private final NodeContext context;
+    private final NodeEventLoopContext context;
     private final GossipNodeOptions options;
     private final Function<NodeIdentity, Map<String, String>> initialKeyValues;
     private Transport transport;
-    private final @Nullable StoreWriter writer;
+    private final @Nullable GroupCommitStoreWriter writer;
     private final InstantSource clock;
     private final HostResolver resolver;
-    private final HostEnvironment environment;
+    private final AddressSelectionContext environment;
     private final @Nullable SeedSourcePoller seedPoller;
-    private final AddressSelector addresses;
-    private final Logger logger = Loggers.of(GossipNode.class);
+    private final BindAndAdvertiseAddressSelector addresses;
+    private final Logger logger = LoggerProvider.of(GossipNode.class);
     private MemberMemory persisted = MemberMemory.NOTHING;
-    private @Nullable KeyringManager keyring;
+    private @Nullable SharedSecretManager keyring;
     private @Nullable KeyPair identityKey;
 
     /** Creates a starter that owns the options and fills in generated values. Without a store, nothing is persisted. */
     NodeStarter(
-            NodeContext context,
+            NodeEventLoopContext context,
             GossipNodeOptions options,
             Function<NodeIdentity, Map<String, String>> initialKeyValues,
             Transport transport,
             @Nullable MemberStore store,
             InstantSource clock,
-            AddressSelector.Network network,
-            HostEnvironment environment,
-            StoreWriter.Limits storeLimits) {
+            BindAndAdvertiseAddressSelector.Network network,
+            AddressSelectionContext environment,
+            GroupCommitStoreWriter.Limits storeLimits) {
         this.context = context;
         this.options = options;
         this.initialKeyValues = initialKeyValues;
         this.transport = transport;
-        this.writer = store == null ? null : new StoreWriter(context, store, logger, storeLimits);
+        this.writer = store == null ? null : new GroupCommitStoreWriter(context, store, logger, storeLimits);
         this.clock = clock;
         this.resolver = network.resolver();
         this.environment = environment;
         this.seedPoller = SeedSourcePoller.of(options.getSeedSource(), context, logger);
-        this.addresses = new AddressSelector(context, options, environment, network, seedPoller);
+        this.addresses = new BindAndAdvertiseAddressSelector(context, options, environment, network, seedPoller);
     }
 
     /** Starts a node with the clock, the name resolver and the routes of the system. */
@@ -97,8 +99,8 @@ final class NodeStarter {
             Function<NodeIdentity, Map<String, String>> initialKeyValues,
             Transport transport,
             @Nullable MemberStore store,
-            HostEnvironment environment) {
-        NodeContext context = NodeContext.create(vertx);
+            AddressSelectionContext environment) {
+        NodeEventLoopContext context = NodeEventLoopContext.create(vertx);
         NodeStarter start = new NodeStarter(
                 context,
                 options,
@@ -106,15 +108,15 @@ final class NodeStarter {
                 transport,
                 store,
                 InstantSource.system(),
-                new AddressSelector.Network(HostResolver.system(context), new SystemNetworkRoutes()),
+                new BindAndAdvertiseAddressSelector.Network(HostResolver.system(context), new SystemRoutingTable()),
                 environment,
-                StoreWriter.Limits.forHeap(Runtime.getRuntime().maxMemory()));
+                GroupCommitStoreWriter.Limits.forHeap(Runtime.getRuntime().maxMemory()));
         return context.call(start::run);
     }
 
     Future<GossipNode> run() {
         Compression.requireAvailable();
-        AddressSelector.check(options);
+        BindAndAdvertiseAddressSelector.check(options);
         options.checkPlaintextPolicy();
         String keyFile = options.getIdentityKey();
         return keyFile == null
@@ -131,7 +133,8 @@ final class NodeStarter {
         String secretFile = options.getSecretFile();
         return secretFile == null
                 ? openStore()
-                : KeyringManager.open(context, options, secretFile, transport, logger, KeyringManager.POLL_MILLIS)
+                : SharedSecretManager.open(
+                                context, options, secretFile, transport, logger, SharedSecretManager.POLL_MILLIS)
                         .compose(opened -> {
                             keyring = opened;
                             transport = opened.transport();
@@ -140,7 +143,7 @@ final class NodeStarter {
     }
 
     private Future<GossipNode> openStore() {
-        StoreWriter opened = writer;
+        GroupCommitStoreWriter opened = writer;
         if (opened == null) {
             return open();
         }
@@ -164,7 +167,7 @@ final class NodeStarter {
     }
 
     private HostResolver retryingResolver(GossipAddress bound) {
-        return new RetryingResolver(resolver.preferring(bound), "advertiseAddress", context, logger);
+        return new RetryingHostResolver(resolver.preferring(bound), "advertiseAddress", context, logger);
     }
 
     private Future<GossipNode> assemble(GossipSocket socket, GossipAddress advertised) {
@@ -174,7 +177,7 @@ final class NodeStarter {
         SplittableRandom random = new SplittableRandom(randomSeed != null ? randomSeed : new SecureRandom().nextLong());
         NodeIdentity self = identity(advertised, random);
         Map<String, String> configured = initialKeyValues.apply(self);
-        RestorePlan restorePlan = RestorePlan.of(
+        KeyRestorePlan restorePlan = KeyRestorePlan.of(
                 persisted,
                 self,
                 options.getClusterId(),
@@ -192,11 +195,11 @@ final class NodeStarter {
             return begin(socket, engine, random, null);
         }
         restorePlan.records().forEach(writer::add);
-        writer.keys(() -> NodePersistence.keys(engine, self, clock.instant()));
-        PersistedPeers peers = new PersistedPeers(
+        writer.keys(() -> NodeStateRecorder.keys(engine, self, clock.instant()));
+        RejoinPeerTracker peers = new RejoinPeerTracker(
                 self, options.getFanout(), EngineDriver.gracePeriodRounds(options), persisted.peers());
-        NodePersistence memory =
-                new NodePersistence(engine.config(), clock, writer, peers, persisted.configured(), configured);
+        NodeStateRecorder memory =
+                new NodeStateRecorder(engine.config(), clock, writer, peers, persisted.configured(), configured);
         // The generation must be durable before it is announced, or a later run could use it again.
         return writer.begin().compose(stored -> begin(socket, engine, random, memory));
     }
@@ -216,7 +219,7 @@ final class NodeStarter {
     }
 
     private Future<GossipNode> begin(
-            GossipSocket opened, Gossiper engine, SplittableRandom random, @Nullable NodePersistence memory) {
+            GossipSocket opened, Gossiper engine, SplittableRandom random, @Nullable NodeStateRecorder memory) {
         return openPeerPort(engine.config().self(), opened.localAddress())
                 .compose(port -> Future.succeededFuture()
                         .map(ready -> begin(opened, engine, random, memory, port))
@@ -231,7 +234,7 @@ final class NodeStarter {
      * Opens the peer port, or yields null if the node needs none. If no free port can be bound, the node starts without
      * one. If a configured port cannot be bound, the start fails.
      */
-    private Future<@Nullable PeerPort> openPeerPort(NodeIdentity self, GossipAddress bound) {
+    private Future<@Nullable PeerTcpEndpoint> openPeerPort(NodeIdentity self, GossipAddress bound) {
         boolean isNeeded =
                 options.isLifeLine() || options.getExpectedMembers() != null || options.getMaxMapBytes() != null;
         if (!isNeeded || !transport.hasTcp()) {
@@ -239,15 +242,15 @@ final class NodeStarter {
         }
         int number = options.getPeerPort();
         GossipAddress address = GossipAddress.of(bound.ip(), number);
-        ConnectionSecurity security = KeyringManager.security(keyring);
+        ConnectionSecurity security = SharedSecretManager.security(keyring);
         return Future.succeededFuture()
-                .compose(begun -> PeerPort.open(context.vertx(), self, address, security))
+                .compose(begun -> PeerTcpEndpoint.open(context.vertx(), self, address, security))
                 // Applications often serve HTTP on the same port number as gossip, so that number is left free.
                 .compose(port -> number != 0 || port.number() != bound.port()
                         ? Future.succeededFuture(port)
-                        : PeerPort.open(context.vertx(), self, address, security)
+                        : PeerTcpEndpoint.open(context.vertx(), self, address, security)
                                 .onComplete(another -> port.close()))
-                .<@Nullable PeerPort>map(port -> port)
+                .<@Nullable PeerTcpEndpoint>map(port -> port)
                 .recover(failure -> {
                     String reason =
                             "cannot listen on TCP " + address + " (the peer port): " + ErrorText.oneLine(failure);
@@ -266,17 +269,18 @@ final class NodeStarter {
             GossipSocket opened,
             Gossiper engine,
             SplittableRandom random,
-            @Nullable NodePersistence memory,
-            @Nullable PeerPort port) {
-        SocketSupervisor socket = new SocketSupervisor(transport, keyring, opened, context.vertx(), context, logger);
-        SeedResolver seeds = new SeedResolver(
+            @Nullable NodeStateRecorder memory,
+            @Nullable PeerTcpEndpoint port) {
+        SocketReopenSupervisor socket =
+                new SocketReopenSupervisor(transport, keyring, opened, context.vertx(), context, logger);
+        SeedDnsResolver seeds = new SeedDnsResolver(
                 options.getSeedNodes(),
                 seedPoller,
                 resolver.reachableFrom(socket.address()),
                 context,
                 logger,
                 options.getSeedRefreshMillis());
-        PeerPort livenessPort = options.isLifeLine() ? port : null;
+        PeerTcpEndpoint livenessPort = options.isLifeLine() ? port : null;
         EngineDriver driver =
                 new EngineDriver(context, options, engine, socket, seeds, random.split(), memory, livenessPort, logger);
         if (port != null) {
@@ -310,7 +314,7 @@ final class NodeStarter {
         return node;
     }
 
-    private StartupAddresses report(NodeIdentity self, GossipAddress listen, @Nullable PeerPort port) {
+    private StartupAddresses report(NodeIdentity self, GossipAddress listen, @Nullable PeerTcpEndpoint port) {
         List<String> seeds = new ArrayList<>(options.getSeedNodes());
         if (seedPoller != null) {
             seeds.add("from a seed source");

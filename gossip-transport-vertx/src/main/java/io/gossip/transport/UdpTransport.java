@@ -3,9 +3,9 @@ package io.gossip.transport;
 
 import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.internal.logging.Loggers;
-import io.gossip.transport.internal.udp.EventLoopBuffers;
-import io.gossip.transport.internal.vertx.NettyContext;
+import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.udp.SharedEventLoopUdpBuffers;
+import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
@@ -22,12 +22,12 @@ import java.net.BindException;
  * <p><b>Threads:</b> immutable.
  */
 public final class UdpTransport implements Transport {
-    private static final Logger LOG = Loggers.of(UdpTransport.class);
+    private static final Logger LOG = LoggerProvider.of(UdpTransport.class);
 
     /** The default size of the receive buffer: 1 MiB. */
     public static final int DEFAULT_RECEIVE_BUFFER_BYTES = 1024 * 1024;
 
-    static final int MAX_DATAGRAM_BYTES = EventLoopBuffers.MAX_DATAGRAM_BYTES;
+    static final int MAX_DATAGRAM_BYTES = SharedEventLoopUdpBuffers.MAX_DATAGRAM_BYTES;
 
     private final int receiveBufferBytes;
     private final boolean plainSocket;
@@ -98,7 +98,8 @@ public final class UdpTransport implements Transport {
         return Future.succeededFuture()
                 .compose(begun -> plain
                         ? VertxUdpSocket.open(vertx, listenAddress, receiveBufferBytes)
-                        : NettyUdpSocket.open(NettyContext.current(vertx), listenAddress, receiveBufferBytes));
+                        : NettyUdpSocket.open(
+                                NettyChannelContextBridge.current(vertx), listenAddress, receiveBufferBytes));
     }
 
     private static BindException named(GossipAddress listenAddress, Throwable failure) {

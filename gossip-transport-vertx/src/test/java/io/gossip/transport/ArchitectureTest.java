@@ -31,6 +31,7 @@ class ArchitectureTest {
             "internal.logging",
             "internal.settings",
             "internal.dns",
+            "internal.seeds",
             "internal.address",
             "internal.udp",
             "internal.event",
@@ -44,6 +45,8 @@ class ArchitectureTest {
 
     /** The only types of the root package that a layer may use: the API that it implements or gives access to. */
     private static final Map<String, Set<String>> ROOT_TYPES = Map.of(
+            "internal.seeds",
+            Set.of("HostPort", "SeedSource"),
             "internal.security",
             Set.of("Transport", "GossipSocket", "Forwarding", "Datagram", "PlainDatagrams", "GossipNodeOptions"),
             "internal.node",

@@ -2,8 +2,8 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.internal.security.DatagramEncryption;
 import io.gossip.transport.internal.security.EncryptedTransport;
+import io.gossip.transport.internal.security.ReplayProtectedDatagramEncryption;
 import io.gossip.transport.internal.security.SharedSecret;
 import java.security.SecureRandom;
 import java.util.List;
@@ -16,7 +16,7 @@ class EncryptedTransportTest extends TransportContract {
     Transport transport() {
         return new EncryptedTransport(
                 new UdpTransport(),
-                new DatagramEncryption("cluster", SECRETS, new SecureRandom()),
+                new ReplayProtectedDatagramEncryption("cluster", SECRETS, new SecureRandom()),
                 PlainDatagrams.REFUSE,
                 System.getLogger("seal"));
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
-import io.gossip.transport.internal.address.NetworkRoutes;
+import io.gossip.transport.internal.address.HostRoutingTable;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A machine with a loopback and the interfaces that a test adds. */
-final class FakeNetworkRoutes implements NetworkRoutes {
+final class FakeNetworkRoutes implements HostRoutingTable {
     private final Map<String, InetAddress> byPrefix = new LinkedHashMap<>(Map.of("127.", ip("127.0.0.1")));
     private final List<InetAddress> defaults = new ArrayList<>();
 

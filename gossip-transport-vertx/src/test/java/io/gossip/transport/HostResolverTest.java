@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.dns.HostResolver;
-import io.gossip.transport.internal.dns.RetryingResolver;
+import io.gossip.transport.internal.dns.RetryingHostResolver;
+import io.gossip.transport.internal.logging.RecordingLogger;
+import io.gossip.transport.internal.timer.ManualTimers;
 import io.vertx.core.Future;
 import java.net.UnknownHostException;
 import java.util.ArrayDeque;
@@ -78,7 +80,7 @@ class HostResolverTest {
     }
 
     private HostResolver retrying(HostResolver resolver) {
-        return new RetryingResolver(resolver, "advertiseAddress", timers, logger);
+        return new RetryingHostResolver(resolver, "advertiseAddress", timers, logger);
     }
 
     private static Future<List<byte[]>> unknown(String host) {

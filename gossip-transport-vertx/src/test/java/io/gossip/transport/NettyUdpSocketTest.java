@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.internal.udp.EventLoopBuffers;
-import io.gossip.transport.internal.vertx.NettyContext;
+import io.gossip.transport.internal.udp.SharedEventLoopUdpBuffers;
+import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -87,14 +87,14 @@ class NettyUdpSocketTest {
 
         // Returns the shared send buffer, already released, which still holds the last datagram.
         private static ByteBuf outgoing() {
-            ByteBuf buffer = EventLoopBuffers.toSend(new byte[0]);
+            ByteBuf buffer = SharedEventLoopUdpBuffers.toSend(new byte[0]);
             buffer.release();
             return buffer;
         }
 
         // Returns the shared receive buffer, already released, which still holds the last datagram.
         private static ByteBuf incoming() {
-            ByteBuf buffer = EventLoopBuffers.toReceive(UnpooledByteBufAllocator.DEFAULT);
+            ByteBuf buffer = SharedEventLoopUdpBuffers.toReceive(UnpooledByteBufAllocator.DEFAULT);
             buffer.release();
             return buffer;
         }
@@ -125,7 +125,8 @@ class NettyUdpSocketTest {
             DatagramChannel channel = new NioDatagramChannel();
             Future<NettyUdpSocket> opening = Waiting.onContext(
                     vertx,
-                    () -> NettyUdpSocket.open(NettyContext.current(vertx), channel, ANY_PORT, new LimitedAllocator(1)));
+                    () -> NettyUdpSocket.open(
+                            NettyChannelContextBridge.current(vertx), channel, ANY_PORT, new LimitedAllocator(1)));
             assertThat(Waiting.failure(opening)).isInstanceOf(OutOfMemoryError.class);
             assertThat(channel.isOpen()).isFalse();
         } finally {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.internal.address.HostEnvironment;
+import io.gossip.transport.internal.address.AddressSelectionContext;
 import io.gossip.transport.internal.dns.HostResolver;
-import io.gossip.transport.internal.persistence.StoreWriter;
-import io.gossip.transport.internal.vertx.NodeContext;
+import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
+import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.vertx.core.Future;
 import java.net.UnknownHostException;
 import java.time.InstantSource;
@@ -49,7 +49,7 @@ class NodeStarterTest {
     }
 
     private Future<GossipNode> start(GossipNodeOptions options, HostResolver resolver) {
-        NodeContext context = NodeContext.create(fixture.vertx);
+        NodeEventLoopContext context = NodeEventLoopContext.create(fixture.vertx);
         NodeStarter start = new NodeStarter(
                 context,
                 options,
@@ -57,9 +57,9 @@ class NodeStarterTest {
                 new UdpTransport(),
                 null,
                 InstantSource.system(),
-                new AddressSelector.Network(resolver, routes),
-                HostEnvironment.NONE,
-                StoreWriter.Limits.forHeap(Long.MAX_VALUE));
+                new BindAndAdvertiseAddressSelector.Network(resolver, routes),
+                AddressSelectionContext.NONE,
+                GroupCommitStoreWriter.Limits.forHeap(Long.MAX_VALUE));
         return context.call(start::run);
     }
 }

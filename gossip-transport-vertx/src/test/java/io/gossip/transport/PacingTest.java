@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.address.NodeIdGenerator;
 import io.gossip.transport.internal.logging.RateLimitedLog;
-import io.gossip.transport.internal.timer.RoundScheduler;
+import io.gossip.transport.internal.logging.RecordingLogger;
+import io.gossip.transport.internal.timer.GossipRoundScheduler;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.Set;
@@ -21,33 +22,35 @@ class PacingTest {
 
     @Test
     void putsRoundsOneIntervalApartHoweverLongTheyTake() {
-        assertThat(RoundScheduler.nextDueNanos(100, 100 + INTERVAL / 3, INTERVAL, 0.5))
+        assertThat(GossipRoundScheduler.nextDueNanos(100, 100 + INTERVAL / 3, INTERVAL, 0.5))
                 .isEqualTo(100 + INTERVAL);
     }
 
     @Test
     void aChangedIntervalCountsFromTheLastRound() {
         long now = 100 + INTERVAL / 2;
-        assertThat(RoundScheduler.changedDueNanos(100, now, INTERVAL, 0.5)).isEqualTo(100 + INTERVAL);
-        assertThat(RoundScheduler.changedDueNanos(100, now, INTERVAL / 4, 0.5)).isEqualTo(now);
+        assertThat(GossipRoundScheduler.changedDueNanos(100, now, INTERVAL, 0.5))
+                .isEqualTo(100 + INTERVAL);
+        assertThat(GossipRoundScheduler.changedDueNanos(100, now, INTERVAL / 4, 0.5))
+                .isEqualTo(now);
     }
 
     @Test
     void skipsTheRoundsMissedInAStall() {
         long now = 100 + 7 * INTERVAL / 2;
-        assertThat(RoundScheduler.nextDueNanos(100, now, INTERVAL, 0.5)).isEqualTo(now + INTERVAL);
+        assertThat(GossipRoundScheduler.nextDueNanos(100, now, INTERVAL, 0.5)).isEqualTo(now + INTERVAL);
     }
 
     @Test
     void variesTheIntervalByAtMostATenthAroundItsMean() {
-        assertThat(RoundScheduler.nextDueNanos(0, 0, INTERVAL, 0)).isEqualTo(950_000_000);
-        assertThat(RoundScheduler.nextDueNanos(0, 0, INTERVAL, 1)).isEqualTo(1_050_000_000);
+        assertThat(GossipRoundScheduler.nextDueNanos(0, 0, INTERVAL, 0)).isEqualTo(950_000_000);
+        assertThat(GossipRoundScheduler.nextDueNanos(0, 0, INTERVAL, 1)).isEqualTo(1_050_000_000);
     }
 
     @Test
     void survivesTheWrapOfTheNanosecondClock() {
         long due = Long.MAX_VALUE - INTERVAL / 2;
-        assertThat(RoundScheduler.nextDueNanos(due, due + 5, INTERVAL, 0.5) - due)
+        assertThat(GossipRoundScheduler.nextDueNanos(due, due + 5, INTERVAL, 0.5) - due)
                 .isEqualTo(INTERVAL);
     }
 
@@ -90,10 +93,10 @@ class PacingTest {
         RandomGenerator random = new SplittableRandom(7);
         Set<Long> gaps = new HashSet<>();
         Set<Long> moments = new HashSet<>();
-        RoundScheduler.Schedule turn = new RoundScheduler.Schedule(0, 0, 0);
+        GossipRoundScheduler.Schedule turn = new GossipRoundScheduler.Schedule(0, 0, 0);
         for (int round = 0; round < 10_000; round++) {
-            RoundScheduler.Schedule next =
-                    RoundScheduler.Schedule.after(turn.dueNanos(), turn.runNanos(), INTERVAL, random.nextDouble());
+            GossipRoundScheduler.Schedule next = GossipRoundScheduler.Schedule.after(
+                    turn.dueNanos(), turn.runNanos(), INTERVAL, random.nextDouble());
             gaps.add(next.runNanos() - turn.runNanos());
             moments.add(next.runNanos() % INTERVAL);
             turn = next;
@@ -104,20 +107,21 @@ class PacingTest {
 
     @Test
     void aChangedIntervalCountsFromARoundThatRanEarlyAndNotFromItsDueTime() {
-        assertThat(RoundScheduler.Schedule.after(40_000_000, 100, INTERVAL, 0.5).lastNanos())
+        assertThat(GossipRoundScheduler.Schedule.after(40_000_000, 100, INTERVAL, 0.5)
+                        .lastNanos())
                 .isEqualTo(100);
-        assertThat(RoundScheduler.Schedule.after(-40_000_000, 100, INTERVAL, 0.5)
+        assertThat(GossipRoundScheduler.Schedule.after(-40_000_000, 100, INTERVAL, 0.5)
                         .lastNanos())
                 .isEqualTo(-40_000_000);
     }
 
     @Test
     void roundsRunInTenSlotsPerInterval() {
-        assertThat(RoundScheduler.nearestSlot(7 * INTERVAL + 49_000_000, INTERVAL))
+        assertThat(GossipRoundScheduler.nearestSlot(7 * INTERVAL + 49_000_000, INTERVAL))
                 .isEqualTo(7 * INTERVAL);
-        assertThat(RoundScheduler.nearestSlot(51_000_000, INTERVAL)).isEqualTo(100_000_000);
-        assertThat(RoundScheduler.nearestSlot(-51_000_000, INTERVAL)).isEqualTo(-100_000_000);
-        assertThat(RoundScheduler.nearestSlot(Long.MAX_VALUE, INTERVAL) - Long.MAX_VALUE)
+        assertThat(GossipRoundScheduler.nearestSlot(51_000_000, INTERVAL)).isEqualTo(100_000_000);
+        assertThat(GossipRoundScheduler.nearestSlot(-51_000_000, INTERVAL)).isEqualTo(-100_000_000);
+        assertThat(GossipRoundScheduler.nearestSlot(Long.MAX_VALUE, INTERVAL) - Long.MAX_VALUE)
                 .isBetween(-50_000_000L, 50_000_000L);
     }
 }

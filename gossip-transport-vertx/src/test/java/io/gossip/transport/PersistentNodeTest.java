@@ -9,10 +9,10 @@ import io.gossip.core.engine.WriteResult;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.internal.address.HostEnvironment;
+import io.gossip.transport.internal.address.AddressSelectionContext;
 import io.gossip.transport.internal.dns.HostResolver;
-import io.gossip.transport.internal.persistence.StoreWriter;
-import io.gossip.transport.internal.vertx.NodeContext;
+import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
+import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.NotStoredException;
 import io.gossip.transport.store.StoreHealth;
@@ -35,7 +35,7 @@ class PersistentNodeTest {
     private final InMemoryNetwork network = new InMemoryNetwork(TestRandom.create());
     private final NodeFixture fixture = new NodeFixture(network.transport(), GossipAddress.parse("127.0.0.1:0"));
     private final BlockingStore store = new BlockingStore();
-    private StoreWriter.Limits limits = StoreWriter.Limits.forHeap(Long.MAX_VALUE);
+    private GroupCommitStoreWriter.Limits limits = GroupCommitStoreWriter.Limits.forHeap(Long.MAX_VALUE);
 
     @AfterEach
     void close() {
@@ -253,21 +253,21 @@ class PersistentNodeTest {
 
     @Test
     void timesOutWhenOpeningTheStoreHangs() {
-        limits = new StoreWriter.Limits(1, 10_000, 5_000, 1 << 20);
+        limits = new GroupCommitStoreWriter.Limits(1, 10_000, 5_000, 1 << 20);
         store.blockOpen();
 
         assertThat(Waiting.failure(start(options(), NOW, Map.of())))
                 .hasMessageStartingWith("the held store has not responded for")
                 .hasMessageContaining("hangs");
 
-        limits = StoreWriter.Limits.forHeap(Long.MAX_VALUE);
+        limits = GroupCommitStoreWriter.Limits.forHeap(Long.MAX_VALUE);
         store.unblockOpen();
         awaitStart();
     }
 
     @Test
     void timesOutWhenStoringTheGenerationHangs() {
-        limits = new StoreWriter.Limits(1_000, 10_000, 5_000, 1 << 20);
+        limits = new GroupCommitStoreWriter.Limits(1_000, 10_000, 5_000, 1 << 20);
         store.blockAppends();
 
         // On a stalled machine, even opening the store may time out, so the start is retried.
@@ -280,7 +280,7 @@ class PersistentNodeTest {
                             store.isAppending && reason.contains("the held store has not responded for 1 s"));
                 }));
 
-        limits = StoreWriter.Limits.forHeap(Long.MAX_VALUE);
+        limits = GroupCommitStoreWriter.Limits.forHeap(Long.MAX_VALUE);
         store.unblockAppends();
         awaitStart();
     }
@@ -295,7 +295,7 @@ class PersistentNodeTest {
 
     @Test
     void losesNothingThatWasAcknowledgedWhenKeysComeAndGoWhileTheStoreHangs() {
-        limits = new StoreWriter.Limits(60_000, 1, 60_000, 20_000);
+        limits = new GroupCommitStoreWriter.Limits(60_000, 1, 60_000, 20_000);
         GossipNode node = start(NOW, Map.of("configured", "1"));
         await(node.withState(state -> state.set("acknowledged", "a")));
         await(node.withState(state -> state.set("deleted later", "x")));
@@ -340,7 +340,7 @@ class PersistentNodeTest {
 
     private Future<GossipNode> start(
             GossipNodeOptions options, Instant now, Map<String, String> configured, Transport transport) {
-        NodeContext context = NodeContext.create(fixture.vertx);
+        NodeEventLoopContext context = NodeEventLoopContext.create(fixture.vertx);
         NodeStarter start = new NodeStarter(
                 context,
                 options,
@@ -348,8 +348,8 @@ class PersistentNodeTest {
                 transport,
                 store,
                 InstantSource.fixed(now),
-                new AddressSelector.Network(HostResolver.system(context), new FakeNetworkRoutes()),
-                HostEnvironment.NONE,
+                new BindAndAdvertiseAddressSelector.Network(HostResolver.system(context), new FakeNetworkRoutes()),
+                AddressSelectionContext.NONE,
                 limits);
         return context.call(start::run);
     }

@@ -4,7 +4,7 @@ package io.gossip.web;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
-import io.gossip.eventbus.internal.lifecycle.Rollback;
+import io.gossip.eventbus.internal.lifecycle.ReconfigurationRollback;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.Transport;
@@ -153,7 +153,7 @@ public final class GossipServer {
             GossipWebOptions webOptions =
                     webOptions(copy).setAddressPrefix(web.options().getAddressPrefix());
             return web.reconfigure(webOptions)
-                    .compose(webResult -> Rollback.onFailure(
+                    .compose(webResult -> ReconfigurationRollback.onFailure(
                                     gossip.reconfigure(copy.getGossip()),
                                     () -> web.reconfigure(previous),
                                     "the web interface")

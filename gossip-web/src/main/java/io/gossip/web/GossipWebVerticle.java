@@ -2,10 +2,10 @@
 package io.gossip.web;
 
 import io.gossip.eventbus.GossipOptions;
-import io.gossip.eventbus.internal.lifecycle.PortClaim;
+import io.gossip.eventbus.internal.lifecycle.ExclusiveTcpPortClaim;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.Reconfiguration;
-import io.gossip.web.internal.openapi.NodeConstraints;
+import io.gossip.web.internal.openapi.WriteSchemaConstraints;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -37,17 +37,17 @@ public class GossipWebVerticle extends VerticleBase {
 
     private final @Nullable GossipWebOptions givenOptions;
     private final Promise<Void> termination = Promise.promise();
-    private volatile NodeConstraints constraints = NodeConstraints.of(new GossipOptions());
+    private volatile WriteSchemaConstraints constraints = WriteSchemaConstraints.of(new GossipOptions());
     private volatile int actualPort = -1;
     private @Nullable HttpServer server;
     private volatile @Nullable GossipWebOptions currentOptions; // replaced, never modified
-    private @Nullable HttpListener listener;
-    private @Nullable PortClaim claim;
+    private @Nullable WebHttpServer listener;
+    private @Nullable ExclusiveTcpPortClaim claim;
     private @Nullable MeterRegistry registry;
     private @Nullable Supplier<Future<JsonObject>> reloader;
     private Runnable afterLeave = () -> {};
     private Future<Reconfiguration> pendingChange = Future.succeededFuture(Reconfiguration.NOTHING);
-    private volatile @Nullable WebApi api;
+    private volatile @Nullable WebApiAssembler api;
 
     /** Creates a verticle that reads its options from the deployment configuration. */
     public GossipWebVerticle() {
@@ -85,7 +85,7 @@ public class GossipWebVerticle extends VerticleBase {
      * @throws IllegalArgumentException if the name of a service type is blank
      */
     public GossipWebVerticle nodeOptions(GossipOptions value) {
-        constraints = NodeConstraints.of(value);
+        constraints = WriteSchemaConstraints.of(value);
         if (currentOptions != null) {
             context.runOnContext(ignored -> {
                 Objects.requireNonNull(api).constraints(constraints);
@@ -138,16 +138,20 @@ public class GossipWebVerticle extends VerticleBase {
     public Future<?> start() {
         GossipWebOptions options = givenOptions != null ? givenOptions : new GossipWebOptions(config());
         HostPort address = new HostPort(options.getHost(), options.getPort());
-        PortClaim portClaim = PortClaim.of(vertx, address, "HTTP of '" + options.getAddressPrefix() + "'");
+        ExclusiveTcpPortClaim portClaim =
+                ExclusiveTcpPortClaim.of(vertx, address, "HTTP of '" + options.getAddressPrefix() + "'");
         return start(options).onFailure(failure -> portClaim.release()).onSuccess(started -> claim = portClaim);
     }
 
     private Future<?> start(GossipWebOptions options) {
-        WebApi webApi = new WebApi(
-                vertx, options, this::actualPort, new WebApi.Integration(constraints, registry, reloader, afterLeave));
+        WebApiAssembler webApi = new WebApiAssembler(
+                vertx,
+                options,
+                this::actualPort,
+                new WebApiAssembler.Integration(constraints, registry, reloader, afterLeave));
         api = webApi;
-        HttpListener listening =
-                new HttpListener(vertx, options, (request, status) -> webApi.count(request, Optional.empty(), status));
+        WebHttpServer listening =
+                new WebHttpServer(vertx, options, (request, status) -> webApi.count(request, Optional.empty(), status));
         listener = listening;
         return listening.listen(webApi.router(listening.connections())).compose(bound -> {
             server = bound;
@@ -166,7 +170,7 @@ public class GossipWebVerticle extends VerticleBase {
     @Override
     public Future<?> stop() {
         currentOptions = null;
-        WebApi webApi = api;
+        WebApiAssembler webApi = api;
         HttpServer bound = server;
         Future<Void> apiClosed = webApi == null ? Future.succeededFuture() : webApi.close();
         Future<Void> closed =
@@ -178,7 +182,7 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private void release() {
-        PortClaim portClaim = claim;
+        ExclusiveTcpPortClaim portClaim = claim;
         if (portClaim != null) {
             portClaim.release();
         }
@@ -195,7 +199,7 @@ public class GossipWebVerticle extends VerticleBase {
     public Future<Boolean> reloadTls() {
         Promise<Boolean> reloaded = Promise.promise();
         context.runOnContext(ignored -> {
-            HttpListener listening = listener;
+            WebHttpServer listening = listener;
             Future<Boolean> result = listening == null
                     ? Future.failedFuture(new IllegalStateException("the web interface has not started"))
                     : listening.reloadTls();
@@ -244,7 +248,7 @@ public class GossipWebVerticle extends VerticleBase {
                         throw new IllegalStateException("the web interface has stopped");
                     }
                     currentOptions = options;
-                    WebApi webApi = Objects.requireNonNull(api);
+                    WebApiAssembler webApi = Objects.requireNonNull(api);
                     webApi.reconfigure(options);
                     if (plan.changesTokens()) {
                         webApi.endStreams("the tokens have changed");
@@ -279,7 +283,7 @@ public class GossipWebVerticle extends VerticleBase {
 
     /** Returns the API implementation, or null before the verticle has started. */
     @Nullable
-    WebApi api() {
+    WebApiAssembler api() {
         return api;
     }
 }

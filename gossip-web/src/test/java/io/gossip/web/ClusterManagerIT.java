@@ -4,7 +4,7 @@ package io.gossip.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipClusterManager;
-import io.gossip.common.internal.keys.BusKeys;
+import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.ClusterView;
@@ -208,7 +208,8 @@ class ClusterManagerIT {
             // 0.2.
             WebFixture.await(observer.node()
                     .withState(access -> access.setReserved(
-                            BusKeys.NODE, Optional.of(BusKeys.write(new NodeInfo("127.0.0.1", 1, null))))));
+                            EventBusReservedKeys.NODE,
+                            Optional.of(EventBusReservedKeys.write(new NodeInfo("127.0.0.1", 1, null))))));
             WebFixture.await("the entry is in a gossip key", () -> hasMapKey(observer.node()));
 
             listen(vertx, member, sessions, exposed);

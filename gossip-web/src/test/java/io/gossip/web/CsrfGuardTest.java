@@ -6,7 +6,7 @@ import static io.gossip.web.FakeNode.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.MemberState;
-import io.gossip.web.internal.security.AllowedHosts;
+import io.gossip.web.internal.security.HostHeaderCheck;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.client.HttpRequest;
@@ -153,7 +153,7 @@ class CsrfGuardTest {
 
     @Test
     void acceptsTheConfiguredHost() {
-        AllowedHosts hosts = new AllowedHosts("Node-1.internal", Set.of("Gossip.Example"));
+        HostHeaderCheck hosts = new HostHeaderCheck("Node-1.internal", Set.of("Gossip.Example"));
 
         assertThat(hosts.contains("node-1.INTERNAL")).isTrue();
         assertThat(hosts.contains("gossip.example")).isTrue();

@@ -26,7 +26,7 @@ import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
 import io.gossip.eventbus.WriteReply;
-import io.gossip.eventbus.internal.inprocess.LocalMember;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.vertx.core.Future;
@@ -75,7 +75,7 @@ public final class FakeNode {
     private final List<MemberSnapshot> members = new CopyOnWriteArrayList<>();
     private final AtomicLong sequence = new AtomicLong();
     private volatile @Nullable Rejection rejection;
-    private volatile @Nullable LocalMember serving;
+    private volatile @Nullable InProcessMemberHandle serving;
     private volatile boolean skipped;
 
     public FakeNode(Vertx vertx) {
@@ -112,7 +112,7 @@ public final class FakeNode {
     }
 
     public Future<Void> serve() {
-        LocalMember member = LocalMember.claim(vertx, addresses);
+        InProcessMemberHandle member = InProcessMemberHandle.claim(vertx, addresses);
         member.setService((GossipService) Proxy.newProxyInstance(
                 FakeNode.class.getClassLoader(), new Class<?>[] {GossipService.class}, this::invoke));
         member.reset(picture());
@@ -130,7 +130,7 @@ public final class FakeNode {
         KeyChange change = new KeyChange(key, value, version, KeyChange.Kind.SET);
         KeysPublication publication =
                 new KeysPublication(sequence.incrementAndGet(), "c", SELF, false, version, 0, List.of(change));
-        LocalMember member = Objects.requireNonNull(serving);
+        InProcessMemberHandle member = Objects.requireNonNull(serving);
         if (skipped) {
             skipped = false;
             member.reset(picture());

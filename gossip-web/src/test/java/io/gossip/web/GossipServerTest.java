@@ -12,7 +12,7 @@ import io.gossip.eventbus.ServiceOffer;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
-import io.gossip.web.internal.monitoring.HttpAnnouncement;
+import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
@@ -300,7 +300,7 @@ class GossipServerTest {
     @Test
     void logsWhereHttpListens() {
         List<String> lines = new CopyOnWriteArrayList<>();
-        Logger logger = Logger.getLogger(HttpAnnouncement.class.getName());
+        Logger logger = Logger.getLogger(HttpAddressAdvertiser.class.getName());
         logger.setFilter(line -> lines.add(line.getMessage()));
         try {
             String address = "127.0.0.1:" + start("one", 7001).httpPort();

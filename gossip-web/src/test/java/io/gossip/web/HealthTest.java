@@ -9,7 +9,7 @@ import io.gossip.core.event.MemberState;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
-import io.gossip.web.internal.cluster.CachedQuery;
+import io.gossip.web.internal.cluster.CachedNodeQuery;
 import io.gossip.web.internal.monitoring.HealthResources;
 import io.gossip.web.internal.routing.AccessLevel;
 import io.gossip.web.internal.routing.ResourceRouter;
@@ -134,7 +134,8 @@ class HealthTest {
         AtomicLong nanos = new AtomicLong(-5);
         ResourceRouter resources = new ResourceRouter((context, needed) -> {});
         GossipService service = GossipService.create(web.vertx, GossipWebOptions.DEFAULT_ADDRESS_PREFIX);
-        CachedQuery<NodeStatus> statuses = new CachedQuery<>(service::status, Duration.ofMillis(100), nanos::get);
+        CachedNodeQuery<NodeStatus> statuses =
+                new CachedNodeQuery<>(service::status, Duration.ofMillis(100), nanos::get);
         new HealthResources(statuses, Duration.ofSeconds(5), nanos::get, AccessLevel.ANYONE).addTo(resources);
         Router router = Router.router(web.vertx);
         resources.addTo(router);

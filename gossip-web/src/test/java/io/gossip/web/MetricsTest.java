@@ -3,13 +3,13 @@ package io.gossip.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.web.internal.monitoring.MetricsResource;
+import io.gossip.web.internal.monitoring.PrometheusMetricsResource;
 import io.gossip.web.internal.routing.ResourceRouter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -143,7 +143,7 @@ class MetricsTest {
         GossipServer server = startCluster();
         ClusterManagerStatus status =
                 new ClusterManagerStatus(List.of(), List.of(), 0, 1, List.of(), List.of(), 0, Map.of());
-        NodeInternals.of(server.node()).attach(ClusterManagerMonitor.class, () -> status);
+        NodeInternals.of(server.node()).attach(ClusterManagerStatusSupplier.class, () -> status);
         WebFixture.await("the cluster manager's meters", () -> scrape(server).contains("gossip_maps_rejected_writes"));
         Set<String> scraped = namesIn(scrape(server));
         JsonObject dashboard = new JsonObject(Files.readString(DOCS.resolve("grafana-dashboard.json")));
@@ -172,7 +172,7 @@ class MetricsTest {
         CountDownLatch arrived = new CountDownLatch(scrapers);
         Gauge.builder("slow", () -> slowly(arrived, scrapes)).register(prometheus);
         ResourceRouter resources = new ResourceRouter((context, needed) -> {});
-        new MetricsResource(vertx, prometheus).addTo(resources);
+        new PrometheusMetricsResource(vertx, prometheus).addTo(resources);
         Router router = Router.router(vertx);
         resources.addTo(router);
         int port = WebFixture.await(vertx.createHttpServer()

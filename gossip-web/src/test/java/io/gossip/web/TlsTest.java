@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.web.internal.compare.PeerHttpAddress;
 import io.gossip.web.internal.compare.PeerHttpClient;
+import io.gossip.web.internal.compare.ValidatedPeerHttpAddress;
 import io.gossip.web.internal.security.CertificateReloader;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -160,7 +160,8 @@ class TlsTest {
     void aComparisonReportsAnUntrustedCertificate() throws Exception {
         write(pair("EC"));
         web.start();
-        PeerHttpAddress address = new PeerHttpAddress(GossipAddress.parse("127.0.0.1:" + web.port()), true);
+        ValidatedPeerHttpAddress address =
+                new ValidatedPeerHttpAddress(GossipAddress.parse("127.0.0.1:" + web.port()), true);
 
         assertThatThrownBy(() -> WebFixture.await(peerClient.get(address, "/api/v1/cluster", 1_000)))
                 .hasMessageContaining("certificate is not trusted");

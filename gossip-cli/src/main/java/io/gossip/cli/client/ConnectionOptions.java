@@ -2,10 +2,10 @@
 package io.gossip.cli.client;
 
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.console.FailureMessages;
-import io.gossip.config.internal.file.BomText;
-import io.gossip.config.internal.text.EnvironmentText;
-import io.gossip.config.internal.text.Redaction;
+import io.gossip.cli.console.FailureMessageFormatter;
+import io.gossip.config.internal.file.BomAwareTextDecoder;
+import io.gossip.config.internal.text.CredentialRedactor;
+import io.gossip.config.internal.text.EnvironmentValueParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -81,13 +81,13 @@ public final class ConnectionOptions {
      * @throws ParameterException if an option is invalid
      * @throws CommandException if the token file or the certificate file cannot be used
      */
-    public NodeClient connect() {
+    public NodeHttpClient connect() {
         if (timeout.compareTo(Duration.ofMillis(1)) < 0) {
             throw usageError("--timeout must be at least 1ms");
         }
         Path trusted = tlsTrust == null ? file("GOSSIP_TLS_TRUST") : tlsTrust;
-        return new NodeClient(
-                nodeUrl(), timeout, bearer(), Optional.ofNullable(trusted).map(TrustedCertificates::in));
+        return new NodeHttpClient(
+                nodeUrl(), timeout, bearer(), Optional.ofNullable(trusted).map(PemTrustContextFactory::in));
     }
 
     private NodeUrl nodeUrl() {
@@ -125,7 +125,7 @@ public final class ConnectionOptions {
     }
 
     private static @Nullable String variable(String name) {
-        String value = EnvironmentText.unquoted(Objects.requireNonNullElse(System.getenv(name), ""));
+        String value = EnvironmentValueParser.unquoted(Objects.requireNonNullElse(System.getenv(name), ""));
         return value.isBlank() ? null : value;
     }
 
@@ -137,7 +137,7 @@ public final class ConnectionOptions {
     // The file may be a pipe, for example from a password manager. A token is short, so only the start is read.
     private static String firstLine(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return BomText.decode(in.readNBytes(MAX_TOKEN_FILE_BYTES))
+            return BomAwareTextDecoder.decode(in.readNBytes(MAX_TOKEN_FILE_BYTES))
                     .lines()
                     .filter(line -> !line.isBlank())
                     .findFirst()
@@ -146,8 +146,9 @@ public final class ConnectionOptions {
                             "--token-file: " + file + " is empty. Write the token on its first line"));
         } catch (IOException unreadable) {
             throw new CommandException(
-                    Redaction.ofFile(
-                            file, "--token-file: cannot read " + file + ": " + FailureMessages.reason(unreadable)),
+                    CredentialRedactor.ofFile(
+                            file,
+                            "--token-file: cannot read " + file + ": " + FailureMessageFormatter.reason(unreadable)),
                     unreadable);
         }
     }

@@ -2,7 +2,7 @@
 package io.gossip.cli.config;
 
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.console.CommandStreams;
 import io.gossip.config.internal.source.ConfigException;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,9 +43,9 @@ public final class ConfigCommand implements Callable<Integer> {
     @Nullable
     CommandSpec spec;
 
-    private final Streams streams;
+    private final CommandStreams streams;
 
-    public ConfigCommand(Streams streams) {
+    public ConfigCommand(CommandStreams streams) {
         this.streams = streams;
     }
 
@@ -106,21 +106,21 @@ public final class ConfigCommand implements Callable<Integer> {
             throw new ConfigException(errors);
         }
         if (checked != null) {
-            NodeConfiguration.of(ConfigSources.ofFile(checked).read());
+            ValidatedNodeConfig.of(ConfigSources.ofFile(checked).read());
             streams.line(checked + ": no errors found");
         } else if (task.schema) {
-            streams.line(ConfigSchema.of(ProgramOptionTable.KEYS).toPrettyString());
+            streams.line(ConfigJsonSchemaGenerator.of(ProgramOptionTable.KEYS).toPrettyString());
         } else {
-            streams.line(KeyReference.markdown(ProgramOptionTable.ALL_KEYS));
+            streams.line(ConfigReferenceGenerator.markdown(ProgramOptionTable.ALL_KEYS));
         }
     }
 
     private void printEffective(ConfigSources sources) {
-        NodeConfiguration loaded = NodeConfiguration.of(sources.read());
+        ValidatedNodeConfig loaded = ValidatedNodeConfig.of(sources.read());
         sources.environment().warnings().forEach(streams::printError);
         streams.line(
                 json
-                        ? EffectiveConfig.json(loaded.configuration()).toPrettyString()
-                        : String.join("\n", EffectiveConfig.lines(loaded.configuration())));
+                        ? EffectiveConfigFormatter.json(loaded.configuration()).toPrettyString()
+                        : String.join("\n", EffectiveConfigFormatter.lines(loaded.configuration())));
     }
 }

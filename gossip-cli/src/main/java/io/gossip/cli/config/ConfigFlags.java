@@ -2,7 +2,7 @@
 package io.gossip.cli.config;
 
 import io.gossip.config.internal.key.ConfigKey;
-import io.gossip.config.internal.source.Setting;
+import io.gossip.config.internal.source.RawSetting;
 import io.gossip.config.internal.type.BooleanType;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * A picocli mixin that adds {@code --config} and one flag per configuration key to a command. The flags only collect text. {@link Setting}
+ * A picocli mixin that adds {@code --config} and one flag per configuration key to a command. The flags only collect text. {@link RawSetting}
  * validates and converts it, in the same way as for the environment and the file.
  */
 public final class ConfigFlags {
@@ -54,10 +54,10 @@ public final class ConfigFlags {
     }
 
     /** {@return the settings of the flags that were given, in the order in which they were given} */
-    List<Setting> settings() {
+    List<RawSetting> settings() {
         return Objects.requireNonNull(command).commandLine().getParseResult().matchedOptionsSet().stream()
                 .flatMap(flag -> ProgramOptionTable.KEYS.findByFlag(flag.names()[0]).stream()
-                        .map(key -> Setting.ofArguments(key, flag.originalStringValues(), key.flag())))
+                        .map(key -> RawSetting.ofArguments(key, flag.originalStringValues(), key.flag())))
                 .toList();
     }
 

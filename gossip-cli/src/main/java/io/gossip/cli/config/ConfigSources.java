@@ -3,15 +3,15 @@ package io.gossip.cli.config;
 
 import io.gossip.cli.client.ConnectionOptions;
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.console.FailureMessages;
+import io.gossip.cli.console.FailureMessageFormatter;
+import io.gossip.config.internal.fileparser.ConfigFileReader;
 import io.gossip.config.internal.key.ConfigKey;
-import io.gossip.config.internal.source.ConfigEnvironment;
 import io.gossip.config.internal.source.ConfigException;
-import io.gossip.config.internal.source.ConfigFile;
-import io.gossip.config.internal.source.Configuration;
-import io.gossip.config.internal.source.FileContent;
-import io.gossip.config.internal.source.Setting;
-import io.gossip.config.internal.text.EnvironmentText;
+import io.gossip.config.internal.source.EnvironmentVariableSettings;
+import io.gossip.config.internal.source.LayeredConfiguration;
+import io.gossip.config.internal.source.ParsedConfigFile;
+import io.gossip.config.internal.source.RawSetting;
+import io.gossip.config.internal.text.EnvironmentValueParser;
 import io.gossip.web.TokenRole;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param environment the settings in the environment
  * @param flags the settings on the command line
  */
-public record ConfigSources(@Nullable Path file, ConfigEnvironment environment, List<Setting> flags) {
+public record ConfigSources(@Nullable Path file, EnvironmentVariableSettings environment, List<RawSetting> flags) {
 
     /** Copies the list. */
     public ConfigSources {
@@ -40,7 +40,7 @@ public record ConfigSources(@Nullable Path file, ConfigEnvironment environment, 
 
     /** {@return sources that consist only of a file} */
     public static ConfigSources ofFile(Path file) {
-        return new ConfigSources(file, ConfigEnvironment.empty(), List.of());
+        return new ConfigSources(file, EnvironmentVariableSettings.empty(), List.of());
     }
 
     /**
@@ -49,12 +49,12 @@ public record ConfigSources(@Nullable Path file, ConfigEnvironment environment, 
      * @param fileFlag the value of {@code --config}, or null to use {@code GOSSIP_CONFIG}
      * @throws InvalidOptionException if that variable is not a valid path
      */
-    static ConfigSources of(@Nullable Path fileFlag, Map<String, String> variables, List<Setting> flags) {
+    static ConfigSources of(@Nullable Path fileFlag, Map<String, String> variables, List<RawSetting> flags) {
         Set<String> otherVariables = new TreeSet<>(ConnectionOptions.VARIABLES);
-        otherVariables.add(ConfigFile.VARIABLE);
+        otherVariables.add(ConfigFileReader.VARIABLE);
         return new ConfigSources(
-                fileFlag != null ? fileFlag : path(variables.getOrDefault(ConfigFile.VARIABLE, "")),
-                ConfigEnvironment.read(variables, ProgramOptionTable.KEYS, otherVariables),
+                fileFlag != null ? fileFlag : path(variables.getOrDefault(ConfigFileReader.VARIABLE, "")),
+                EnvironmentVariableSettings.read(variables, ProgramOptionTable.KEYS, otherVariables),
                 flags);
     }
 
@@ -65,7 +65,7 @@ public record ConfigSources(@Nullable Path file, ConfigEnvironment environment, 
      * @throws CommandException if the file cannot be read
      * @throws ConfigException if the file cannot be read and the other sources have errors too
      */
-    public Configuration read() {
+    public LayeredConfiguration read() {
         try {
             return layeredOver(readFile());
         } catch (CommandException unreadable) {
@@ -81,14 +81,14 @@ public record ConfigSources(@Nullable Path file, ConfigEnvironment environment, 
      * @param misspelled the keys that unknown flags probably stand for
      */
     List<String> allErrors(List<String> usageErrors, Set<ConfigKey> misspelled) {
-        FileContent content;
+        ParsedConfigFile content;
         try {
             content = readFile();
         } catch (CommandException unreadable) {
-            content = FileContent.failed(unreadable.lines());
+            content = ParsedConfigFile.failed(unreadable.lines());
         }
         try {
-            NodeConfiguration.of(layeredOver(content.withErrors(usageErrors, misspelled)));
+            ValidatedNodeConfig.of(layeredOver(content.withErrors(usageErrors, misspelled)));
             return List.of();
         } catch (ConfigException invalid) {
             return invalid.errors();
@@ -98,35 +98,38 @@ public record ConfigSources(@Nullable Path file, ConfigEnvironment environment, 
     }
 
     /** {@return the files whose change triggers a reload: the configuration file and the token files} */
-    public List<Path> watchedFiles(Configuration configuration) {
+    public List<Path> watchedFiles(LayeredConfiguration configuration) {
         Stream<Path> tokenFiles = Stream.of(TokenRole.values())
                 .flatMap(role ->
-                        configuration.setting(ProgramOptionTable.key(HttpSettings.tokenFileOption(role))).stream())
+                        configuration
+                                .setting(ProgramOptionTable.key(WebOptionsTranslator.tokenFileOption(role)))
+                                .stream())
                 .flatMap(setting -> setting.values().stream())
                 .map(Path::of);
         return Stream.concat(Stream.ofNullable(file), tokenFiles).toList();
     }
 
-    private FileContent readFile() {
+    private ParsedConfigFile readFile() {
         try {
-            return file == null ? FileContent.empty() : ConfigFile.read(file, ProgramOptionTable.KEYS);
+            return file == null ? ParsedConfigFile.empty() : ConfigFileReader.read(file, ProgramOptionTable.KEYS);
         } catch (IOException unreadable) {
-            throw new CommandException("cannot read " + file + ": " + FailureMessages.reason(unreadable), unreadable);
+            throw new CommandException(
+                    "cannot read " + file + ": " + FailureMessageFormatter.reason(unreadable), unreadable);
         }
     }
 
-    private Configuration layeredOver(FileContent content) {
-        return Configuration.layered(
+    private LayeredConfiguration layeredOver(ParsedConfigFile content) {
+        return LayeredConfiguration.layered(
                         ProgramOptionTable.KEYS, List.of(content.settings(), environment.settings(), flags))
                 .withFile(content);
     }
 
     private static @Nullable Path path(String variable) {
-        String text = EnvironmentText.unquoted(variable);
+        String text = EnvironmentValueParser.unquoted(variable);
         try {
             return text.isBlank() ? null : Path.of(text);
         } catch (InvalidPathException e) {
-            throw new InvalidOptionException(ConfigFile.VARIABLE, "the file name is not valid in this locale", e);
+            throw new InvalidOptionException(ConfigFileReader.VARIABLE, "the file name is not valid in this locale", e);
         }
     }
 }

@@ -2,8 +2,8 @@
 package io.gossip.cli.config;
 
 import io.gossip.config.internal.key.ConfigKey;
-import io.gossip.config.internal.key.ConfigKeys;
-import io.gossip.config.internal.source.Setting;
+import io.gossip.config.internal.key.ConfigKeyCatalog;
+import io.gossip.config.internal.source.RawSetting;
 import io.gossip.config.internal.text.NameSuggester;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 public final class LenientArgumentParser {
     private final Map<String, OptionSpec> options;
-    private final ConfigKeys keys = ProgramOptionTable.KEYS;
+    private final ConfigKeyCatalog keys = ProgramOptionTable.KEYS;
     private final Map<ConfigKey, List<String>> values = new LinkedHashMap<>();
     private final List<String> errors = new ArrayList<>();
     private final Set<ConfigKey> misspelled = new LinkedHashSet<>();
@@ -122,9 +122,9 @@ public final class LenientArgumentParser {
                         values.computeIfAbsent(key, first -> new ArrayList<>()).add(text));
     }
 
-    private List<Setting> settings() {
+    private List<RawSetting> settings() {
         return values.entrySet().stream()
-                .map(given -> Setting.ofArguments(
+                .map(given -> RawSetting.ofArguments(
                         given.getKey(), given.getValue(), given.getKey().flag()))
                 .toList();
     }

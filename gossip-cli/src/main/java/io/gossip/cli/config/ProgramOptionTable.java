@@ -8,9 +8,9 @@ import static io.gossip.transport.option.KeyMetadata.Topic.HTTP;
 import static io.gossip.transport.option.KeyMetadata.Topic.STATE;
 
 import io.gossip.config.internal.key.ConfigKey;
-import io.gossip.config.internal.key.ConfigKeys;
+import io.gossip.config.internal.key.ConfigKeyCatalog;
 import io.gossip.config.internal.type.AddressType;
-import io.gossip.config.internal.type.IntegerType;
+import io.gossip.config.internal.type.IntegerQuantityType;
 import io.gossip.config.internal.type.MapType;
 import io.gossip.config.internal.type.PathType;
 import io.gossip.config.internal.type.TextType;
@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The options that only the program has, and the list of all keys that it accepts. {@link MemberSettings} translates these rows into the
+ * The options that only the program has, and the list of all keys that it accepts. {@link MemberLibraryOptions} translates these rows into the
  * options of the libraries.
  */
 public final class ProgramOptionTable {
@@ -61,7 +61,9 @@ public final class ProgramOptionTable {
             .live();
 
     static final Option<Long> SHARD = OPTIONS.define(
-                    STATE, "shard", new IntegerType<Long>(IntegerType.Unit.NONE, 0, Long.MAX_VALUE, number -> number))
+                    STATE,
+                    "shard",
+                    new IntegerQuantityType<Long>(IntegerQuantityType.Unit.NONE, 0, Long.MAX_VALUE, number -> number))
             .scopes(PROGRAM)
             .defaultValue(0L)
             .description("The shard of the service. It must be 0 for a type without shards.")
@@ -154,10 +156,10 @@ public final class ProgramOptionTable {
             List.of("listen-addr", "gossip-addr", "advertise-addr", "seed", "interval-ms");
 
     /** The keys of the program and of the libraries. */
-    static final ConfigKeys ALL_KEYS = allKeys();
+    static final ConfigKeyCatalog ALL_KEYS = allKeys();
 
     /** The keys that the program accepts. */
-    public static final ConfigKeys KEYS = new ConfigKeys(ALL_KEYS.all().stream()
+    public static final ConfigKeyCatalog KEYS = new ConfigKeyCatalog(ALL_KEYS.all().stream()
             .filter(key -> key.metadata().scopes().contains(PROGRAM))
             .toList());
 
@@ -168,14 +170,14 @@ public final class ProgramOptionTable {
         return ConfigKey.of(OPTIONS, option).orElseThrow();
     }
 
-    private static ConfigKeys allKeys() {
-        ConfigKeys inTableOrder = new ConfigKeys(
+    private static ConfigKeyCatalog allKeys() {
+        ConfigKeyCatalog inTableOrder = new ConfigKeyCatalog(
                 Stream.of(NodeOptionTable.OPTIONS, OPTIONS, WebOptionTable.OPTIONS, WebOptionTable.SECURITY_OPTIONS)
-                        .flatMap(table -> ConfigKeys.of(table).all().stream())
+                        .flatMap(table -> ConfigKeyCatalog.of(table).all().stream())
                         .toList());
         Stream<ConfigKey> leading =
                 LEADING_KEYS.stream().map(name -> inTableOrder.find(name).orElseThrow());
-        return new ConfigKeys(
+        return new ConfigKeyCatalog(
                 Stream.concat(leading, inTableOrder.all().stream()).toList());
     }
 }

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gossip.cli.console.FailureMessages;
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.console.CommandStreams;
+import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.core.wire.DecodeError;
 import io.gossip.core.wire.Dissection;
 import io.gossip.core.wire.Malformed;
@@ -17,14 +17,14 @@ final class DatagramPrinter {
     private DatagramPrinter() {}
 
     /** {@return the exit status: 0 for a well-formed datagram, 1 for a malformed one} */
-    static int print(byte[] datagram, Streams streams) {
-        Dissection dissection = DatagramJson.dissect(datagram);
+    static int print(byte[] datagram, CommandStreams streams) {
+        Dissection dissection = DatagramJsonConverter.dissect(datagram);
         return dissection instanceof Malformed malformed
                 ? printError(malformed, datagram, streams)
-                : printJson(DatagramJson.toJson(dissection), streams);
+                : printJson(DatagramJsonConverter.toJson(dissection), streams);
     }
 
-    private static int printJson(ObjectNode json, Streams streams) {
+    private static int printJson(ObjectNode json, CommandStreams streams) {
         DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter().withObjectIndenter(indenter);
         printer.indentArraysWith(indenter);
@@ -38,19 +38,19 @@ final class DatagramPrinter {
 
     private static boolean isHex(byte[] text) {
         try {
-            return HexText.parse(text).length > 0;
-        } catch (HexText.NotHexException e) {
+            return HexParser.parse(text).length > 0;
+        } catch (HexParser.NotHexException e) {
             return false;
         }
     }
 
-    private static int printError(Malformed malformed, byte[] datagram, Streams streams) {
+    private static int printError(Malformed malformed, byte[] datagram, CommandStreams streams) {
         String advice = malformed.error() == DecodeError.BAD_MAGIC && isHex(datagram)
                 ? "; the input looks like hexadecimal text, so add --hex"
                 : "";
         streams.err()
                 .print(malformed.error() + " at offset " + malformed.offset() + ": "
-                        + FailureMessages.oneLine(malformed.reason()) + advice + "\n");
+                        + FailureMessageFormatter.oneLine(malformed.reason()) + advice + "\n");
         streams.err().flush();
         return 1;
     }

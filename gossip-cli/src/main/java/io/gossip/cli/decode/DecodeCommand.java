@@ -2,8 +2,8 @@
 package io.gossip.cli.decode;
 
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.console.FailureMessages;
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.console.CommandStreams;
+import io.gossip.cli.console.FailureMessageFormatter;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,9 +69,9 @@ public final class DecodeCommand implements Callable<Integer> {
     @Nullable
     CommandSpec spec;
 
-    private final Streams streams;
+    private final CommandStreams streams;
 
-    public DecodeCommand(Streams streams) {
+    public DecodeCommand(CommandStreams streams) {
         this.streams = streams;
     }
 
@@ -79,11 +79,11 @@ public final class DecodeCommand implements Callable<Integer> {
     public Integer call() {
         String input = input();
         if (lines) {
-            return readFrom(input, in -> new LineDecoder(in, streams.out()).run());
+            return readFrom(input, in -> new HexLineToJsonDecoder(in, streams.out()).run());
         }
         try {
             return DatagramPrinter.print(datagram(input), streams);
-        } catch (HexText.NotHexException e) {
+        } catch (HexParser.NotHexException e) {
             throw usageError(e.getMessage());
         }
     }
@@ -109,13 +109,13 @@ public final class DecodeCommand implements Callable<Integer> {
         return WITHOUT_VALUE.equals(hex) ? null : hex;
     }
 
-    private byte[] datagram(String input) throws HexText.NotHexException {
+    private byte[] datagram(String input) throws HexParser.NotHexException {
         String given = givenHex();
         if (given != null) {
-            return HexText.parse(given);
+            return HexParser.parse(given);
         }
         byte[] bytes = readFrom(input, DecodeCommand::readAll);
-        return hex == null ? bytes : HexText.parse(bytes);
+        return hex == null ? bytes : HexParser.parse(bytes);
     }
 
     private <T> T readFrom(String input, InputReader<T> reader) {
@@ -127,7 +127,7 @@ public final class DecodeCommand implements Callable<Integer> {
             }
             throw new CommandException(
                     "cannot read " + (input.equals(STANDARD_INPUT) ? "standard input" : input) + ": "
-                            + FailureMessages.reason(e),
+                            + FailureMessageFormatter.reason(e),
                     e);
         }
     }

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.doctor;
 
-import io.gossip.cli.client.AnnouncedSecrets;
-import io.gossip.cli.client.NodeClient;
+import io.gossip.cli.client.MemberSecretsAnnouncement;
+import io.gossip.cli.client.NodeHttpClient;
 import io.gossip.cli.client.NodeUrl;
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.doctor.Evidence.ListedMember;
-import io.gossip.cli.doctor.Evidence.NodeReport;
-import io.gossip.cli.doctor.Evidence.PeerReport;
-import io.gossip.cli.doctor.Evidence.ProbeResult;
-import io.gossip.cli.doctor.Evidence.Tcp;
-import io.gossip.cli.doctor.Evidence.Udp;
+import io.gossip.cli.doctor.DiagnosticEvidence.ListedMember;
+import io.gossip.cli.doctor.DiagnosticEvidence.NodeReport;
+import io.gossip.cli.doctor.DiagnosticEvidence.PeerReport;
+import io.gossip.cli.doctor.DiagnosticEvidence.ProbeResult;
+import io.gossip.cli.doctor.DiagnosticEvidence.Tcp;
+import io.gossip.cli.doctor.DiagnosticEvidence.Udp;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.HttpAddress;
@@ -43,24 +43,25 @@ public final class EvidenceCollector {
 
     private static final ProbeResult ENCRYPTED = new ProbeResult(Udp.ENCRYPTED, Tcp.SILENT);
 
-    private final NodeClient client;
+    private final NodeHttpClient client;
     private final boolean tokenForPeers;
     private final Duration timeout;
     private final List<SharedSecret> secrets;
 
-    public EvidenceCollector(NodeClient client, boolean tokenForPeers, Duration timeout, List<SharedSecret> secrets) {
+    public EvidenceCollector(
+            NodeHttpClient client, boolean tokenForPeers, Duration timeout, List<SharedSecret> secrets) {
         this.secrets = secrets;
         this.client = client;
         this.tokenForPeers = tokenForPeers;
         this.timeout = timeout;
     }
 
-    public Evidence collect() {
-        NodeReportReader reader = new NodeReportReader(client);
+    public DiagnosticEvidence collect() {
+        HttpEvidenceReader reader = new HttpEvidenceReader(client);
         NodeReport node = reader.node();
         List<ListedMember> members = reader.members(Map.of("state", "all"));
         List<ListedMember> peers = peers(node.self(), members);
-        AnnouncedSecrets own = AnnouncedSecrets.of(client);
+        MemberSecretsAnnouncement own = MemberSecretsAnnouncement.of(client);
         Optional<String> encryptionSecret = own.encrypting();
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         try {
@@ -80,7 +81,7 @@ public final class EvidenceCollector {
             Map<GossipAddress, ProbeResult> results = probes.entrySet().stream()
                     .collect(Collectors.toMap(
                             Map.Entry::getKey, entry -> entry.getValue().join()));
-            return new Evidence(
+            return new DiagnosticEvidence(
                     node,
                     members,
                     reports.stream().map(CompletableFuture::join).toList(),
@@ -117,7 +118,7 @@ public final class EvidenceCollector {
                         .map(NodeUrl::parse)
                         .orElse(new NodeUrl(client.url().isSecure(), new HostPort(address.host(), address.port()), ""));
                 // The port may be a guess, and what listens there may never respond.
-                NodeClient http = client.of(url, tokenForPeers).withTimeout(timeout.multipliedBy(4));
+                NodeHttpClient http = client.of(url, tokenForPeers).withTimeout(timeout.multipliedBy(4));
                 pending.put(
                         address,
                         CompletableFuture.supplyAsync(() -> diagnosis.mismatch(address, http, wasSilent), threads));
@@ -164,7 +165,7 @@ public final class EvidenceCollector {
     private PeerReport query(ListedMember peer, NodeIdentity self) {
         try {
             NodeUrl url = NodeUrl.parse(peer.http().orElseThrow());
-            NodeReportReader reader = new NodeReportReader(client.of(url, tokenForPeers));
+            HttpEvidenceReader reader = new HttpEvidenceReader(client.of(url, tokenForPeers));
             return new PeerReport(
                     peer,
                     Optional.empty(),
@@ -188,7 +189,7 @@ public final class EvidenceCollector {
         TcpProbe tcp = new TcpProbe(timeout);
         Map<GossipAddress, CompletableFuture<ProbeResult>> probes = new HashMap<>();
         List<ListedMember> probed = new ArrayList<>(peers);
-        PortChecks.tested(node.self(), members).stream()
+        PortReachabilityChecks.tested(node.self(), members).stream()
                 .filter(member ->
                         isLocal(client) || !isLoopback(member.identity().gossipAddress()))
                 .forEach(probed::add);
@@ -220,7 +221,7 @@ public final class EvidenceCollector {
     }
 
     /** Returns whether the member runs on this machine, so that its loopback addresses are reachable. */
-    static boolean isLocal(NodeClient client) {
+    static boolean isLocal(NodeHttpClient client) {
         try {
             return InetAddress.getByName(client.url().address().host()).isLoopbackAddress();
         } catch (UnknownHostException unknown) {

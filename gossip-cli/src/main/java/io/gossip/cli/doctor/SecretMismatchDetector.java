@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.doctor;
 
-import io.gossip.cli.client.AnnouncedSecrets;
-import io.gossip.cli.client.NodeClient;
+import io.gossip.cli.client.MemberSecretsAnnouncement;
+import io.gossip.cli.client.NodeHttpClient;
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.doctor.Evidence.NodeReport;
-import io.gossip.cli.doctor.Evidence.Udp;
+import io.gossip.cli.doctor.DiagnosticEvidence.NodeReport;
+import io.gossip.cli.doctor.DiagnosticEvidence.Udp;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.security.SharedSecret;
 import java.time.Duration;
@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param given the secrets from the doctor's {@code --secret-file}
  * @param timeout how long to wait for the response to a datagram
  */
-record SecretMismatchDetector(NodeReport node, AnnouncedSecrets own, List<SharedSecret> given, Duration timeout) {
+record SecretMismatchDetector(
+        NodeReport node, MemberSecretsAnnouncement own, List<SharedSecret> given, Duration timeout) {
     /**
      * Compares the secrets that the other member reports over HTTP. If it does not respond, sends it datagrams that are encrypted
      * differently from the node's. Blocks.
@@ -30,11 +31,11 @@ record SecretMismatchDetector(NodeReport node, AnnouncedSecrets own, List<Shared
      * @param wasSilent whether it ignored a datagram that was encrypted like the node's
      * @return the mismatch, as a phrase that follows the member's name; empty if none was found
      */
-    Optional<String> mismatch(GossipAddress address, NodeClient http, boolean wasSilent) {
+    Optional<String> mismatch(GossipAddress address, NodeHttpClient http, boolean wasSilent) {
         try {
-            NodeReport other = new NodeReportReader(http).node();
+            NodeReport other = new HttpEvidenceReader(http).node();
             if (other.self().gossipAddress().equals(address)) {
-                return compare(AnnouncedSecrets.of(http), other.clusterId());
+                return compare(MemberSecretsAnnouncement.of(http), other.clusterId());
             }
         } catch (CommandException noHttp) {
             // HTTP may have another port, or require a token.
@@ -42,7 +43,7 @@ record SecretMismatchDetector(NodeReport node, AnnouncedSecrets own, List<Shared
         return wasSilent ? probe(address) : Optional.empty();
     }
 
-    private Optional<String> compare(AnnouncedSecrets other, String clusterId) {
+    private Optional<String> compare(MemberSecretsAnnouncement other, String clusterId) {
         if (!own.accepts(other) || !other.accepts(own)) {
             return Optional.of(describe(other) + ", but this member " + describe(own));
         }
@@ -67,7 +68,7 @@ record SecretMismatchDetector(NodeReport node, AnnouncedSecrets own, List<Shared
         return new UdpProbe(node, secret, timeout).probe(address) == Udp.RESPONDS;
     }
 
-    private static String describe(AnnouncedSecrets secrets) {
+    private static String describe(MemberSecretsAnnouncement secrets) {
         return secrets.encrypting()
                 .map(name -> "encrypts with the secret " + name)
                 .orElse(secrets.names().isEmpty() ? "has no secret" : "does not use its secret yet (plain: send)");

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.doctor;
 
-import io.gossip.cli.doctor.Evidence.Tcp;
+import io.gossip.cli.doctor.DiagnosticEvidence.Tcp;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.doctor;
 
-import io.gossip.cli.doctor.Evidence.NodeReport;
-import io.gossip.cli.doctor.Evidence.Udp;
+import io.gossip.cli.doctor.DiagnosticEvidence.NodeReport;
+import io.gossip.cli.doctor.DiagnosticEvidence.Udp;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.message.Message;
 import io.gossip.core.wire.DatagramWriter;
@@ -13,7 +13,7 @@ import io.gossip.core.wire.IdentityTable;
 import io.gossip.core.wire.MessageCodec;
 import io.gossip.core.wire.MessageType;
 import io.gossip.core.wire.ProtocolVersion;
-import io.gossip.transport.internal.security.DatagramEncryption;
+import io.gossip.transport.internal.security.ReplayProtectedDatagramEncryption;
 import io.gossip.transport.internal.security.SharedSecret;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -127,7 +127,8 @@ final class UdpProbe {
         byte[] syn = writer.finish();
         return secret == null
                 ? syn
-                : new DatagramEncryption(node.clusterId(), List.of(secret), new SecureRandom()).encrypt(syn);
+                : new ReplayProtectedDatagramEncryption(node.clusterId(), List.of(secret), new SecureRandom())
+                        .encrypt(syn);
     }
 
     private Udp attempt(DatagramSocket socket, byte[] syn) throws IOException {
@@ -143,7 +144,7 @@ final class UdpProbe {
                 return Udp.SILENT;
             }
             byte[] answer = Arrays.copyOf(buffer, packet.getLength());
-            if (secret != null && DatagramEncryption.isEncrypted(answer)) {
+            if (secret != null && ReplayProtectedDatagramEncryption.isEncrypted(answer)) {
                 return Udp.RESPONDS; // the challenge that an encrypting member sends to every unknown sender
             }
             Decoded decoded = new MessageCodec(MAX_STREAM, new IdentityTable()).decode(answer);

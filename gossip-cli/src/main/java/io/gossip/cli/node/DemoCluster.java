@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.node;
 
-import io.gossip.cli.config.MemberSettings;
+import io.gossip.cli.config.MemberLibraryOptions;
 import io.gossip.cli.console.CommandException;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.ServiceOffer;
@@ -26,18 +26,18 @@ final class DemoCluster {
             new ServiceOffer("storage", 3, null),
             new ServiceOffer("analytics", 4, null));
 
-    private final MemberProcess process;
+    private final ProcessMemberHost process;
     private final int firstHttpPort;
     private final int firstGossipPort;
     private final long millisBetweenStarts;
     private final List<RunningMember> members = new ArrayList<>();
 
-    DemoCluster(MemberProcess process) {
+    DemoCluster(ProcessMemberHost process) {
         this(process, FIRST_HTTP_PORT, FIRST_GOSSIP_PORT, MILLIS_BETWEEN_STARTS);
     }
 
     /** For tests, which cannot rely on the default ports. */
-    DemoCluster(MemberProcess process, int firstHttpPort, int firstGossipPort, long millisBetweenStarts) {
+    DemoCluster(ProcessMemberHost process, int firstHttpPort, int firstGossipPort, long millisBetweenStarts) {
         this.process = process;
         this.firstHttpPort = firstHttpPort;
         this.firstGossipPort = firstGossipPort;
@@ -81,7 +81,7 @@ final class DemoCluster {
         return false;
     }
 
-    private MemberSettings settings(int index) {
+    private MemberLibraryOptions settings(int index) {
         GossipNodeOptions node = new GossipNodeOptions().setListenAddress(address(firstGossipPort + index));
         if (index > 0) {
             node.addSeedNode(address(firstGossipPort));
@@ -90,7 +90,8 @@ final class DemoCluster {
                 .setAddressPrefix("demo" + (index + 1))
                 .setNode(node)
                 .setService(SERVICES.get(index));
-        return new MemberSettings(gossip, MemberSettings.web(new HostPort(HOST, firstHttpPort + index)), null);
+        return new MemberLibraryOptions(
+                gossip, MemberLibraryOptions.web(new HostPort(HOST, firstHttpPort + index)), null);
     }
 
     private List<String> lines() {

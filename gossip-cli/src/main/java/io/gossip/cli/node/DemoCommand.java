@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.node;
 
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.log.LogLevels;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -15,9 +15,9 @@ import picocli.CommandLine.Command;
         },
         mixinStandardHelpOptions = true)
 public final class DemoCommand implements Callable<Integer> {
-    private final Streams streams;
+    private final CommandStreams streams;
 
-    public DemoCommand(Streams streams) {
+    public DemoCommand(CommandStreams streams) {
         this.streams = streams;
     }
 

@@ -2,9 +2,9 @@
 package io.gossip.cli.node;
 
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.console.FailureMessages;
+import io.gossip.cli.console.CommandStreams;
+import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.cli.console.OutputWriteError;
-import io.gossip.cli.console.Streams;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -28,9 +28,9 @@ final class ForegroundRunner {
      * @throws IllegalArgumentException if a member rejects its options
      * @throws CommandException if a member cannot start; all members have been stopped by then
      */
-    static int run(Streams streams, Function<MemberProcess, Future<List<String>>> starter) {
-        DnsCache.shorten();
-        MemberProcess process = new MemberProcess();
+    static int run(CommandStreams streams, Function<ProcessMemberHost, Future<List<String>>> starter) {
+        JvmDnsCacheTtlOverride.shorten();
+        ProcessMemberHost process = new ProcessMemberHost();
         ShutdownHook hook = ShutdownHook.install(() -> process.stop().toCompletionStage());
         try {
             announce(await(starter.apply(process)), streams);
@@ -47,7 +47,7 @@ final class ForegroundRunner {
         return ShutdownHook.awaitHalt();
     }
 
-    private static void announce(List<String> lines, Streams streams) {
+    private static void announce(List<String> lines, CommandStreams streams) {
         try {
             streams.out().print(String.join("\n", lines) + "\n");
         } catch (OutputWriteError lost) {
@@ -63,7 +63,7 @@ final class ForegroundRunner {
                 return new IllegalArgumentException(withFlagNames(String.valueOf(invalid.getMessage())), invalid);
             }
         }
-        return new CommandException(withFlagNames(FailureMessages.reason(failure)), failure);
+        return new CommandException(withFlagNames(FailureMessageFormatter.reason(failure)), failure);
     }
 
     /** Replaces the Java option names in a library's message with the program's flags. */
@@ -74,7 +74,7 @@ final class ForegroundRunner {
                 .replace("set another host or port", "set another --listen-addr");
     }
 
-    private static void stop(MemberProcess process) {
+    private static void stop(ProcessMemberHost process) {
         CompletableFuture<Void> stopped = process.stop().toCompletionStage().toCompletableFuture();
         try {
             stopped.get(MAX_STOP_SECONDS, TimeUnit.SECONDS);

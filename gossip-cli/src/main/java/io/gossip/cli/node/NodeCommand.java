@@ -3,8 +3,8 @@ package io.gossip.cli.node;
 
 import io.gossip.cli.config.ConfigFlags;
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.console.FailureMessages;
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.console.CommandStreams;
+import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.List;
 import java.util.Objects;
@@ -36,9 +36,9 @@ public final class NodeCommand implements Callable<Integer> {
     @Nullable
     CommandSpec spec;
 
-    private final Streams streams;
+    private final CommandStreams streams;
 
-    public NodeCommand(Streams streams) {
+    public NodeCommand(CommandStreams streams) {
         this.streams = streams;
     }
 
@@ -53,9 +53,9 @@ public final class NodeCommand implements Callable<Integer> {
      * @throws ParameterException if the configuration is invalid
      * @throws CommandException if the member cannot start for another reason, such as a port that is in use
      */
-    public static int run(ConfigFlags flags, CommandLine line, Streams streams) {
+    public static int run(ConfigFlags flags, CommandLine line, CommandStreams streams) {
         try {
-            ReloadableMember member = ReloadableMember.of(flags.sources(System.getenv()));
+            ConfigReloadingMember member = ConfigReloadingMember.of(flags.sources(System.getenv()));
             return ForegroundRunner.run(
                     streams,
                     process -> member.start(process.afterLeave(ShutdownHook::endProcess))
@@ -71,7 +71,7 @@ public final class NodeCommand implements Callable<Integer> {
         return List.of(
                 "node     " + self.nodeId(),
                 "started  generation " + Long.toUnsignedString(self.generation()) + " in cluster "
-                        + FailureMessages.oneLine(clusterId),
+                        + FailureMessageFormatter.oneLine(clusterId),
                 "gossip   udp://" + self.gossipAddress(),
                 "state    " + member.url("/"),
                 "members  " + member.url("/members"));

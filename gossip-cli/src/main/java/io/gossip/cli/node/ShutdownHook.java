@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.node;
 
-import io.gossip.cli.console.FailureMessages;
+import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.cli.log.LogConfigurator;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -72,7 +72,7 @@ final class ShutdownHook {
         } catch (TimeoutException e) {
             log("Graceful shutdown timed out after " + MAX_STOP_SECONDS + " s", e);
         } catch (ExecutionException | InterruptedException | RuntimeException e) {
-            log("Graceful shutdown failed: " + FailureMessages.reason(e), e);
+            log("Graceful shutdown failed: " + FailureMessageFormatter.reason(e), e);
         } finally {
             System.out.flush();
             LogConfigurator.flushAndStop();

@@ -5,15 +5,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gossip.cli.client.NodeClient;
+import io.gossip.cli.client.NodeHttpClient;
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.TextTable;
-import io.gossip.cli.doctor.Diagnosis;
-import io.gossip.cli.doctor.Evidence;
+import io.gossip.cli.doctor.DiagnosticCheckRunner;
+import io.gossip.cli.doctor.DiagnosticEvidence;
 import io.gossip.cli.doctor.EvidenceCollector;
 import io.gossip.cli.doctor.Finding;
-import io.gossip.cli.doctor.PortChecks;
+import io.gossip.cli.doctor.PortReachabilityChecks;
 import io.gossip.transport.internal.security.SecretFile;
 import io.gossip.transport.internal.security.SharedSecret;
 import java.io.IOException;
@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
                     + " run the command on the member's machine first.",
             "Exit status: 0 healthy, 1 problems or warnings found, 2 usage error."
         })
-public final class DoctorCommand extends OperatorCommand {
+public final class DoctorCommand extends AbstractHttpApiCommand {
     private static final int UNHEALTHY = 1;
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -61,15 +61,15 @@ public final class DoctorCommand extends OperatorCommand {
     @Nullable
     Path secretFile;
 
-    public DoctorCommand(Streams streams) {
+    public DoctorCommand(CommandStreams streams) {
         super(streams);
     }
 
     @Override
-    int run(NodeClient node) {
-        Evidence evidence = new EvidenceCollector(node, tokenForPeers, probeTimeout, secrets()).collect();
-        List<Finding> findings = new ArrayList<>(Diagnosis.of(evidence));
-        findings.addAll(new PortChecks(node, probeTimeout).examine(evidence));
+    int run(NodeHttpClient node) {
+        DiagnosticEvidence evidence = new EvidenceCollector(node, tokenForPeers, probeTimeout, secrets()).collect();
+        List<Finding> findings = new ArrayList<>(DiagnosticCheckRunner.of(evidence));
+        findings.addAll(new PortReachabilityChecks(node, probeTimeout).examine(evidence));
         findings.addAll(groupFindings(node));
         boolean healthy = findings.stream().allMatch(finding -> finding.level() == Finding.Level.NOTE);
         if (json) {
@@ -83,7 +83,7 @@ public final class DoctorCommand extends OperatorCommand {
         return healthy ? DONE : UNHEALTHY;
     }
 
-    private static List<Finding> groupFindings(NodeClient node) {
+    private static List<Finding> groupFindings(NodeHttpClient node) {
         try {
             JsonNode group = node.get("/api/v1/group", Map.of());
             return group.path("takes_part").asBoolean() && group.hasNonNull("trouble")

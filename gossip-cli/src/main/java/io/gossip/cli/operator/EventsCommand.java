@@ -2,9 +2,9 @@
 package io.gossip.cli.operator;
 
 import io.gossip.cli.client.EventStreamReader;
-import io.gossip.cli.client.NodeClient;
+import io.gossip.cli.client.NodeHttpClient;
 import io.gossip.cli.client.ServerSentEventParser;
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.console.CommandStreams;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
@@ -19,16 +19,16 @@ import picocli.CommandLine.Command;
             "Prints one line per change until interrupted. If the connection breaks, reconnects and"
                     + " resumes after the last event received."
         })
-public final class EventsCommand extends OperatorCommand {
+public final class EventsCommand extends AbstractHttpApiCommand {
     private final EventFormatter text = new EventFormatter(Clock.systemUTC());
     private String lastId = "";
 
-    public EventsCommand(Streams streams) {
+    public EventsCommand(CommandStreams streams) {
         super(streams);
     }
 
     @Override
-    int run(NodeClient node) {
+    int run(NodeHttpClient node) {
         RetryLoop retries = new RetryLoop(streams);
         return retries.run(() -> {
             follow(node).ifPresent(retries::setDelay);
@@ -37,7 +37,7 @@ public final class EventsCommand extends OperatorCommand {
     }
 
     /** Prints events until the stream ends. Returns the reconnection delay, if the member has set one. */
-    private Optional<Duration> follow(NodeClient node) {
+    private Optional<Duration> follow(NodeHttpClient node) {
         Map<String, String> headers = lastId.isEmpty() ? Map.of() : Map.of("Last-Event-ID", lastId);
         ServerSentEventParser events = new ServerSentEventParser(lastId);
         try (EventStreamReader lines = new EventStreamReader(node.open("/api/v1/events", headers))) {

@@ -2,8 +2,8 @@
 package io.gossip.cli.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gossip.cli.client.NodeClient;
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.client.NodeHttpClient;
+import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.TextTable;
 import java.time.Duration;
 import java.util.Map;
@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 
 /** {@code gossip members}: prints the member list of the contacted member. */
 @Command(name = "members", description = "List the live members, as the contacted member sees them.")
-public final class MembersCommand extends OperatorCommand {
+public final class MembersCommand extends AbstractHttpApiCommand {
     private static final String PATH = "/api/v1/members";
     private static final Duration WAIT = Duration.ofSeconds(30);
 
@@ -27,24 +27,24 @@ public final class MembersCommand extends OperatorCommand {
     @Option(names = "--watch", description = "Print the list again after each change, until interrupted.")
     boolean watch;
 
-    public MembersCommand(Streams streams) {
+    public MembersCommand(CommandStreams streams) {
         super(streams);
     }
 
     @Override
-    int run(NodeClient node) {
+    int run(NodeHttpClient node) {
         Map<String, String> parameters = parameters("state", all ? "all" : "live", "service", service);
         return watch ? watch(node, parameters) : list(node, parameters);
     }
 
-    private int list(NodeClient node, Map<String, String> parameters) {
+    private int list(NodeHttpClient node, Map<String, String> parameters) {
         return node.await(PATH, parameters, "", Duration.ZERO)
                 .map(response -> show(response, table(response.json())))
                 .orElse(DONE);
     }
 
     // The ETag also changes when a key changes, so the list is printed only if it differs from the previous one.
-    private int watch(NodeClient node, Map<String, String> parameters) {
+    private int watch(NodeHttpClient node, Map<String, String> parameters) {
         parameters.put("wait", WAIT.toSeconds() + "s");
         String[] known = {"", ""};
         return new RetryLoop(streams)

@@ -2,8 +2,8 @@
 package io.gossip.cli.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gossip.cli.client.NodeClient;
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.client.NodeHttpClient;
+import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.TextTable;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -11,17 +11,17 @@ import picocli.CommandLine.Command;
 
 /** {@code gossip reload}: makes a member reload its configuration. */
 @Command(name = "reload", description = "Make the contacted member reload its configuration.")
-public final class ReloadCommand extends OperatorCommand {
+public final class ReloadCommand extends AbstractHttpApiCommand {
     private static final String ALREADY_READ =
             "The configuration is up to date. The member watches its files and reloads them" + " automatically.\n";
 
-    public ReloadCommand(Streams streams) {
+    public ReloadCommand(CommandStreams streams) {
         super(streams);
     }
 
     @Override
-    int run(NodeClient node) {
-        NodeClient.Response response = node.send("POST", "/api/v1/reload", Map.of());
+    int run(NodeHttpClient node) {
+        NodeHttpClient.Response response = node.send("POST", "/api/v1/reload", Map.of());
         JsonNode applied = response.json().path("applied");
         JsonNode needRestart = response.json().path("need_restart");
         return show(

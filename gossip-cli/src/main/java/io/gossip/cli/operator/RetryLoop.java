@@ -2,8 +2,8 @@
 package io.gossip.cli.operator;
 
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.console.StandardOutput;
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.console.CommandStreams;
+import io.gossip.cli.console.Utf8StandardOutput;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
@@ -12,10 +12,10 @@ import java.util.concurrent.locks.LockSupport;
  * temporary failures are retried, and only the first of consecutive failures is reported.
  */
 final class RetryLoop {
-    private final Streams streams;
+    private final CommandStreams streams;
     private Duration pause = Duration.ofSeconds(1);
 
-    RetryLoop(Streams streams) {
+    RetryLoop(CommandStreams streams) {
         this.streams = streams;
     }
 
@@ -26,7 +26,7 @@ final class RetryLoop {
      * @throws CommandException if the action fails before its first success, or fails permanently
      */
     int run(Runnable attempt) {
-        StandardOutput.exitWhenReaderCloses(streams.out());
+        Utf8StandardOutput.exitWhenReaderCloses(streams.out());
         boolean hasSucceeded = false;
         boolean failing = false;
         while (!Thread.currentThread().isInterrupted()) {
@@ -48,7 +48,7 @@ final class RetryLoop {
                 pause();
             }
         }
-        return OperatorCommand.DONE;
+        return AbstractHttpApiCommand.DONE;
     }
 
     /** Waits for the retry delay, or until the thread is interrupted. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.operator;
 
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.console.CommandStreams;
 import io.gossip.transport.internal.security.SharedSecret;
 import java.security.SecureRandom;
 import java.util.Objects;
@@ -18,13 +18,13 @@ import picocli.CommandLine.Spec;
         description = "Generate a secret for --secret-file, or show which secrets the members have.",
         mixinStandardHelpOptions = true)
 public final class SecretCommand implements Callable<Integer> {
-    private final Streams streams;
+    private final CommandStreams streams;
 
     @Spec
     @Nullable
     CommandSpec spec;
 
-    public SecretCommand(Streams streams) {
+    public SecretCommand(CommandStreams streams) {
         this.streams = streams;
     }
 
@@ -34,7 +34,7 @@ public final class SecretCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     int create() {
         streams.line(SharedSecret.create(new SecureRandom()));
-        return OperatorCommand.DONE;
+        return AbstractHttpApiCommand.DONE;
     }
 
     @Override

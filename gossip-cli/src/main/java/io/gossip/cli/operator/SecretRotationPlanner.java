@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.operator;
 
-import io.gossip.cli.client.AnnouncedSecrets;
+import io.gossip.cli.client.MemberSecretsAnnouncement;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,7 +26,7 @@ final class SecretRotationPlanner {
     record MemberSecrets(String name, List<String> secrets, String plain) {
         /** Parses the value of the member's {@code gossip:secrets} key, which is empty if the key is absent. */
         static MemberSecrets of(String name, String announcement) {
-            AnnouncedSecrets announced = AnnouncedSecrets.parse(announcement);
+            MemberSecretsAnnouncement announced = MemberSecretsAnnouncement.parse(announcement);
             return new MemberSecrets(name, announced.names(), announced.plain());
         }
 

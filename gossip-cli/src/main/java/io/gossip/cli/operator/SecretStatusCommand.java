@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gossip.cli.client.NodeClient;
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.client.NodeHttpClient;
+import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.TextTable;
 import io.gossip.cli.operator.SecretRotationPlanner.MemberSecrets;
 import io.gossip.cli.operator.SecretRotationPlanner.Step;
@@ -21,15 +21,15 @@ import picocli.CommandLine.Command;
         name = "status",
         description = "Show the secrets with which each live member encrypts and decrypts datagrams, and which"
                 + " rotation steps are safe now.")
-public final class SecretStatusCommand extends OperatorCommand {
+public final class SecretStatusCommand extends AbstractHttpApiCommand {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    public SecretStatusCommand(Streams streams) {
+    public SecretStatusCommand(CommandStreams streams) {
         super(streams);
     }
 
     @Override
-    int run(NodeClient node) {
+    int run(NodeHttpClient node) {
         List<MemberSecrets> holders = new ArrayList<>();
         List<MemberSecrets> unknown = new ArrayList<>();
         List<String> unverified = node.get("/api/v1/vitals", Map.of()).findParents("not_believed").stream()
@@ -55,7 +55,7 @@ public final class SecretStatusCommand extends OperatorCommand {
         return DONE;
     }
 
-    private static String announcement(NodeClient node, String nodeId) {
+    private static String announcement(NodeHttpClient node, String nodeId) {
         Map<String, String> query = Map.of("node_id", nodeId, "prefix", ReservedKeys.SECRETS, "reserved", "true");
         return node.get("/api/v1/keys", query)
                 .path("keys")

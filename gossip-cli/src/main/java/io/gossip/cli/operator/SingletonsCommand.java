@@ -2,8 +2,8 @@
 package io.gossip.cli.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gossip.cli.client.NodeClient;
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.client.NodeHttpClient;
+import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.TextTable;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -11,16 +11,16 @@ import picocli.CommandLine.Command;
 
 /** {@code gossip singletons}: the member that runs each cluster singleton. */
 @Command(name = "singletons", description = "List the cluster singletons and the members that run them.")
-public final class SingletonsCommand extends OperatorCommand {
+public final class SingletonsCommand extends AbstractHttpApiCommand {
     private static final String NONE = "-";
 
-    public SingletonsCommand(Streams streams) {
+    public SingletonsCommand(CommandStreams streams) {
         super(streams);
     }
 
     @Override
-    int run(NodeClient node) {
-        NodeClient.Response response = node.send("GET", "/api/v1/singletons", Map.of());
+    int run(NodeHttpClient node) {
+        NodeHttpClient.Response response = node.send("GET", "/api/v1/singletons", Map.of());
         TextTable table = new TextTable("NAME", "OWNER", "TOKEN", "CANDIDATES", "FAILED AT");
         for (JsonNode singleton : response.json().path("singletons")) {
             table.row(

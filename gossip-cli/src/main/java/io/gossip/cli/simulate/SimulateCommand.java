@@ -2,9 +2,9 @@
 package io.gossip.cli.simulate;
 
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.console.FailureMessages;
-import io.gossip.cli.console.Streams;
-import io.gossip.config.internal.file.BomText;
+import io.gossip.cli.console.CommandStreams;
+import io.gossip.cli.console.FailureMessageFormatter;
+import io.gossip.config.internal.file.BomAwareTextDecoder;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.wire.ProtocolVersion;
@@ -121,9 +121,9 @@ public final class SimulateCommand implements Callable<Integer> {
     @Nullable
     CommandSpec spec;
 
-    private final Streams streams;
+    private final CommandStreams streams;
 
-    public SimulateCommand(Streams streams) {
+    public SimulateCommand(CommandStreams streams) {
         this.streams = streams;
     }
 
@@ -280,11 +280,11 @@ public final class SimulateCommand implements Callable<Integer> {
             Optional<Scenario> listed = Catalogue.find(source);
             return listed.isPresent()
                     ? listed.get()
-                    : Scenario.parse(BomText.decode(Files.readAllBytes(Path.of(source))));
+                    : Scenario.parse(BomAwareTextDecoder.decode(Files.readAllBytes(Path.of(source))));
         } catch (ScenarioException e) {
             throw usageError(source + ": " + e.getMessage());
         } catch (IOException | RuntimeException e) {
-            throw usageError("cannot read " + source + ": " + FailureMessages.reason(e));
+            throw usageError("cannot read " + source + ": " + FailureMessageFormatter.reason(e));
         }
     }
 
@@ -293,7 +293,7 @@ public final class SimulateCommand implements Callable<Integer> {
             try {
                 Files.writeString(target, text, StandardCharsets.UTF_8);
             } catch (IOException e) {
-                throw new CommandException("cannot write " + target + ": " + FailureMessages.reason(e), e);
+                throw new CommandException("cannot write " + target + ": " + FailureMessageFormatter.reason(e), e);
             }
         }
     }

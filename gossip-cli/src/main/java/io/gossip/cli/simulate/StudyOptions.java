@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.simulate;
 
-import io.gossip.config.internal.text.DurationText;
+import io.gossip.config.internal.text.DurationFormat;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.simulator.study.DetectionPlan;
@@ -130,7 +130,7 @@ final class StudyOptions {
                 if (text.equals("crash")) {
                     return new Event.Crash();
                 } else if (text.startsWith("pause:")) {
-                    return new Event.Pause(DurationText.parse(text.substring("pause:".length())));
+                    return new Event.Pause(DurationFormat.parse(text.substring("pause:".length())));
                 } else if (text.startsWith("deaf:")) {
                     return new Event.Deaf(Double.parseDouble(text.substring("deaf:".length())) / 100);
                 }

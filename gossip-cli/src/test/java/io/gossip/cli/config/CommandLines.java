@@ -3,8 +3,8 @@ package io.gossip.cli.config;
 
 import static java.util.Objects.requireNonNull;
 
-import io.gossip.cli.CommandTree;
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.CommandTreeBuilder;
+import io.gossip.cli.console.CommandStreams;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -16,14 +16,14 @@ final class CommandLines {
 
     /** {@return the configuration sources of the command {@code node} with the given environment and flags} */
     static ConfigSources sources(Map<String, String> variables, String... flags) {
-        CommandLine root = CommandTree.create(Streams.ofProcess());
+        CommandLine root = CommandTreeBuilder.create(CommandStreams.ofProcess());
         root.parseArgs(Stream.concat(Stream.of("node"), Arrays.stream(flags)).toArray(String[]::new));
         return flagsOf(requireNonNull(root.getSubcommands().get("node"))).sources(variables);
     }
 
     /** {@return the validated settings of the command {@code node} with the given flags} */
-    static MemberSettings settings(String... flags) {
-        return NodeConfiguration.of(sources(Map.of(), flags).read()).member();
+    static MemberLibraryOptions settings(String... flags) {
+        return ValidatedNodeConfig.of(sources(Map.of(), flags).read()).member();
     }
 
     static ConfigFlags flagsOf(CommandLine command) {

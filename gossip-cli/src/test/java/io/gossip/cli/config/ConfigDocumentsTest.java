@@ -12,12 +12,12 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.gossip.cli.CommandResult;
+import io.gossip.config.internal.fileparser.ConfigFileReader;
 import io.gossip.config.internal.key.ConfigKey;
-import io.gossip.config.internal.source.ConfigEnvironment;
 import io.gossip.config.internal.source.ConfigException;
-import io.gossip.config.internal.source.ConfigFile;
-import io.gossip.config.internal.source.FileContent;
-import io.gossip.config.internal.source.Setting;
+import io.gossip.config.internal.source.EnvironmentVariableSettings;
+import io.gossip.config.internal.source.ParsedConfigFile;
+import io.gossip.config.internal.source.RawSetting;
 import io.gossip.transport.GossipNodeOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,7 +82,7 @@ final class ConfigDocumentsTest {
 
     @Test
     void theExampleSetsNothingUntilItIsEdited() throws IOException {
-        assertThat(ConfigFile.read(EXAMPLE, ProgramOptionTable.KEYS)).isEqualTo(FileContent.empty());
+        assertThat(ConfigFileReader.read(EXAMPLE, ProgramOptionTable.KEYS)).isEqualTo(ParsedConfigFile.empty());
     }
 
     @Test
@@ -92,7 +92,7 @@ final class ConfigDocumentsTest {
                 .collect(Collectors.joining("\n"));
         Path file = Files.writeString(directory.resolve("gossip.yaml"), edited);
 
-        FileContent content = ConfigFile.read(file, ProgramOptionTable.KEYS);
+        ParsedConfigFile content = ConfigFileReader.read(file, ProgramOptionTable.KEYS);
         assertThat(content.errors()).isEmpty();
         assertThat(content.settings()).hasSizeGreaterThan(15);
         assertThat(violations(edited)).isEmpty();
@@ -126,7 +126,7 @@ final class ConfigDocumentsTest {
         ConfigSources sources = ConfigSources.ofFile(file);
 
         assertThat(violations(text)).isNotEmpty();
-        assertThatThrownBy(() -> NodeConfiguration.of(sources.read())).isInstanceOf(ConfigException.class);
+        assertThatThrownBy(() -> ValidatedNodeConfig.of(sources.read())).isInstanceOf(ConfigException.class);
     }
 
     @ParameterizedTest
@@ -162,17 +162,18 @@ final class ConfigDocumentsTest {
         ConfigSources sources = ConfigSources.ofFile(file);
 
         assertThat(violations(text)).isEmpty();
-        assertThatCode(() -> NodeConfiguration.of(sources.read())).doesNotThrowAnyException();
+        assertThatCode(() -> ValidatedNodeConfig.of(sources.read())).doesNotThrowAnyException();
     }
 
     @Test
     void noKeyIsMistakenForAKubernetesServiceLink() {
         for (ConfigKey key : ProgramOptionTable.KEYS.all()) {
-            ConfigEnvironment environment =
-                    ConfigEnvironment.read(Map.of(key.variable(), "x"), ProgramOptionTable.KEYS, Set.of());
+            EnvironmentVariableSettings environment =
+                    EnvironmentVariableSettings.read(Map.of(key.variable(), "x"), ProgramOptionTable.KEYS, Set.of());
 
-            assertThat(environment.settings()).extracting(Setting::key).containsExactly(key);
-            assertThat(ConfigEnvironment.read(Map.of(key.variable() + "_", "x"), ProgramOptionTable.KEYS, Set.of())
+            assertThat(environment.settings()).extracting(RawSetting::key).containsExactly(key);
+            assertThat(EnvironmentVariableSettings.read(
+                                    Map.of(key.variable() + "_", "x"), ProgramOptionTable.KEYS, Set.of())
                             .warnings())
                     .hasSize(1);
         }

@@ -5,8 +5,8 @@ import static io.gossip.cli.config.CommandLines.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cli.CommandResult;
-import io.gossip.cli.CommandTree;
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.CommandTreeBuilder;
+import io.gossip.cli.console.CommandStreams;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.engine.Profile;
 import io.gossip.core.engine.ProtocolChoice;
@@ -23,7 +23,7 @@ import picocli.CommandLine;
 final class ConfigFlagsTest {
     @Test
     void hasTheDefaultsOfTheProgram() {
-        MemberSettings settings = settings();
+        MemberLibraryOptions settings = settings();
 
         assertThat(settings.web().getHost()).isEqualTo("127.0.0.1");
         assertThat(settings.web().getPort()).isEqualTo(10_000);
@@ -39,7 +39,7 @@ final class ConfigFlagsTest {
 
     @Test
     void aBooleanFlagWithoutAValueMeansTrueWhateverItsDefault() {
-        MemberSettings settings = settings("--life-line", "--compare-members", "--plain-socket");
+        MemberLibraryOptions settings = settings("--life-line", "--compare-members", "--plain-socket");
 
         assertThat(settings.gossip().getNode().isLifeLine()).isTrue();
         assertThat(settings.gossip().getNode().isPlainSocket()).isTrue();
@@ -54,7 +54,7 @@ final class ConfigFlagsTest {
     })
     void readsBothSpellings(
             String listen, String gossip, String advertise, String id, String cluster, String interval) {
-        MemberSettings settings = settings(
+        MemberLibraryOptions settings = settings(
                 listen,
                 "localhost:1",
                 gossip,
@@ -80,7 +80,7 @@ final class ConfigFlagsTest {
 
     @Test
     void readsTheOptionsOfTheMember() {
-        MemberSettings settings = settings(
+        MemberLibraryOptions settings = settings(
                 "--generation=18446744073709551615",
                 "--seed=a.example:1",
                 "--seed",
@@ -157,9 +157,9 @@ final class ConfigFlagsTest {
 
     @Test
     void readsTheSameOptionsWithoutACommand() {
-        CommandLine root = CommandTree.create(Streams.ofProcess());
+        CommandLine root = CommandTreeBuilder.create(CommandStreams.ofProcess());
         root.parseArgs("--listen_addr", "127.0.0.1:1", "--fanout", "9");
-        MemberSettings settings = NodeConfiguration.of(
+        MemberLibraryOptions settings = ValidatedNodeConfig.of(
                         CommandLines.flagsOf(root).sources(Map.of()).read())
                 .member();
         assertThat(settings.web().getPort()).isEqualTo(1);

@@ -3,8 +3,8 @@ package io.gossip.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.config.internal.source.ConfigEnvironment;
-import io.gossip.config.internal.source.Setting;
+import io.gossip.config.internal.source.EnvironmentVariableSettings;
+import io.gossip.config.internal.source.RawSetting;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,8 +25,8 @@ class KubernetesVariablesTest {
 
     private static List<List<String>> values(String serviceHost) {
         Map<String, String> variables = Map.of("GOSSIP_SERVICE_HOST", serviceHost, "GOSSIP_SERVICE_PORT", "7280");
-        return ConfigEnvironment.read(variables, ProgramOptionTable.KEYS, Set.of()).settings().stream()
-                .map(Setting::values)
+        return EnvironmentVariableSettings.read(variables, ProgramOptionTable.KEYS, Set.of()).settings().stream()
+                .map(RawSetting::values)
                 .toList();
     }
 }

@@ -3,7 +3,7 @@ package io.gossip.cli.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.logging.LoggerProvider;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ class LibraryLogIT {
         private Application() {}
 
         public static void main(String[] arguments) {
-            System.Logger logger = Loggers.named("io.gossip.Probe");
+            System.Logger logger = LoggerProvider.named("io.gossip.Probe");
             logger.log(System.Logger.Level.DEBUG, "hidden");
             logger.log(System.Logger.Level.WARNING, "it's {0} and {}", new IllegalStateException("the cause"));
             if (arguments.length > 0) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.console.Streams;
+import io.gossip.cli.console.CommandStreams;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.BindException;
@@ -36,7 +36,7 @@ class ForegroundRunnerTest {
     void propagatesAnUnexpectedFailureAndRemovesTheShutdownHook() {
         PrintStream sink = new PrintStream(new ByteArrayOutputStream());
 
-        assertThatThrownBy(() -> ForegroundRunner.run(new Streams(System.in, sink, sink), process -> {
+        assertThatThrownBy(() -> ForegroundRunner.run(new CommandStreams(System.in, sink, sink), process -> {
                     throw new IllegalStateException("unexpected");
                 }))
                 .isInstanceOf(IllegalStateException.class)

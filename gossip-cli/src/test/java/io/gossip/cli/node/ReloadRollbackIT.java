@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.cli.LocalNode;
 import io.gossip.cli.SelfSignedPem;
 import io.gossip.cli.config.ConfigSources;
-import io.gossip.cli.config.NodeConfiguration;
+import io.gossip.cli.config.ValidatedNodeConfig;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.transport.Reconfiguration;
@@ -53,7 +53,7 @@ final class ReloadRollbackIT {
     Path directory = Path.of("unset");
 
     private final Vertx vertx = Vertx.vertx();
-    private final MemberProcess process = new MemberProcess();
+    private final ProcessMemberHost process = new ProcessMemberHost();
     private WebClient client = WebClient.create(vertx);
 
     @BeforeEach
@@ -203,7 +203,7 @@ final class ReloadRollbackIT {
     private GossipServer failing(Throwable failure, UnaryOperator<GossipWebVerticle> setup) throws IOException {
         write("gossip.yaml", BASE);
         GossipServerOptions options =
-                NodeConfiguration.of(sources().read()).member().server();
+                ValidatedNodeConfig.of(sources().read()).member().server();
         GossipVerticle gossip = new GossipVerticle(options.getGossip()) {
             @Override
             public Future<Reconfiguration> reconfigure(GossipOptions wanted) {
@@ -220,7 +220,7 @@ final class ReloadRollbackIT {
     private GossipServerOptions changed() throws IOException {
         write("tokens", NEW_TOKEN);
         write("gossip.yaml", CHANGED);
-        return NodeConfiguration.of(sources().read()).member().server();
+        return ValidatedNodeConfig.of(sources().read()).member().server();
     }
 
     @Test
@@ -236,7 +236,8 @@ final class ReloadRollbackIT {
 
     private RunningMember start(String settings) throws IOException {
         write("gossip.yaml", settings);
-        ReloadableMember member = ReloadableMember.of(sources(), TimeUnit.HOURS.toMillis(1)); // reload only on request
+        ConfigReloadingMember member =
+                ConfigReloadingMember.of(sources(), TimeUnit.HOURS.toMillis(1)); // reload only on request
         return LocalNode.await(member.start(process));
     }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.sessions;
 
-import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.transport.GossipNode;
@@ -13,11 +13,13 @@ import java.util.Objects;
  * timeout or a lagging member.
  */
 final class AcknowledgementProbe {
-    private final ClusterManagerMonitor monitor;
+    private final ClusterManagerStatusSupplier monitor;
     private final ClusterManagerStatus before;
 
     AcknowledgementProbe(GossipNode node) {
-        monitor = NodeInternals.of(node).extension(ClusterManagerMonitor.class).orElseThrow();
+        monitor = NodeInternals.of(node)
+                .extension(ClusterManagerStatusSupplier.class)
+                .orElseThrow();
         before = monitor.status();
     }
 

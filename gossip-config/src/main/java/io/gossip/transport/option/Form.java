@@ -4,9 +4,9 @@ package io.gossip.transport.option;
 import io.gossip.config.internal.type.BooleanType;
 import io.gossip.config.internal.type.DecimalType;
 import io.gossip.config.internal.type.EnumType;
-import io.gossip.config.internal.type.IntegerType;
+import io.gossip.config.internal.type.IntegerQuantityType;
 import io.gossip.config.internal.type.ListType;
-import io.gossip.config.internal.type.ObjectType;
+import io.gossip.config.internal.type.NestedOptionsType;
 import io.gossip.config.internal.type.TextType;
 import io.gossip.core.identity.Utf8;
 import io.vertx.core.json.JsonArray;
@@ -70,27 +70,28 @@ public interface Form<T> {
 
     /** {@return the type of integers in an inclusive range} */
     static Form<Integer> whole(int min, int max) {
-        return new IntegerType<>(IntegerType.Unit.NONE, min, max, number -> (int) number);
+        return new IntegerQuantityType<>(IntegerQuantityType.Unit.NONE, min, max, number -> (int) number);
     }
 
     /** {@return the type of signed 64-bit integers} */
     static Form<Long> whole() {
-        return new IntegerType<>(IntegerType.Unit.NONE, Long.MIN_VALUE, Long.MAX_VALUE, number -> number);
+        return new IntegerQuantityType<>(
+                IntegerQuantityType.Unit.NONE, Long.MIN_VALUE, Long.MAX_VALUE, number -> number);
     }
 
     /** {@return the type of durations in milliseconds, in an inclusive range} */
     static Form<Long> millis(long min, long max) {
-        return new IntegerType<>(IntegerType.Unit.MILLIS, min, max, number -> number);
+        return new IntegerQuantityType<>(IntegerQuantityType.Unit.MILLIS, min, max, number -> number);
     }
 
     /** {@return the type of sizes in bytes, in an inclusive range} */
     static Form<Long> bytes(long min, long max) {
-        return new IntegerType<>(IntegerType.Unit.BYTES, min, max, number -> number);
+        return new IntegerQuantityType<>(IntegerQuantityType.Unit.BYTES, min, max, number -> number);
     }
 
     /** {@return the type of sizes in bytes that fit an {@code int}, in an inclusive range} */
     static Form<Integer> bytes(int min, int max) {
-        return new IntegerType<>(IntegerType.Unit.BYTES, min, max, number -> (int) number);
+        return new IntegerQuantityType<>(IntegerQuantityType.Unit.BYTES, min, max, number -> (int) number);
     }
 
     /** {@return the boolean type} */
@@ -110,7 +111,7 @@ public interface Form<T> {
 
     /** {@return the type of a nested JSON object} */
     static <T> Form<T> object(Function<JsonObject, T> reader, Function<T, JsonObject> writer) {
-        return new ObjectType<>(reader, writer);
+        return new NestedOptionsType<>(reader, writer);
     }
 
     /**

@@ -11,7 +11,7 @@ public enum DetectorRule {
     REFERENCE {
         @Override
         public Hearing hearing(long intervalNanos, int fanout) {
-            return new RealTimeClock();
+            return new RealTimeSilenceClock();
         }
 
         @Override
@@ -28,7 +28,7 @@ public enum DetectorRule {
     SELF_DOUBTING {
         @Override
         public Hearing hearing(long intervalNanos, int fanout) {
-            return new LocalHealthClock(intervalNanos, fanout);
+            return new HealthAdjustedSilenceClock(intervalNanos, fanout);
         }
 
         @Override

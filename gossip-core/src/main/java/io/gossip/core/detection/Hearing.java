@@ -9,7 +9,7 @@ package io.gossip.core.detection;
  *
  * <p><b>Threads:</b> confined to one thread.
  */
-public sealed interface Hearing permits RealTimeClock, LocalHealthClock {
+public sealed interface Hearing permits RealTimeSilenceClock, HealthAdjustedSilenceClock {
     /**
      * Records the start of a gossip round.
      *

@@ -2,7 +2,7 @@
 package io.gossip.core.detection;
 
 import io.gossip.core.internal.heartbeat.HeartbeatRelayLimiter;
-import io.gossip.core.internal.slots.SlotArrays;
+import io.gossip.core.internal.slots.SlotArraySizing;
 import java.util.Arrays;
 
 /**
@@ -40,7 +40,7 @@ public final class HeartbeatRelay {
      */
     public void start(int member, long trusted) {
         if (member >= told.length) {
-            told = Arrays.copyOf(told, SlotArrays.capacityFor(member));
+            told = Arrays.copyOf(told, SlotArraySizing.capacityFor(member));
         }
         heartbeats.start(member);
         told[member] = trusted;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
-import io.gossip.core.internal.slots.SlotArrays;
+import io.gossip.core.internal.slots.SlotArraySizing;
 import java.util.Arrays;
 
 /**
@@ -35,7 +35,7 @@ public final class PhiAccrualDetector {
     private DetectorSettings settings;
     private long maxIntervalNanos;
     private long initialIntervalNanos;
-    private final ArrivalWindows windows;
+    private final HeartbeatIntervalWindows windows;
 
     // the number and the mean inter-arrival time of the members with enough samples, at the last comparison
     private int compared;
@@ -57,7 +57,7 @@ public final class PhiAccrualDetector {
         this.settings = settings;
         this.maxIntervalNanos = settings.maxInterval().toNanos();
         this.initialIntervalNanos = settings.initialInterval().toNanos();
-        this.windows = new ArrivalWindows(settings.samplingWindow());
+        this.windows = new HeartbeatIntervalWindows(settings.samplingWindow());
     }
 
     /**
@@ -68,7 +68,7 @@ public final class PhiAccrualDetector {
     public void begin(int member) {
         windows.clear(member);
         if (member >= heard.length) {
-            int slots = SlotArrays.capacityFor(member);
+            int slots = SlotArraySizing.capacityFor(member);
             heard = Arrays.copyOf(heard, slots);
             lastSignNanos = Arrays.copyOf(lastSignNanos, slots);
             expectedNanos = Arrays.copyOf(expectedNanos, slots);

@@ -1,21 +1,24 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
-import io.gossip.core.internal.admission.MemberAdmission;
+import io.gossip.core.internal.admission.MemberAdmissionPolicy;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.failuredetection.LivenessSweep;
-import io.gossip.core.internal.membership.Member;
+import io.gossip.core.internal.memberliveness.MemberLivenessEvaluator;
 import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.TrackedMember;
 
 /** Collects the engine's counters and gauges. This takes one pass over the members, so it is done on demand. */
 final class EngineStatsCollector {
     private final MemberRegistry members;
-    private final MemberAdmission admission;
-    private final LivenessSweep liveness;
+    private final MemberAdmissionPolicy admission;
+    private final MemberLivenessEvaluator liveness;
     private final EngineCounters counters;
 
     EngineStatsCollector(
-            MemberRegistry members, MemberAdmission admission, LivenessSweep liveness, EngineCounters counters) {
+            MemberRegistry members,
+            MemberAdmissionPolicy admission,
+            MemberLivenessEvaluator liveness,
+            EngineCounters counters) {
         this.members = members;
         this.admission = admission;
         this.liveness = liveness;
@@ -28,7 +31,7 @@ final class EngineStatsCollector {
         int left = 0;
         int incomplete = 0;
         long keys = members.self.visibleKeys();
-        for (Member member : members.inOrder()) {
+        for (TrackedMember member : members.inOrder()) {
             if (member.isUnlisted()) {
                 continue;
             }

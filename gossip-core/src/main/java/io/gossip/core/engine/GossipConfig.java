@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
-import static io.gossip.core.engine.ConfigChecks.between;
-import static io.gossip.core.engine.ConfigChecks.require;
-import static io.gossip.core.engine.ConfigChecks.requireSame;
+import static io.gossip.core.engine.ConfigValueChecks.between;
+import static io.gossip.core.engine.ConfigValueChecks.require;
+import static io.gossip.core.engine.ConfigValueChecks.requireSame;
 
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.identity.NodeIdentity;
@@ -73,8 +73,8 @@ public final class GossipConfig {
      * @throws RefusedWriteException if the write would be rejected
      */
     public void requireWritable(String key, String value) {
-        WriteValidator.checkUserKey(key, this);
-        new WriteValidator(this).checkEntry(key, value);
+        LocalWriteValidator.checkUserKey(key, this);
+        new LocalWriteValidator(this).checkEntry(key, value);
     }
 
     /** {@return this node's identity} */

@@ -2,22 +2,22 @@
 package io.gossip.core.engine;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.internal.admission.MemberAdmission;
+import io.gossip.core.internal.admission.MemberAdmissionPolicy;
 import io.gossip.core.internal.admission.SolicitedResponseFilter;
 import io.gossip.core.internal.catchup.CatchUpDriver;
 import io.gossip.core.internal.eagerpush.EagerPush;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.failuredetection.LivenessSweep;
+import io.gossip.core.internal.memberliveness.MemberLivenessEvaluator;
 import io.gossip.core.internal.membership.MemberCapabilities;
 import io.gossip.core.internal.membership.MemberRegistry;
 import io.gossip.core.internal.negotiation.ProtocolNegotiator;
-import io.gossip.core.internal.receipts.ReceiptTracker;
-import io.gossip.core.internal.sending.OutgoingMessages;
+import io.gossip.core.internal.receipts.WriteReceiptTracker;
+import io.gossip.core.internal.sending.OutgoingMessageEncoder;
 import io.gossip.core.internal.signedstate.LocalStateSigner;
-import io.gossip.core.internal.signedstate.VerificationScheduler;
+import io.gossip.core.internal.signedstate.SignatureVerificationScheduler;
 import io.gossip.core.internal.statelimit.ReadAheadRequester;
-import io.gossip.core.internal.statelimit.StateLimiter;
+import io.gossip.core.internal.statelimit.StateSizeLimiter;
 import io.gossip.core.message.Message;
 import io.gossip.core.wire.Decoded;
 import io.gossip.core.wire.Envelope;
@@ -60,15 +60,15 @@ public final class Gossiper {
     private final MemberRegistry members;
     private final LocalState localState;
     private final LocalStateSigner signature;
-    private final VerificationScheduler verification;
+    private final SignatureVerificationScheduler verification;
     private final ProtocolNegotiator versions;
-    private final OutgoingMessages outgoing;
+    private final OutgoingMessageEncoder outgoing;
     private final CatchUpDriver catchUp;
     private final EagerPush push;
-    private final ReceiptTracker receipts;
+    private final WriteReceiptTracker receipts;
     private final ReadAheadRequester readAhead;
     private final HandshakeHandler exchange;
-    private final GossipRounds rounds;
+    private final GossipRoundRunner rounds;
     private final EngineStatsCollector report;
     private long identitiesVersion = -1;
     private long identitiesAtNanos;
@@ -102,30 +102,30 @@ public final class Gossiper {
         this.codec = MessageCodec.borrowing(config.maxStreamBytes(), identities);
         this.members = new MemberRegistry(config, effects);
         SolicitedResponseFilter solicited = new SolicitedResponseFilter(members::config);
-        this.verification = new VerificationScheduler(members, effects);
-        StateLimiter limiter = new StateLimiter(members, verification, effects, counters);
-        MemberAdmission admission = new MemberAdmission(members, effects, counters, random);
-        LivenessSweep liveness = new LivenessSweep(members, effects);
+        this.verification = new SignatureVerificationScheduler(members, effects);
+        StateSizeLimiter limiter = new StateSizeLimiter(members, verification, effects, counters);
+        MemberAdmissionPolicy admission = new MemberAdmissionPolicy(members, effects, counters, random);
+        MemberLivenessEvaluator liveness = new MemberLivenessEvaluator(members, effects);
         this.versions = new ProtocolNegotiator(members);
-        this.outgoing = new OutgoingMessages(
-                members, effects, counters, random, versions::needsFullDigests, WriteValidator::describe);
+        this.outgoing = new OutgoingMessageEncoder(
+                members, effects, counters, random, versions::needsFullDigests, LocalWriteValidator::describe);
 
         this.push = new EagerPush(members, outgoing, versions, effects, random);
-        this.receipts = new ReceiptTracker(members, outgoing, versions, push, effects);
+        this.receipts = new WriteReceiptTracker(members, outgoing, versions, push, effects);
         this.localState = new LocalState(members::config, members.self, effects, counters, push, limiter);
         this.readAhead = new ReadAheadRequester(members, limiter, outgoing, versions, solicited, effects, random);
         this.catchUp = new CatchUpDriver(members, outgoing, effects, solicited);
         this.exchange = new HandshakeHandler(
                 members,
-                new DigestProcessor(members, admission, localState, counters, effects, receipts),
-                new DeltaProcessor(members, effects, counters, limiter, readAhead, push, receipts),
+                new DigestHeartbeatProcessor(members, admission, localState, counters, effects, receipts),
+                new ReceivedDeltaApplier(members, effects, counters, limiter, readAhead, push, receipts),
                 outgoing,
                 effects,
                 counters,
                 solicited,
                 versions,
                 catchUp);
-        this.rounds = new GossipRounds(
+        this.rounds = new GossipRoundRunner(
                 members,
                 localState,
                 outgoing,
@@ -213,7 +213,7 @@ public final class Gossiper {
      */
     public <T> Step<T> withState(Function<? super ClusterAccess, ? extends T> function, long nowNanos) {
         effects.begin(nowNanos);
-        EngineAccess access = access(nowNanos, false);
+        CallScopedClusterAccess access = access(nowNanos, false);
         try {
             T value = function.apply(access);
             return new Step<>(value, null, stepEnds(nowNanos), access.wroteKeys());
@@ -262,8 +262,8 @@ public final class Gossiper {
         return function.apply(access(nowNanos, true));
     }
 
-    private EngineAccess access(long nowNanos, boolean closed) {
-        return new EngineAccess(members, localState, rounds, versions, effects, report, nowNanos, closed);
+    private CallScopedClusterAccess access(long nowNanos, boolean closed) {
+        return new CallScopedClusterAccess(members, localState, rounds, versions, effects, report, nowNanos, closed);
     }
 
     private void reconfigure(GossipConfig wanted, long nowNanos) {

@@ -3,15 +3,15 @@ package io.gossip.core.engine;
 
 import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.internal.admission.ReplyLimiter;
+import io.gossip.core.internal.admission.ReplyAmplificationLimiter;
 import io.gossip.core.internal.admission.SolicitedResponseFilter;
 import io.gossip.core.internal.catchup.CatchUpDriver;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.membership.MemberRegistry;
 import io.gossip.core.internal.negotiation.ProtocolNegotiator;
-import io.gossip.core.internal.protocolv2.ResolvedDigest;
-import io.gossip.core.internal.sending.OutgoingMessages;
+import io.gossip.core.internal.protocolv2.ResolvedCompactDigest;
+import io.gossip.core.internal.sending.OutgoingMessageEncoder;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
@@ -22,23 +22,23 @@ import org.jspecify.annotations.Nullable;
 /** Handles the messages of the three-way handshake (SYN, SYN-ACK, ACK), and sends the responses. */
 final class HandshakeHandler {
     private final MemberRegistry members;
-    private final DigestProcessor digests;
-    private final DeltaProcessor deltas;
-    private final OutgoingMessages outgoing;
+    private final DigestHeartbeatProcessor digests;
+    private final ReceivedDeltaApplier deltas;
+    private final OutgoingMessageEncoder outgoing;
     private final EffectBuffer effects;
     private final EngineCounters counters;
-    private final ReplyLimiter replyLimit;
+    private final ReplyAmplificationLimiter replyLimit;
     private final SolicitedResponseFilter solicited;
     private final ProtocolNegotiator versions;
     private final CatchUpDriver catchUp;
-    private final RecentAddresses otherClusters = new RecentAddresses(256);
-    private final RecentAddresses sentSynInReturn = new RecentAddresses(1_024);
+    private final RecentAddressSet otherClusters = new RecentAddressSet(256);
+    private final RecentAddressSet sentSynInReturn = new RecentAddressSet(1_024);
 
     HandshakeHandler(
             MemberRegistry members,
-            DigestProcessor digests,
-            DeltaProcessor deltas,
-            OutgoingMessages outgoing,
+            DigestHeartbeatProcessor digests,
+            ReceivedDeltaApplier deltas,
+            OutgoingMessageEncoder outgoing,
             EffectBuffer effects,
             EngineCounters counters,
             SolicitedResponseFilter solicited,
@@ -50,7 +50,7 @@ final class HandshakeHandler {
         this.outgoing = outgoing;
         this.effects = effects;
         this.counters = counters;
-        this.replyLimit = new ReplyLimiter(members::config, members.trust);
+        this.replyLimit = new ReplyAmplificationLimiter(members::config, members.trust);
         this.solicited = solicited;
         this.versions = versions;
         this.catchUp = catchUp;
@@ -97,7 +97,7 @@ final class HandshakeHandler {
         }
         counters.answered = true;
         versions.heard(version, source);
-        ResolvedDigest resolved = process(syn.digest(), version, source, nowNanos);
+        ResolvedCompactDigest resolved = process(syn.digest(), version, source, nowNanos);
         int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
         byte[] response = resolved == null
                 ? outgoing.synAck(version, syn.digest(), source, maxBytes)
@@ -155,7 +155,7 @@ final class HandshakeHandler {
     }
 
     private void compactSynAck(Message.SynAck synAck, int requestBytes, GossipAddress source, long nowNanos) {
-        ResolvedDigest resolved = outgoing.read(synAck.digest());
+        ResolvedCompactDigest resolved = outgoing.read(synAck.digest());
         Digest shown = resolved.fullEntries();
         digests.process(shown, resolved, source, nowNanos);
         CatchUpDriver.Response response = process(synAck.delta(), ProtocolVersion.V2, requestBytes, source, nowNanos);
@@ -183,9 +183,9 @@ final class HandshakeHandler {
     }
 
     /** Processes a digest, and returns its resolved form for V2, or null for other versions. */
-    private @Nullable ResolvedDigest process(
+    private @Nullable ResolvedCompactDigest process(
             Digest digest, ProtocolVersion version, GossipAddress source, long nowNanos) {
-        ResolvedDigest resolved = version == ProtocolVersion.V2 ? outgoing.read(digest) : null;
+        ResolvedCompactDigest resolved = version == ProtocolVersion.V2 ? outgoing.read(digest) : null;
         digests.process(resolved == null ? digest : resolved.fullEntries(), resolved, source, nowNanos);
         return resolved;
     }

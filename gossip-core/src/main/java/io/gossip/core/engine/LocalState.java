@@ -6,7 +6,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.internal.eagerpush.EagerPush;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.statelimit.StateLimiter;
+import io.gossip.core.internal.statelimit.StateSizeLimiter;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.state.VersionedValue;
@@ -40,7 +40,7 @@ final class LocalState {
     private final EffectBuffer effects;
     private final EngineCounters counters;
     private final EagerPush push;
-    private final StateLimiter limiter;
+    private final StateSizeLimiter limiter;
     private boolean renumbered;
     private long renumberedAtNanos;
 
@@ -50,7 +50,7 @@ final class LocalState {
             EffectBuffer effects,
             EngineCounters counters,
             EagerPush push,
-            StateLimiter limiter) {
+            StateSizeLimiter limiter) {
         this.config = config;
         this.node = node;
         this.effects = effects;
@@ -64,12 +64,12 @@ final class LocalState {
     }
 
     WriteResult set(String key, String value, long nowNanos) {
-        WriteValidator.checkUserKey(key, config.get());
+        LocalWriteValidator.checkUserKey(key, config.get());
         return writeWithinLimit(key, value, nowNanos, () -> node.set(key, value, nowNanos));
     }
 
     WriteResult setWithTtl(String key, String value, long nowNanos) {
-        WriteValidator.checkUserKey(key, config.get());
+        LocalWriteValidator.checkUserKey(key, config.get());
         return writeWithinLimit(key, value, nowNanos, () -> node.setWithTtl(key, value, nowNanos));
     }
 
@@ -85,8 +85,8 @@ final class LocalState {
 
     /** Sets a key that the node starts with. The state limit does not apply, because the key would be lost. */
     WriteResult restore(String key, String value, boolean withTtl, long nowNanos) {
-        WriteValidator.checkUserKey(key, config.get());
-        new WriteValidator(config.get()).checkEntry(key, value);
+        LocalWriteValidator.checkUserKey(key, config.get());
+        new LocalWriteValidator(config.get()).checkEntry(key, value);
         return write(key, () -> withTtl ? node.setWithTtl(key, value, nowNanos) : node.set(key, value, nowNanos));
     }
 
@@ -96,17 +96,17 @@ final class LocalState {
     }
 
     WriteResult delete(String key, long nowNanos) {
-        WriteValidator.checkUserKey(key, config.get());
+        LocalWriteValidator.checkUserKey(key, config.get());
         return change(key, node.delete(key, nowNanos));
     }
 
     WriteResult deleteAfterTtl(String key, long nowNanos) {
-        WriteValidator.checkUserKey(key, config.get());
+        LocalWriteValidator.checkUserKey(key, config.get());
         return change(key, node.deleteAfterTtl(key, nowNanos));
     }
 
     WriteResult touch(String key, long nowNanos) {
-        WriteValidator.checkUserKey(key, config.get());
+        LocalWriteValidator.checkUserKey(key, config.get());
         return change(key, node.touch(key, nowNanos));
     }
 
@@ -115,12 +115,12 @@ final class LocalState {
     }
 
     private WriteResult writeWithinLimit(String key, String value, long nowNanos, Write write) {
-        new WriteValidator(config.get()).checkEntry(key, value);
+        new LocalWriteValidator(config.get()).checkEntry(key, value);
         String rejection = limiter.admitWrite(key, value, nowNanos);
         if (rejection != null) {
             throw new RefusedWriteException(
                     RefusedWriteException.Reason.STATE_FULL,
-                    "cannot write " + WriteValidator.describe(key) + ": " + rejection);
+                    "cannot write " + LocalWriteValidator.describe(key) + ": " + rejection);
         }
         return write(key, write);
     }

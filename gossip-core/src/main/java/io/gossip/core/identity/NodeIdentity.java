@@ -39,8 +39,8 @@ public final class NodeIdentity implements Comparable<NodeIdentity> {
         this.nodeId = nodeId;
         this.generation = generation;
         this.gossipAddress = gossipAddress;
-        this.wireForm = IdentityEncoding.write(nodeId, generation, gossipAddress, MAX_NODE_ID_BYTES);
-        this.hash = IdentityEncoding.hash(wireForm, 0, wireForm.length);
+        this.wireForm = IdentityWireEncoder.write(nodeId, generation, gossipAddress, MAX_NODE_ID_BYTES);
+        this.hash = IdentityWireEncoder.hash(wireForm, 0, wireForm.length);
         this.fingerprint = Fingerprints.of(wireForm);
     }
 
@@ -101,7 +101,7 @@ public final class NodeIdentity implements Comparable<NodeIdentity> {
      * @param to the end of the encoding, exclusive
      */
     public static int hashOfWireForm(byte[] bytes, int from, int to) {
-        return IdentityEncoding.hash(bytes, from, to);
+        return IdentityWireEncoder.hash(bytes, from, to);
     }
 
     @Override

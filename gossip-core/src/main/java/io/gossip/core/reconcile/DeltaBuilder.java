@@ -122,7 +122,7 @@ public final class DeltaBuilder {
 
     private Delta fill(ByteBudget budget, DeltaPolicy policy) {
         begin();
-        for (StaleNode stale : staleNodes.inOrder()) {
+        for (StaleNodeCandidate stale : staleNodes.inOrder()) {
             if (!fill(stale.node(), stale.fromVersion(), budget, policy)) {
                 break;
             }

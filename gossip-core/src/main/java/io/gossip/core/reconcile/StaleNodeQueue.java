@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
  * sort.
  */
 final class StaleNodeQueue {
-    private final List<StaleNode> candidates = new ArrayList<>();
+    private final List<StaleNodeCandidate> candidates = new ArrayList<>();
 
     /**
      * Adds a member if its state is newer than {@code fromVersion}.
@@ -24,12 +24,12 @@ final class StaleNodeQueue {
         if (Long.compareUnsigned(node.maxVersion(), fromVersion) <= 0) {
             return false;
         }
-        candidates.add(new StaleNode(node, fromVersion, isLast, random.nextLong()));
+        candidates.add(new StaleNodeCandidate(node, fromVersion, isLast, random.nextLong()));
         return true;
     }
 
     /** Sorts and returns the candidates. The list is valid until {@link #clear()}. */
-    List<StaleNode> inOrder() {
+    List<StaleNodeCandidate> inOrder() {
         Collections.sort(candidates);
         return candidates;
     }

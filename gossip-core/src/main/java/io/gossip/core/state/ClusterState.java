@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterState {
     private static final int DEFAULT_CACHE_SLOTS = 512;
 
-    private final SharedTables tables;
+    private final SharedNodeStateTables tables;
     private final List<NodeState> sorted = new ArrayList<>();
     private final BitSet slots = new BitSet();
-    private final ExpiryQueue deferredOwnEntries = new ExpiryQueue();
+    private final TombstoneAndTtlGcQueue deferredOwnEntries = new TombstoneAndTtlGcQueue();
     private @Nullable NodeStates inOrder;
     private long membershipVersion;
     private boolean ownCollected;
@@ -38,7 +38,7 @@ public final class ClusterState {
      * @param shared the cache that deduplicates identities and entries; several nodes may use the same one
      */
     public ClusterState(SharedInstances shared) {
-        this.tables = SharedTables.with(shared);
+        this.tables = SharedNodeStateTables.with(shared);
     }
 
     /**
@@ -204,12 +204,12 @@ public final class ClusterState {
     }
 
     private void drain(
-            ExpiryQueue queue,
+            TombstoneAndTtlGcQueue queue,
             long graceNanos,
             long nowNanos,
             Map<NodeState, List<KeyChange>> dropped,
             @Nullable NodeState deferredState) {
-        ExpiryQueue.Ticket ticket = queue.first();
+        TombstoneAndTtlGcQueue.Ticket ticket = queue.first();
         while (ticket != null && ticket.isDue(graceNanos, nowNanos)) {
             ticket.unlink();
             if (ticket.owner.equals(deferredState)) {

@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntryTable {
     private final NodeState owner;
-    private final KeyIndex byKey = new KeyIndex();
+    private final SortedKeyIndex byKey = new SortedKeyIndex();
     private final VersionIndex byVersion = new VersionIndex();
-    private SharedTables tables;
+    private SharedNodeStateTables tables;
     private int visible;
     private long bytes;
     private long controlFootprint;
     private long busAddressFootprint;
     private @Nullable List<KeyMutation> sortedMutations;
 
-    EntryTable(NodeState owner, SharedTables tables) {
+    EntryTable(NodeState owner, SharedNodeStateTables tables) {
         this.owner = owner;
         this.tables = tables;
     }
@@ -39,7 +39,7 @@ final class EntryTable {
         countControl(entry, 1);
         visible += entry.isVisible() ? 1 : 0;
         if (mutation.status() != EntryStatus.SET) {
-            entry.ticket = new ExpiryQueue.Ticket(owner, entry, nowNanos);
+            entry.ticket = new TombstoneAndTtlGcQueue.Ticket(owner, entry, nowNanos);
             tables.expiry().add(entry.ticket);
         }
         sortedMutations = null;
@@ -113,7 +113,7 @@ final class EntryTable {
     /**
      * Removes the entries from the expiry queue, and moves their size counts and all later writes to {@code others}.
      */
-    void moveTo(SharedTables others) {
+    void moveTo(SharedNodeStateTables others) {
         cancelExpiry();
         tables.size().add(-size(), -bytes);
         others.size().add(size(), bytes);
@@ -157,7 +157,7 @@ final class EntryTable {
         return byVersion;
     }
 
-    ExpiryQueue expiry() {
+    TombstoneAndTtlGcQueue expiry() {
         return tables.expiry();
     }
 

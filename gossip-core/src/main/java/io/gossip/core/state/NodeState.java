@@ -29,16 +29,16 @@ public final class NodeState {
     private final NodeIdentity identity;
     private final EntryTable entries;
     private final int slot;
-    private @Nullable SkippedVersions skipped;
+    private @Nullable SkippedVersionTracker skipped;
     private NodeStateColumns numbers;
     private int row; // the row in the columns; equals the slot until the state is removed
 
     /** Creates an empty node state that belongs to no cluster state. */
     public NodeState(NodeIdentity identity) {
-        this(identity, 0, SharedTables.ofOne());
+        this(identity, 0, SharedNodeStateTables.ofOne());
     }
 
-    NodeState(NodeIdentity identity, int slot, SharedTables tables) {
+    NodeState(NodeIdentity identity, int slot, SharedNodeStateTables tables) {
         this.identity = identity;
         this.slot = slot;
         this.entries = new EntryTable(this, tables);
@@ -219,7 +219,7 @@ public final class NodeState {
      * @return the verdict and the changes
      */
     public AppliedDelta applyWithin(NodeDelta delta, Capacity capacity, long nowNanos) {
-        SkippedVersions tracker = skipped == null ? new SkippedVersions(this, entries) : skipped;
+        SkippedVersionTracker tracker = skipped == null ? new SkippedVersionTracker(this, entries) : skipped;
         AppliedDelta applied = tracker.apply(delta, capacity, nowNanos);
         skipped = tracker.isEmpty() ? null : tracker;
         return applied;
@@ -349,7 +349,7 @@ public final class NodeState {
      */
     public Optional<AppliedDelta> replaceIfNewer(
             List<KeyMutation> replacement, long newMaxVersion, long newLastGcVersion, long nowNanos) {
-        List<KeyMutation> inOrder = ReplacementValidator.inVersionOrder(replacement, newMaxVersion);
+        List<KeyMutation> inOrder = ExternalNodeStateValidator.inVersionOrder(replacement, newMaxVersion);
         int byGc = Long.compareUnsigned(newLastGcVersion, lastGcVersion());
         if (byGc < 0 || (byGc == 0 && !isAbove(newMaxVersion, maxVersion()))) {
             return Optional.empty();
@@ -375,9 +375,9 @@ public final class NodeState {
      */
     public List<KeyChange> gcKeysMarkedForDeletion(long graceNanos, long nowNanos) {
         List<KeyChange> dropped = new ArrayList<>();
-        ExpiryQueue.Ticket ticket = entries.expiry().first();
+        TombstoneAndTtlGcQueue.Ticket ticket = entries.expiry().first();
         while (ticket != null && ticket.isDue(graceNanos, nowNanos)) {
-            ExpiryQueue.Ticket later = ticket.later();
+            TombstoneAndTtlGcQueue.Ticket later = ticket.later();
             if (ticket.owner.equals(this)) {
                 dropped.add(collect(ticket.entry));
             }
@@ -402,8 +402,8 @@ public final class NodeState {
     }
 
     /** Detaches this state from the tables of its cluster state, so that its slot can be reused. */
-    void detachFrom(SharedTables tables) {
-        SharedTables own = tables.detach(slot);
+    void detachFrom(SharedNodeStateTables tables) {
+        SharedNodeStateTables own = tables.detach(slot);
         entries.moveTo(own);
         numbers = own.numbers();
         row = 0;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>With compressed references and without the text of key and value, a key takes 32 bytes of heap for this object, 32
  * for the {@link KeyMutation} and 40 for the tree node. A tombstone or an expiring value takes another 40 for its
- * {@link ExpiryQueue.Ticket}. Deltas and snapshots carry the same mutation object, so neither allocates per entry.
+ * {@link TombstoneAndTtlGcQueue.Ticket}. Deltas and snapshots carry the same mutation object, so neither allocates per entry.
  */
 final class StoredEntry {
     KeyMutation mutation;
@@ -21,7 +21,7 @@ final class StoredEntry {
     @Nullable
     StoredEntry newer;
 
-    ExpiryQueue.@Nullable Ticket ticket;
+    TombstoneAndTtlGcQueue.@Nullable Ticket ticket;
 
     StoredEntry(KeyMutation mutation) {
         this.mutation = mutation;

@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.internal.compression.ZstdDecompressor;
-import io.gossip.core.internal.encoding.WireFormat;
+import io.gossip.core.internal.encoding.WireFormatPrimitives;
 import java.util.Arrays;
 
 /**
@@ -16,7 +16,7 @@ final class BlockStreamReader {
     private static final int MAX_RETAINED_BYTES = 512 * 1024;
     private static final int MAX_RETAINED_BLOCKS = 256;
 
-    private final ByteCursor content = new ByteCursor(this::datagramOffset);
+    private final BoundsCheckedWireReader content = new BoundsCheckedWireReader(this::datagramOffset);
     private byte[] buffer = new byte[0];
     private int maxStreamBytes;
     private int length;
@@ -30,20 +30,22 @@ final class BlockStreamReader {
      * @param contentLimit the maximum length of the decompressed content, in bytes
      * @return a cursor over the content, which is valid until the next call
      */
-    ByteCursor read(ByteCursor datagram, int contentLimit, ReadObserver observer) throws MalformedException {
+    BoundsCheckedWireReader read(BoundsCheckedWireReader datagram, int contentLimit, DatagramParseObserver observer)
+            throws MalformedDatagramException {
         clear();
         maxStreamBytes = contentLimit;
         while (true) {
             int offset = datagram.position();
             int type = datagram.u8("the block type");
             switch (type) {
-                case WireFormat.END_OF_STREAM -> {
+                case WireFormatPrimitives.END_OF_STREAM -> {
                     endOffset = offset;
                     observer.streamEnd(buffer, length);
                     content.reset(buffer, 0, length);
                     return content;
                 }
-                case WireFormat.ZSTD_BLOCK, WireFormat.RAW_BLOCK -> block(datagram, offset, type, observer);
+                case WireFormatPrimitives.ZSTD_BLOCK, WireFormatPrimitives.RAW_BLOCK ->
+                    block(datagram, offset, type, observer);
                 default ->
                     throw datagram.malformed(
                             DecodeError.BAD_BLOCK_TYPE, offset, "block type must be 0, 1 or 2, was " + type);
@@ -51,13 +53,16 @@ final class BlockStreamReader {
         }
     }
 
-    private void block(ByteCursor datagram, int offset, int type, ReadObserver observer) throws MalformedException {
+    private void block(BoundsCheckedWireReader datagram, int offset, int type, DatagramParseObserver observer)
+            throws MalformedDatagramException {
         int wireLength = datagram.u16("the block length");
         if (wireLength > datagram.remaining()) {
             throw datagram.malformed(DecodeError.TRUNCATED, datagram.position(), "ends inside the block payload");
         }
         recordBlock(offset);
-        int added = type == WireFormat.RAW_BLOCK ? readRaw(datagram, wireLength) : zstd(datagram, offset, wireLength);
+        int added = type == WireFormatPrimitives.RAW_BLOCK
+                ? readRaw(datagram, wireLength)
+                : zstd(datagram, offset, wireLength);
         if (added > maxStreamBytes - length) {
             throw datagram.malformed(
                     DecodeError.STREAM_TOO_LARGE, offset, "stream content exceeds " + maxStreamBytes + " bytes");
@@ -67,13 +72,13 @@ final class BlockStreamReader {
         observer.block(offset, type, wireLength, added);
     }
 
-    private int readRaw(ByteCursor datagram, int wireLength) {
+    private int readRaw(BoundsCheckedWireReader datagram, int wireLength) {
         ensureCapacity(wireLength);
         System.arraycopy(datagram.bytes(), datagram.position(), buffer, length, wireLength);
         return wireLength;
     }
 
-    private int zstd(ByteCursor datagram, int offset, int wireLength) throws MalformedException {
+    private int zstd(BoundsCheckedWireReader datagram, int offset, int wireLength) throws MalformedDatagramException {
         ZstdDecompressor decompressor = ZstdDecompressor.ofThread();
         int added = decompressor.decompress(datagram.bytes(), datagram.position(), wireLength);
         if (added == ZstdDecompressor.BAD) {
@@ -87,7 +92,7 @@ final class BlockStreamReader {
     private void ensureCapacity(int bytes) {
         if (bytes > buffer.length - length) {
             // Doubles the buffer, but not beyond the limit plus the one block that exceeds it.
-            long doubled = Math.min(2L * buffer.length, (long) maxStreamBytes + WireFormat.MAX_BLOCK_BYTES);
+            long doubled = Math.min(2L * buffer.length, (long) maxStreamBytes + WireFormatPrimitives.MAX_BLOCK_BYTES);
             buffer = Arrays.copyOf(buffer, (int) Math.max(doubled, length + bytes));
         }
     }

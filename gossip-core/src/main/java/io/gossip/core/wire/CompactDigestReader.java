@@ -19,15 +19,15 @@ import java.util.List;
 
 /** Decodes a V2 digest. Buckets must not overlap, so no datagram can make its receiver process a member twice. */
 final class CompactDigestReader {
-    private final ByteCursor in;
+    private final BoundsCheckedWireReader in;
     private final IdentityTable known;
 
-    CompactDigestReader(ByteCursor in, IdentityTable known) {
+    CompactDigestReader(BoundsCheckedWireReader in, IdentityTable known) {
         this.in = in;
         this.known = known;
     }
 
-    Digest read(Digest.Builder entries) throws MalformedException {
+    Digest read(Digest.Builder entries) throws MalformedDatagramException {
         int kind = in.u8("the kind of digest");
         if (kind > BUCKETS_ASKING_BACK) {
             throw invalidDigest(in.position() - 1, "the kind of digest must be 0 to 2, was " + kind);
@@ -41,7 +41,7 @@ final class CompactDigestReader {
                 : entries.build().with(new Buckets(buckets(), kind == BUCKETS_ASKING_BACK));
     }
 
-    private List<Bucket> buckets() throws MalformedException {
+    private List<Bucket> buckets() throws MalformedDatagramException {
         List<Bucket> buckets = new ArrayList<>();
         int reached = 0;
         for (long left = in.varint("the bucket count"); left != 0; left--) {
@@ -53,7 +53,7 @@ final class CompactDigestReader {
         return buckets;
     }
 
-    private HashRange range(int head, int reached) throws MalformedException {
+    private HashRange range(int head, int reached) throws MalformedDatagramException {
         int at = in.position() - 1;
         int bits = head & BITS;
         if (bits > HashRange.MOST_BITS) {
@@ -70,7 +70,7 @@ final class CompactDigestReader {
         return range;
     }
 
-    private Bucket bucket(int form, HashRange range) throws MalformedException {
+    private Bucket bucket(int form, HashRange range) throws MalformedDatagramException {
         if (form == NAMES) {
             return new Bucket.Names(range);
         }
@@ -87,7 +87,7 @@ final class CompactDigestReader {
         };
     }
 
-    private Bucket news(HashRange range, int members, int check) throws MalformedException {
+    private Bucket news(HashRange range, int members, int check) throws MalformedDatagramException {
         long told = 0;
         for (int bit = 0; bit < members; bit += Byte.SIZE) {
             told |= (long) in.u8("a bitmap") << bit;
@@ -98,7 +98,7 @@ final class CompactDigestReader {
         return new Bucket.News(range, members, check, told, in.u16s(Long.bitCount(told), "heartbeats"));
     }
 
-    private Bucket numbers(HashRange range, int members, int check) throws MalformedException {
+    private Bucket numbers(HashRange range, int members, int check) throws MalformedDatagramException {
         long[] numbers = new long[3 * members];
         for (int i = 0; i < numbers.length; i++) {
             numbers[i] = in.varint("the numbers of a member");
@@ -106,7 +106,7 @@ final class CompactDigestReader {
         return new Bucket.Numbers(range, check, numbers);
     }
 
-    private MalformedException invalidDigest(int at, String reason) {
+    private MalformedDatagramException invalidDigest(int at, String reason) {
         return in.malformed(DecodeError.BAD_DIGEST, at, reason);
     }
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.wire;
 
-import io.gossip.core.internal.compression.ZstdLibrary;
+import io.gossip.core.internal.compression.ZstdImplementationSelector;
 import java.util.Optional;
 
 /**
@@ -17,11 +17,11 @@ public final class Compression {
      * @throws IllegalStateException if neither the native library nor its replacement can be loaded
      */
     public static void requireAvailable() {
-        ZstdLibrary.requireAvailable();
+        ZstdImplementationSelector.requireAvailable();
     }
 
     /** {@return why the native library could not be loaded; empty if it is in use} */
     public static Optional<String> nativeFailure() {
-        return ZstdLibrary.nativeFailure();
+        return ZstdImplementationSelector.nativeFailure();
     }
 }

@@ -38,7 +38,7 @@ public final class DatagramDissector {
         DissectionRecorder recorder = new DissectionRecorder();
         try {
             return anatomy(reader.read(datagram, recorder), recorder);
-        } catch (MalformedException e) {
+        } catch (MalformedDatagramException e) {
             return e.asValue();
         }
     }

@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.encoding.WireFormat;
+import io.gossip.core.internal.encoding.WireFormatPrimitives;
 import io.gossip.core.reconcile.Digest;
 import java.util.Arrays;
 import java.util.List;
@@ -39,8 +39,8 @@ public final class DigestImage {
             identity.writeTo(bytes, at);
             at += identity.wireLength();
             numbersAt[i] = at;
-            Arrays.fill(bytes, at, at + WireFormat.DIGEST_NUMBERS_BYTES, (byte) 0);
-            at += WireFormat.DIGEST_NUMBERS_BYTES;
+            Arrays.fill(bytes, at, at + WireFormatPrimitives.DIGEST_NUMBERS_BYTES, (byte) 0);
+            at += WireFormatPrimitives.DIGEST_NUMBERS_BYTES;
         }
         length = at;
     }
@@ -56,9 +56,9 @@ public final class DigestImage {
             throw new IndexOutOfBoundsException(index);
         }
         int at = numbersAt[index];
-        WireFormat.putU64(bytes, at, heartbeat);
-        WireFormat.putU64(bytes, at + Long.BYTES, lastGcVersion);
-        WireFormat.putU64(bytes, at + 2 * Long.BYTES, maxVersion);
+        WireFormatPrimitives.putU64(bytes, at, heartbeat);
+        WireFormatPrimitives.putU64(bytes, at + Long.BYTES, lastGcVersion);
+        WireFormatPrimitives.putU64(bytes, at + 2 * Long.BYTES, maxVersion);
     }
 
     /** {@return the number of entries} */
@@ -79,7 +79,7 @@ public final class DigestImage {
     private void ensureCapacity(List<NodeIdentity> sorted) {
         long needed = 0;
         for (NodeIdentity identity : sorted) {
-            needed += identity.wireLength() + WireFormat.DIGEST_NUMBERS_BYTES;
+            needed += identity.wireLength() + WireFormatPrimitives.DIGEST_NUMBERS_BYTES;
         }
         if (needed > Integer.MAX_VALUE / 2) {
             throw new IllegalArgumentException("a digest image has at most 2^30 bytes, needs " + needed);
@@ -91,7 +91,7 @@ public final class DigestImage {
 
     /** Decodes the entries for protocol V2, which encodes numbers differently. */
     Digest toDigest() {
-        ByteCursor in = new ByteCursor(position -> position);
+        BoundsCheckedWireReader in = new BoundsCheckedWireReader(position -> position);
         in.reset(bytes(), 0, plainBytes());
         IdentityTable none = new IdentityTable();
         Digest.Builder entries = new Digest.Builder(size());
@@ -99,7 +99,7 @@ public final class DigestImage {
             while (in.remaining() > 0) {
                 MessageReader.addEntry(in, none, entries);
             }
-        } catch (MalformedException e) {
+        } catch (MalformedDatagramException e) {
             throw new AssertionError("an image is well-formed", e);
         }
         return entries.build();

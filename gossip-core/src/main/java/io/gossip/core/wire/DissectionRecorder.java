@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.encoding.WireFormat;
+import io.gossip.core.internal.encoding.WireFormatPrimitives;
 import io.gossip.core.state.KeyMutation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import java.util.Deque;
 import java.util.List;
 
 /** Records the streams, blocks and operations that the reader finds in one datagram. */
-final class DissectionRecorder implements ReadObserver {
+final class DissectionRecorder implements DatagramParseObserver {
     private final Deque<Dissection.Stream> streams = new ArrayDeque<>();
     private final List<Dissection.Op> ops = new ArrayList<>();
     private final List<SeenBlock> blocks = new ArrayList<>();
@@ -41,7 +41,7 @@ final class DissectionRecorder implements ReadObserver {
             int to = from + seen.contentLength();
             finished.add(new Dissection.Block(
                     seen.offset(),
-                    seen.type() == WireFormat.ZSTD_BLOCK,
+                    seen.type() == WireFormatPrimitives.ZSTD_BLOCK,
                     seen.wireLength(),
                     Arrays.copyOfRange(content, from, to)));
             from = to;

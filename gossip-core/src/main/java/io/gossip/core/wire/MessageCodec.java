@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.encoding.WireFormat;
+import io.gossip.core.internal.encoding.WireFormatPrimitives;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.Buckets;
 import io.gossip.core.reconcile.Delta;
@@ -62,8 +62,8 @@ public final class MessageCodec {
      */
     public Decoded decode(byte[] datagram) {
         try {
-            return reader.read(datagram, ReadObserver.NONE);
-        } catch (MalformedException e) {
+            return reader.read(datagram, DatagramParseObserver.NONE);
+        } catch (MalformedDatagramException e) {
             return e.asValue();
         }
     }
@@ -78,7 +78,7 @@ public final class MessageCodec {
     public Decoded decodeInPassing(byte[] datagram) {
         try {
             return reader.readReusingDigest(datagram);
-        } catch (MalformedException e) {
+        } catch (MalformedDatagramException e) {
             return e.asValue();
         }
     }
@@ -94,7 +94,7 @@ public final class MessageCodec {
      */
     public byte[] encode(Envelope envelope) {
         if (writer == null) {
-            writer = new DatagramWriter(WireFormat.MAX_DATAGRAM_BYTES);
+            writer = new DatagramWriter(WireFormatPrimitives.MAX_DATAGRAM_BYTES);
         }
         write(envelope, writer);
         return writer.finish();

@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.encoding.WireFormat;
+import io.gossip.core.internal.encoding.WireFormatPrimitives;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
@@ -28,7 +28,7 @@ final class MessageReader {
     private final int maxStreamBytes;
     private final IdentityTable known;
     private final boolean usesThreadLocalBuffers;
-    private final ByteCursor datagram = new ByteCursor(position -> position);
+    private final BoundsCheckedWireReader datagram = new BoundsCheckedWireReader(position -> position);
     private Scratch scratch = new Scratch();
     private boolean reusesDigestArrays;
 
@@ -36,7 +36,7 @@ final class MessageReader {
      * Creates a reader. With {@code usesThreadLocalBuffers}, it shares its buffers with all such readers on a thread.
      */
     MessageReader(int maxStreamBytes, IdentityTable known, boolean usesThreadLocalBuffers) {
-        if (maxStreamBytes < 0 || maxStreamBytes > Integer.MAX_VALUE - 2 * WireFormat.MAX_BLOCK_BYTES) {
+        if (maxStreamBytes < 0 || maxStreamBytes > Integer.MAX_VALUE - 2 * WireFormatPrimitives.MAX_BLOCK_BYTES) {
             throw new IllegalArgumentException(
                     "maxStreamBytes must be between 0 and 2147352577, was " + maxStreamBytes);
         }
@@ -46,25 +46,25 @@ final class MessageReader {
     }
 
     /** Reads a message whose digest is valid only until the next message is read. */
-    Envelope readReusingDigest(byte[] bytes) throws MalformedException {
+    Envelope readReusingDigest(byte[] bytes) throws MalformedDatagramException {
         reusesDigestArrays = true;
         try {
-            return read(bytes, ReadObserver.NONE);
+            return read(bytes, DatagramParseObserver.NONE);
         } finally {
             reusesDigestArrays = false;
         }
     }
 
-    Envelope read(byte[] bytes, ReadObserver observer) throws MalformedException {
+    Envelope read(byte[] bytes, DatagramParseObserver observer) throws MalformedDatagramException {
         if (usesThreadLocalBuffers) {
             scratch = THREAD_SCRATCH.get();
         }
         datagram.reset(bytes, 0, bytes.length);
-        if (bytes.length < WireFormat.HEADER_BYTES) {
+        if (bytes.length < WireFormatPrimitives.HEADER_BYTES) {
             throw datagram.malformed(DecodeError.SHORT_HEADER, 0, "a header has 4 bytes, got " + bytes.length);
         }
         int magic = datagram.u16("magic");
-        if (magic != WireFormat.MAGIC) {
+        if (magic != WireFormatPrimitives.MAGIC) {
             throw datagram.malformed(
                     DecodeError.BAD_MAGIC,
                     0,
@@ -83,7 +83,7 @@ final class MessageReader {
         return new Envelope(version, message);
     }
 
-    private ProtocolVersion version(int code) throws MalformedException {
+    private ProtocolVersion version(int code) throws MalformedDatagramException {
         return switch (code) {
             case 0 -> ProtocolVersion.V0;
             case 1 -> ProtocolVersion.V1;
@@ -93,7 +93,7 @@ final class MessageReader {
         };
     }
 
-    private MessageType type(int code) throws MalformedException {
+    private MessageType type(int code) throws MalformedDatagramException {
         MessageType type = MessageType.ofCode(code);
         if (type == null) {
             throw datagram.malformed(DecodeError.BAD_TYPE, 3, "message type must be 0 to 3, was " + code);
@@ -101,8 +101,8 @@ final class MessageReader {
         return type;
     }
 
-    private Message message(ProtocolVersion version, MessageType type, ReadObserver observer)
-            throws MalformedException {
+    private Message message(ProtocolVersion version, MessageType type, DatagramParseObserver observer)
+            throws MalformedDatagramException {
         return switch (type) {
             case SYN -> {
                 Digest digest = digest(version, observer);
@@ -117,7 +117,7 @@ final class MessageReader {
         };
     }
 
-    private Digest digest(ProtocolVersion version, ReadObserver observer) throws MalformedException {
+    private Digest digest(ProtocolVersion version, DatagramParseObserver observer) throws MalformedDatagramException {
         return switch (version) {
             case V0 -> countedDigest();
             case V1 -> streamedDigest(scratch.streams.read(datagram, maxStreamBytes, observer));
@@ -125,10 +125,10 @@ final class MessageReader {
         };
     }
 
-    private Digest countedDigest() throws MalformedException {
+    private Digest countedDigest() throws MalformedDatagramException {
         int at = datagram.position();
         int count = datagram.u16("the node count");
-        if ((long) count * WireFormat.MIN_DIGEST_ENTRY_BYTES > datagram.remaining()) {
+        if ((long) count * WireFormatPrimitives.MIN_DIGEST_ENTRY_BYTES > datagram.remaining()) {
             throw datagram.malformed(DecodeError.TRUNCATED, at, "too short for " + count + " digest entries");
         }
         Digest.Builder entries = builder(count);
@@ -138,7 +138,7 @@ final class MessageReader {
         return entries.build();
     }
 
-    private Digest streamedDigest(ByteCursor content) throws MalformedException {
+    private Digest streamedDigest(BoundsCheckedWireReader content) throws MalformedDatagramException {
         Digest.Builder entries = builder(content.remaining() / TYPICAL_ENTRY_BYTES);
         while (content.remaining() > 0) {
             addEntry(content, known, entries);
@@ -154,42 +154,44 @@ final class MessageReader {
         return scratch.entries;
     }
 
-    static void addEntry(ByteCursor source, IdentityTable known, Digest.Builder entries) throws MalformedException {
+    static void addEntry(BoundsCheckedWireReader source, IdentityTable known, Digest.Builder entries)
+            throws MalformedDatagramException {
         NodeIdentity identity = source.identity(known);
         long heartbeat = source.u64("heartbeat");
         long lastGcVersion = source.u64("last gc version");
         entries.add(identity, heartbeat, lastGcVersion, source.u64("max version"));
     }
 
-    private Delta delta(ReadObserver observer) throws MalformedException {
-        ByteCursor content = scratch.streams.read(datagram, maxStreamBytes, observer);
+    private Delta delta(DatagramParseObserver observer) throws MalformedDatagramException {
+        BoundsCheckedWireReader content = scratch.streams.read(datagram, maxStreamBytes, observer);
         if (content.remaining() == 0) {
             return Delta.EMPTY;
         }
-        DeltaAssembler assembler = new DeltaAssembler();
+        DecodedDeltaAssembler assembler = new DecodedDeltaAssembler();
         while (content.remaining() > 0) {
             op(content, assembler, observer);
         }
         return assembler.finish();
     }
 
-    private void op(ByteCursor content, DeltaAssembler assembler, ReadObserver observer) throws MalformedException {
+    private void op(BoundsCheckedWireReader content, DecodedDeltaAssembler assembler, DatagramParseObserver observer)
+            throws MalformedDatagramException {
         int at = content.position();
         int tag = content.u8("op tag");
         switch (tag) {
-            case WireFormat.NODE_OP -> {
+            case WireFormatPrimitives.NODE_OP -> {
                 NodeIdentity identity = content.identity(known);
                 long lastGcVersion = content.u64("last gc version");
                 long fromVersionExcluded = content.u64("from version");
                 observer.node(identity, lastGcVersion, fromVersionExcluded);
                 assembler.node(content, at, identity, lastGcVersion, fromVersionExcluded);
             }
-            case WireFormat.KEY_VALUE_OP -> {
+            case WireFormatPrimitives.KEY_VALUE_OP -> {
                 KeyMutation mutation = mutation(content);
                 observer.keyValue(mutation);
                 assembler.keyValue(content, at, mutation);
             }
-            case WireFormat.MAX_VERSION_OP -> {
+            case WireFormatPrimitives.MAX_VERSION_OP -> {
                 long maxVersion = content.u64("max version");
                 observer.maxVersion(maxVersion);
                 assembler.maxVersion(content, at, maxVersion);
@@ -198,14 +200,14 @@ final class MessageReader {
         }
     }
 
-    private static KeyMutation mutation(ByteCursor content) throws MalformedException {
+    private static KeyMutation mutation(BoundsCheckedWireReader content) throws MalformedDatagramException {
         String key = content.string("key");
         String value = content.string("value");
         long version = content.u64("version");
         return new KeyMutation(key, value, version, status(content));
     }
 
-    private static EntryStatus status(ByteCursor content) throws MalformedException {
+    private static EntryStatus status(BoundsCheckedWireReader content) throws MalformedDatagramException {
         int at = content.position();
         int code = content.u8("status");
         return switch (code) {

@@ -14,8 +14,8 @@ final class SingleMemberFixtures {
         return detector;
     }
 
-    static ArrivalWindows window(int capacity) {
-        ArrivalWindows windows = new ArrivalWindows(capacity);
+    static HeartbeatIntervalWindows window(int capacity) {
+        HeartbeatIntervalWindows windows = new HeartbeatIntervalWindows(capacity);
         windows.clear(MEMBER);
         return windows;
     }

@@ -8,7 +8,7 @@ import io.gossip.core.engine.RefusedWriteException.Reason;
 import io.gossip.core.engine.VirtualCluster.Node;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.MemberState;
-import io.gossip.core.internal.statelimit.StateLimiter;
+import io.gossip.core.internal.statelimit.StateSizeLimiter;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.Footprint;
 import io.gossip.core.state.KeyMutation;
@@ -316,7 +316,7 @@ class StateLimitTest {
                 .flatMap(member -> member.node().entries().stream())
                 .mapToLong(Footprint::of)
                 .sum();
-        assertThat(held).isBetween(LIMIT, LIMIT + StateLimiter.CONTROL_BYTES_PER_MEMBER);
+        assertThat(held).isBetween(LIMIT, LIMIT + StateSizeLimiter.CONTROL_BYTES_PER_MEMBER);
     }
 
     @Test

@@ -42,8 +42,8 @@ class StaleNodeQueueTest {
                 .containsExactly(2L, 3L);
     }
 
-    private static StaleNode stale(NodeState node, long from) {
-        return new StaleNode(node, from, false, 0);
+    private static StaleNodeCandidate stale(NodeState node, long from) {
+        return new StaleNodeCandidate(node, from, false, 0);
     }
 
     @Test
@@ -59,8 +59,11 @@ class StaleNodeQueueTest {
         assertThat(offer(withKeys("one", 1), 0)).isTrue();
         assertThat(offer(withKeys("two", 2), 0)).isTrue();
         assertThat(staleNodes.inOrder())
-                .extracting(StaleNode::staleness)
-                .containsExactly(new Staleness(true, 1, 0), new Staleness(true, 2, 0), new Staleness(true, 2, 0));
+                .extracting(StaleNodeCandidate::staleness)
+                .containsExactly(
+                        new StalenessPriority(true, 1, 0),
+                        new StalenessPriority(true, 2, 0),
+                        new StalenessPriority(true, 2, 0));
     }
 
     @Test
@@ -69,7 +72,9 @@ class StaleNodeQueueTest {
         assertThat(offer(new NodeState(identity("none")), 1)).isFalse();
         assertThat(offer(withKeys("one", 1), 1)).isFalse();
         assertThat(offer(withKeys("three", 3), 1)).isTrue();
-        assertThat(staleNodes.inOrder()).extracting(StaleNode::staleness).containsExactly(new Staleness(false, 3, 2));
+        assertThat(staleNodes.inOrder())
+                .extracting(StaleNodeCandidate::staleness)
+                .containsExactly(new StalenessPriority(false, 3, 2));
     }
 
     @Test

@@ -92,7 +92,7 @@ class ClusterStatePropertyTest {
     }
 
     private void change(NodeState node, Random random) {
-        String key = "k" + random.nextInt(2 * KeyIndex.MAX_ARRAY_ENTRIES);
+        String key = "k" + random.nextInt(2 * SortedKeyIndex.MAX_ARRAY_ENTRIES);
         String value = "\u00e9".repeat(random.nextInt(4));
         switch (random.nextInt(9)) {
             case 0, 1 -> node.set(key, value, now);

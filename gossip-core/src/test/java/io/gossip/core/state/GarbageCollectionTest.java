@@ -126,8 +126,8 @@ class GarbageCollectionTest {
 
     @Test
     void repeatedlyDeletedKeyIsQueuedOnlyOnce() {
-        SharedTables tables = SharedTables.ofOne();
-        ExpiryQueue queue = tables.expiry();
+        SharedNodeStateTables tables = SharedNodeStateTables.ofOne();
+        TombstoneAndTtlGcQueue queue = tables.expiry();
         NodeState node = new NodeState(identity("node"), 0, tables);
         for (int i = 0; i < 1_000; i++) {
             node.set("k", "on", i);

@@ -124,10 +124,10 @@ public final class FrameCodec {
      * @throws FrameException if the bytes are not a valid frame
      */
     public static Frame decode(Buffer bytes) throws FrameException {
-        return decode(new FrameCursor(bytes, 0, bytes.length(), new PeerIdCache()));
+        return decode(new FrameFieldReader(bytes, 0, bytes.length(), new DecodedPeerIdCache()));
     }
 
-    static Frame decode(FrameCursor cursor) throws FrameException {
+    static Frame decode(FrameFieldReader cursor) throws FrameException {
         int type = cursor.readByte();
         Frame frame = switch (type) {
             case HELLO -> readHello(cursor);
@@ -215,7 +215,7 @@ public final class FrameCodec {
         bytes.appendUnsignedShort(utf8.length).appendBytes(utf8);
     }
 
-    private static Hello readHello(FrameCursor cursor) throws FrameException {
+    private static Hello readHello(FrameFieldReader cursor) throws FrameException {
         if (cursor.readInt() != MAGIC) {
             throw new FrameException("the other side does not speak gossip messages");
         }
@@ -231,7 +231,7 @@ public final class FrameCodec {
         return new Hello(ROLES[role], cursor.readText(MAX_TEXT_BYTES), cursor.readPeer());
     }
 
-    private static Data readData(FrameCursor cursor) throws FrameException {
+    private static Data readData(FrameFieldReader cursor) throws FrameException {
         int flags = cursor.readByte();
         int kind = flags >> KIND_SHIFT & KIND_MASK;
         boolean broadcast = (flags & BROADCAST) != 0;
@@ -259,7 +259,7 @@ public final class FrameCodec {
                 cursor.readRest());
     }
 
-    private static Ack readAck(FrameCursor cursor) throws FrameException {
+    private static Ack readAck(FrameFieldReader cursor) throws FrameException {
         int hops = cursor.readByte();
         PeerId receiver = cursor.readPeer();
         PeerId sender = cursor.readPeer();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe.
  */
 public final class FrameReader {
-    private final PeerIdCache peers = new PeerIdCache();
+    private final DecodedPeerIdCache peers = new DecodedPeerIdCache();
     private @Nullable Buffer unread; // unread from position on
     private int position;
     private boolean appendable; // whether this reader owns the buffer and may append to it
@@ -87,6 +87,6 @@ public final class FrameReader {
             appendable = false;
             following = null;
         }
-        return FrameCodec.decode(new FrameCursor(bytes, from, from + (int) length, peers));
+        return FrameCodec.decode(new FrameFieldReader(bytes, from, from + (int) length, peers));
     }
 }

@@ -69,7 +69,7 @@ final class ScenarioShrinker {
         Scenario smallest = scenario;
         for (int members = Math.max(1, smallest.members() / 2); members < smallest.members(); members++) {
             int max = members;
-            Scenario candidate = attempt(smallest, s -> MemberReducer.of(s, max));
+            Scenario candidate = attempt(smallest, s -> ScenarioMemberReducer.of(s, max));
             if (!candidate.equals(smallest)) {
                 return candidate;
             }
@@ -158,6 +158,6 @@ final class ScenarioShrinker {
      */
     private static boolean cannotConverge(Scenario candidate) {
         return candidate.expectations().stream().anyMatch(Expectation.Converged.class::isInstance)
-                && UnhealedFaults.areIn(candidate);
+                && UnhealedFaultDetector.areIn(candidate);
     }
 }

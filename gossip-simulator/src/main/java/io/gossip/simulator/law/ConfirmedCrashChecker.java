@@ -16,14 +16,14 @@ final class ConfirmedCrashChecker {
     private static final int RELAY_WINDOW_INTERVALS = 10;
 
     private final ViolationLog log;
-    private final WriteHistories histories;
+    private final WriteHistoryTable histories;
     /**
      * For each observer's number, the crashes that it knows of, with the time on its own clock at which it learnt of
      * them.
      */
     private final Map<Integer, Map<NodeIdentity, Long>> knownCrashes = new HashMap<>();
 
-    ConfirmedCrashChecker(ViolationLog log, WriteHistories histories) {
+    ConfirmedCrashChecker(ViolationLog log, WriteHistoryTable histories) {
         this.log = log;
         this.histories = histories;
     }

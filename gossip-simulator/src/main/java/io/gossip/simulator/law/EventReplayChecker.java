@@ -34,9 +34,9 @@ final class EventReplayChecker {
     private record Relisting(long removedAtHeartbeat, boolean isWaived) {}
 
     private final ViolationLog log;
-    private final Waivers waivers;
-    private final WaiverTracker waiverTracker;
-    private final WriteHistories histories;
+    private final ActiveInvariantWaivers waivers;
+    private final ProtocolLimitWaiverTracker waiverTracker;
+    private final WriteHistoryTable histories;
     private final NodeIdentity self;
     private final Map<NodeIdentity, Copy> copies = new HashMap<>();
     private final Map<NodeIdentity, Long> heartbeats = new HashMap<>();
@@ -45,9 +45,9 @@ final class EventReplayChecker {
 
     EventReplayChecker(
             ViolationLog log,
-            Waivers waivers,
-            WaiverTracker waiverTracker,
-            WriteHistories histories,
+            ActiveInvariantWaivers waivers,
+            ProtocolLimitWaiverTracker waiverTracker,
+            WriteHistoryTable histories,
             ClusterSnapshot start) {
         this.waivers = waivers;
         this.waiverTracker = waiverTracker;
@@ -171,7 +171,7 @@ final class EventReplayChecker {
     }
 
     private void apply(NodeIdentity owner, Copy copy, KeyChange change) {
-        KeyMutation mutation = WriteHistories.mutation(change);
+        KeyMutation mutation = WriteHistoryTable.mutation(change);
         if (mutation == null) {
             copy.keys.remove(change.key());
             return;
@@ -180,7 +180,7 @@ final class EventReplayChecker {
         Long deletedAt = copy.deletedAt.get(change.key());
         if (change.kind() == KeyChange.Kind.DELETED) {
             // A forged tombstone deletes nothing, so the real key may return even after the waiver has ended.
-            WriteHistories.History history = histories.of(owner);
+            WriteHistoryTable.History history = histories.of(owner);
             boolean isForged = history == null || !history.latestRun().wrote(mutation);
             if (!isForged || !waivers.covers(LawBook.NO_RESURRECTION_OF_KEYS, owner)) {
                 copy.deletedAt.put(change.key(), change.version());

@@ -80,14 +80,14 @@ public final class LawBook {
     /** The same scenario produces the same run, bit for bit. */
     public static final String DETERMINISM = "determinism";
 
-    private final Waivers waivers;
-    private final WaiverTracker waiverTracker;
+    private final ActiveInvariantWaivers waivers;
+    private final ProtocolLimitWaiverTracker waiverTracker;
     private final ViolationLog log;
-    private final CopyChecker copies;
-    private final WriteHistories histories = new WriteHistories();
-    private final PushChecker pushes;
+    private final ReplicaHistoryChecker copies;
+    private final WriteHistoryTable histories = new WriteHistoryTable();
+    private final EagerPushLimitChecker pushes;
     private final ConfirmedCrashChecker confirmedCrashes;
-    private final ReceiptChecker receipts;
+    private final WriteReceiptChecker receipts;
     private final @Nullable EventReplayChecker[] replays;
     private final boolean[] watched;
     private final int datagramBytes;
@@ -124,13 +124,13 @@ public final class LawBook {
             int maxMembers,
             Set<String> waived,
             Set<String> waivedWhereAffected) {
-        this.waivers = new Waivers(members, waived, waivedWhereAffected);
+        this.waivers = new ActiveInvariantWaivers(members, waived, waivedWhereAffected);
         this.log = new ViolationLog(waivers);
-        this.copies = new CopyChecker(log, histories);
-        this.waiverTracker = new WaiverTracker(waivers, histories, copies);
-        this.pushes = new PushChecker(log, members);
+        this.copies = new ReplicaHistoryChecker(log, histories);
+        this.waiverTracker = new ProtocolLimitWaiverTracker(waivers, histories, copies);
+        this.pushes = new EagerPushLimitChecker(log, members);
         this.confirmedCrashes = new ConfirmedCrashChecker(log, histories);
-        this.receipts = new ReceiptChecker(log, waivers, histories);
+        this.receipts = new WriteReceiptChecker(log, waivers, histories);
         this.replays = new EventReplayChecker[members + 1];
         this.watched = new boolean[members + 1];
         for (int number = 1; number <= members; number += watchEvery) {
@@ -365,7 +365,7 @@ public final class LawBook {
         for (MemberSnapshot member : snapshot.members()) {
             copies.checkCopy(snapshot.self(), member.node());
         }
-        PushChecker.checkHeartbeat(log, snapshot, stats);
+        EagerPushLimitChecker.checkHeartbeat(log, snapshot, stats);
         int listed = stats.members().live()
                 + stats.members().dead()
                 + stats.members().left();

@@ -9,13 +9,13 @@ import java.util.List;
 final class ViolationLog {
     private static final int MAX_KEPT = 20;
 
-    private final Waivers waivers;
+    private final ActiveInvariantWaivers waivers;
     private final List<Violation> violations = new ArrayList<>();
     private long count;
     private long waivedCount;
     private long nowNanos;
 
-    ViolationLog(Waivers waivers) {
+    ViolationLog(ActiveInvariantWaivers waivers) {
         this.waivers = waivers;
     }
 

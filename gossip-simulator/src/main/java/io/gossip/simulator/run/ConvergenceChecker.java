@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  * there.
  */
 final class ConvergenceChecker {
-    private final ClusterDriver cluster;
+    private final SimulatedClusterDriver cluster;
 
     private int firstToCheck = 1;
 
-    ConvergenceChecker(ClusterDriver cluster) {
+    ConvergenceChecker(SimulatedClusterDriver cluster) {
         this.cluster = cluster;
     }
 

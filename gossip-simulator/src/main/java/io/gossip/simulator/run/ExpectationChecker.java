@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Polls the expectations of a scenario, and reports a violation for each one that is not met by its deadline. */
 final class ExpectationChecker {
-    private final ClusterDriver cluster;
+    private final SimulatedClusterDriver cluster;
     private final long pollNanos;
     private int open;
     private OptionalDouble convergedSeconds = OptionalDouble.empty();
 
-    ExpectationChecker(ClusterDriver cluster) {
+    ExpectationChecker(SimulatedClusterDriver cluster) {
         this.cluster = cluster;
         this.pollNanos =
                 Math.max(1_000_000, cluster.scenario.engine().interval().toNanos() / 2);

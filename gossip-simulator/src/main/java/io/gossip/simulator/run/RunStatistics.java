@@ -61,7 +61,7 @@ final class RunStatistics {
     long fingerprint = 0xcbf29ce484222325L;
 
     private final boolean falseDeathsForbidden;
-    private final FalseDeathRules falseDeathRules;
+    private final ForbiddenFalseDeathPairs falseDeathRules;
     private final Map<NodeIdentity, Long> stoppedAt = new HashMap<>();
     private final List<TrackedWrite> writes = new ArrayList<>();
     private final CRC32C crc = new CRC32C();
@@ -74,7 +74,7 @@ final class RunStatistics {
         datagramsPerBucket = new long[buckets];
         liveSeenPerBucket = new double[buckets];
         runningPerBucket = new int[buckets];
-        falseDeathRules = new FalseDeathRules(scenario);
+        falseDeathRules = new ForbiddenFalseDeathPairs(scenario);
         falseDeathsForbidden = scenario.expectations().stream().anyMatch(Expectation.NoFalseDeaths.class::isInstance);
     }
 
@@ -116,7 +116,7 @@ final class RunStatistics {
         fold(nowNanos, from * 31L + target.hashCode(), crc.getValue() * 4 + copies);
     }
 
-    void changed(SimulatedMember member, ClusterEvent event, long nowNanos, ClusterDriver cluster) {
+    void changed(SimulatedMember member, ClusterEvent event, long nowNanos, SimulatedClusterDriver cluster) {
         events++;
         if (event instanceof ClusterEvent.KeysChanged keys) {
             fold(nowNanos, keys.identity().hashCode(), keys.maxVersion() * 31 + keys.lastGcVersion());
@@ -132,7 +132,7 @@ final class RunStatistics {
         }
     }
 
-    private void died(SimulatedMember observer, NodeIdentity dead, long nowNanos, ClusterDriver cluster) {
+    private void died(SimulatedMember observer, NodeIdentity dead, long nowNanos, SimulatedClusterDriver cluster) {
         SimulatedMember accused = cluster.at(dead.gossipAddress());
         if (accused == null) {
             return;

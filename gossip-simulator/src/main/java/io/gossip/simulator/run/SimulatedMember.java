@@ -16,7 +16,7 @@ final class SimulatedMember {
     final int number;
     final String nodeId;
     final GossipAddress address;
-    final MemberClock clock;
+    final SimulatedMemberClock clock;
     final ArrayDeque<SimulatedDatagram> inbox = new ArrayDeque<>();
 
     @Nullable
@@ -36,7 +36,7 @@ final class SimulatedMember {
     int queueLimit = SOCKET_BUFFER_DATAGRAMS;
     boolean draining;
 
-    SimulatedMember(int number, String nodeId, GossipAddress address, MemberClock clock) {
+    SimulatedMember(int number, String nodeId, GossipAddress address, SimulatedMemberClock clock) {
         this.number = number;
         this.nodeId = nodeId;
         this.address = address;

@@ -19,14 +19,14 @@ import java.util.Objects;
  * <p><b>Threads:</b> a run uses only the calling thread. Several threads can run scenarios concurrently.
  */
 public final class Simulation {
-    private final ClusterDriver cluster;
+    private final SimulatedClusterDriver cluster;
     private final ExpectationChecker expectations;
     private final long endNanos;
     private final long quietNanos;
     private int sampleCursor;
 
     private Simulation(Scenario scenario) {
-        this.cluster = new ClusterDriver(scenario);
+        this.cluster = new SimulatedClusterDriver(scenario);
         this.expectations = new ExpectationChecker(cluster);
         this.endNanos = scenario.duration().toNanos();
         this.quietNanos = scenario.quietFrom().toNanos();
@@ -42,7 +42,7 @@ public final class Simulation {
     }
 
     private RunResult run() {
-        new ActionRunner(cluster).planAll();
+        new ScenarioActionRunner(cluster).planAll();
         expectations.planAll();
         planSamples();
         while (cluster.queue.nextNanos() <= endNanos && !isOver()) {
@@ -61,9 +61,9 @@ public final class Simulation {
     }
 
     private void dispatch(long code) {
-        SimulatedMember member = cluster.members[EventCode.member(code)];
-        int detail = EventCode.detail(code);
-        switch (EventCode.kind(code)) {
+        SimulatedMember member = cluster.members[ScheduledEventEncoding.member(code)];
+        int detail = ScheduledEventEncoding.detail(code);
+        switch (ScheduledEventEncoding.kind(code)) {
             case START -> cluster.start(member, false);
             case ROUND -> cluster.round(member, detail);
             case PUSH -> cluster.push(member, detail);

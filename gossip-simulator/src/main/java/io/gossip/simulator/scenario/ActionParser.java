@@ -20,7 +20,7 @@ final class ActionParser {
             case "delete" -> new Action.Delete(words.members(), words.next("a key"));
             case "writes" -> writes(words);
             case "await" -> new Action.Await(words.members(), forHow(words));
-            case "network" -> new Action.Network(NetworkParser.change(words));
+            case "network" -> new Action.Network(NetworkSettingParser.change(words));
             case "partition" -> partition(words);
             case "link" -> link(words);
             case "heal" -> new Action.Heal();

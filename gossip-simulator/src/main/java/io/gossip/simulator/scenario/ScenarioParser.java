@@ -97,7 +97,7 @@ final class ScenarioParser {
             case "grace" -> builder.grace(words.duration(), words.duration());
             case "limits" -> builder.limits((int) words.integer(512, 65_507), (int) words.integer(1, 1_000_000));
             case "state-limit" -> builder.stateLimit(words.integer(1L << 20, 1L << 40));
-            case "network" -> builder.network(NetworkParser.change(words));
+            case "network" -> builder.network(NetworkSettingParser.change(words));
             case "excuse" -> excuse(builder, words);
             case "expect" -> builder.expect(ExpectationParser.expectation(words));
             case "at" -> at(builder, words.nonNegativeDuration(), words);

@@ -34,8 +34,8 @@ final class ModelDatagramBuilder {
     private static final int BUCKET_BYTES = 16;
     private static final int NUMBERS_BYTES = 5;
 
-    private final ClusterModel model;
-    private final ModelBuckets buckets;
+    private final ModelledHeartbeatMatrix model;
+    private final ModelDigestBucketBuilder buckets;
     private final DatagramWriter writer;
     private final int sender;
     private final int engine;
@@ -50,7 +50,12 @@ final class ModelDatagramBuilder {
     private int remainingBytes = DATAGRAM_BYTES - BUCKET_BYTES;
     private boolean isUnsure;
 
-    ModelDatagramBuilder(ClusterModel model, ModelBuckets buckets, DatagramWriter writer, int sender, int engine) {
+    ModelDatagramBuilder(
+            ModelledHeartbeatMatrix model,
+            ModelDigestBucketBuilder buckets,
+            DatagramWriter writer,
+            int sender,
+            int engine) {
         this.model = model;
         this.buckets = buckets;
         this.writer = writer;

@@ -38,7 +38,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * A running cluster of {@linkplain ClusterModel modelled} members that a few real engines join, in virtual time and
+ * A running cluster of {@linkplain ModelledHeartbeatMatrix modelled} members that a few real engines join, in virtual time and
  * without loss.
  */
 final class ModelledCluster {
@@ -51,7 +51,7 @@ final class ModelledCluster {
 
     private record Task(long atNanos, long order, Runnable work) {}
 
-    final ClusterModel model;
+    final ModelledHeartbeatMatrix model;
     final BitSet crashed = new BitSet();
     long nowNanos;
 
@@ -62,7 +62,7 @@ final class ModelledCluster {
     private final List<Gossiper> engines = new ArrayList<>();
     private final Consumer<Effect> observer;
     private final LongSupplier cpuNanos;
-    private final ModelBuckets buckets;
+    private final ModelDigestBucketBuilder buckets;
     private final DatagramWriter writer = new DatagramWriter(ModelDatagramBuilder.DATAGRAM_BYTES);
     private final MessageCodec codec;
     private final SplittableRandom random = new SplittableRandom(1);
@@ -76,8 +76,8 @@ final class ModelledCluster {
                 .mapToObj(i -> identity(i, nodeIdBytes))
                 .toList();
         this.settings = config(identities.get(0));
-        this.model = new ClusterModel(identities, realEngines, history(settings));
-        this.buckets = new ModelBuckets(model);
+        this.model = new ModelledHeartbeatMatrix(identities, realEngines, history(settings));
+        this.buckets = new ModelDigestBucketBuilder(model);
         this.codec = new MessageCodec(settings.maxStreamBytes(), new IdentityTable());
         this.cpuNanos = cpuNanos;
         this.observer = observer;

@@ -27,7 +27,7 @@ final class ModelledScaleRun {
     private static final long POLL_NANOS = 1_000_000;
 
     private final ModelledCluster cluster;
-    private final ClusterModel model;
+    private final ModelledHeartbeatMatrix model;
     private final int members;
     private final int engines;
     private final int nodeIdBytes;

@@ -56,7 +56,8 @@ class SimulationTest {
 
     @Test
     void reportsAnExceptionInAnEngineStep() {
-        ClusterDriver cluster = new ClusterDriver(Scenario.builder("throws").build());
+        SimulatedClusterDriver cluster =
+                new SimulatedClusterDriver(Scenario.builder("throws").build());
         cluster.start(cluster.members[1], false);
 
         cluster.with(cluster.members[1], access -> {

@@ -2,8 +2,8 @@
 package io.gossip.transport.lifeline;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.peer.PeerChannel;
-import io.gossip.transport.internal.peer.PeerChannelFacade;
+import io.gossip.transport.internal.peer.BestEffortPeerChannel;
+import io.gossip.transport.internal.peer.DeprecatedMailFactory;
 
 /**
  * A channel for messages between members on the peer port. Messages to one member arrive in order or are lost.
@@ -16,7 +16,7 @@ import io.gossip.transport.internal.peer.PeerChannelFacade;
 @Deprecated(since = "0.3.0")
 public final class Mail {
     static {
-        PeerChannelFacade.install(Mail::new);
+        DeprecatedMailFactory.install(Mail::new);
     }
 
     /** A handler for received messages. */
@@ -30,9 +30,9 @@ public final class Mail {
         void received(NodeIdentity sender, byte[] message);
     }
 
-    private final PeerChannel channel;
+    private final BestEffortPeerChannel channel;
 
-    private Mail(PeerChannel channel) {
+    private Mail(BestEffortPeerChannel channel) {
         this.channel = channel;
     }
 

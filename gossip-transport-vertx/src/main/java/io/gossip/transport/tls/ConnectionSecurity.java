@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.tls;
 
-import io.gossip.transport.internal.vertx.NetSockets;
+import io.gossip.transport.internal.vertx.NetSocketChannelAccessor;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -33,7 +33,7 @@ public interface ConnectionSecurity {
      * @return the same socket, once it may be written to
      */
     default Future<NetSocket> outgoing(NetSocket socket) {
-        Channel channel = NetSockets.channelOf(socket);
+        Channel channel = NetSocketChannelAccessor.channelOf(socket);
         Promise<NetSocket> taken = Promise.promise();
         Runnable take = () -> {
             outgoing(channel);
@@ -57,7 +57,7 @@ public interface ConnectionSecurity {
      * @return the same socket
      */
     default NetSocket incoming(NetSocket socket) {
-        incoming(NetSockets.channelOf(socket));
+        incoming(NetSocketChannelAccessor.channelOf(socket));
         return socket;
     }
 }

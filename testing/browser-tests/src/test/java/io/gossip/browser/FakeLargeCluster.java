@@ -23,7 +23,7 @@ import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
-import io.gossip.eventbus.internal.inprocess.LocalMember;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.gossip.web.GossipWebOptions;
@@ -53,7 +53,7 @@ final class FakeLargeCluster implements AutoCloseable {
     private final EngineStats stats;
     private final NodeIdentity self;
     private final long[] versions;
-    private final LocalMember member;
+    private final InProcessMemberHandle member;
     private long sequence;
 
     FakeLargeCluster(int memberCount, int keyCount) {
@@ -88,7 +88,7 @@ final class FakeLargeCluster implements AutoCloseable {
                 members.stream().mapToLong(member -> member.node().maxVersion()).toArray();
         Gossiper engine = new Gossiper(GossipConfig.builder(this.self, "large").build(), Map.of(), new Random(1), 0);
         stats = Objects.requireNonNull(engine.withState(ClusterAccess::stats, 0).value());
-        member = LocalMember.claim(vertx, addresses);
+        member = InProcessMemberHandle.claim(vertx, addresses);
         member.setService((GossipService) Proxy.newProxyInstance(
                 FakeLargeCluster.class.getClassLoader(), new Class<?>[] {GossipService.class}, this::invoke));
         member.reset(picture());

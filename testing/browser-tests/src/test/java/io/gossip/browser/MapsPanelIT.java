@@ -3,7 +3,7 @@ package io.gossip.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.MapUsage;
@@ -44,7 +44,8 @@ class MapsPanelIT {
             assertThat(browser.find("#maps").isDisplayed()).isFalse();
             assertThat(browser.find("#maps-link").isDisplayed()).isFalse();
 
-            NodeInternals.of(cluster.member(0).server().node()).attach(ClusterManagerMonitor.class, () -> TROUBLED);
+            NodeInternals.of(cluster.member(0).server().node())
+                    .attach(ClusterManagerStatusSupplier.class, () -> TROUBLED);
 
             browser.awaitText("#maps-view", MARKUP);
             assertThat(browser.text("#maps-view")).contains("vertx-web.sessions", "40,000", "48.0 MiB", "900 B");
@@ -59,7 +60,7 @@ class MapsPanelIT {
             browser.click("#maps-link");
             browser.screenshot("maps");
 
-            NodeInternals.of(cluster.member(0).server().node()).attach(ClusterManagerMonitor.class, () -> EMPTY);
+            NodeInternals.of(cluster.member(0).server().node()).attach(ClusterManagerStatusSupplier.class, () -> EMPTY);
 
             browser.awaitNoText("#maps-view", MARKUP);
             assertThat(browser.text("#maps-problems")).isEmpty();

@@ -55,7 +55,8 @@ final class DeserializationFilter implements ObjectInputFilter {
         if (status == Status.ALLOWED || status == Status.UNDECIDED) {
             return status;
         }
-        return reject(SerializationErrors.rejectedByFilter(type == null ? "its size or depth" : type.getTypeName()));
+        return reject(SerializationExceptionFactory.rejectedByFilter(
+                type == null ? "its size or depth" : type.getTypeName()));
     }
 
     private Status reject(String reason) {

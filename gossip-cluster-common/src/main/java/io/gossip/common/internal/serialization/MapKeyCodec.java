@@ -27,19 +27,19 @@ final class MapKeyCodec {
 
     /** Encodes a key that may be stored, and so must be readable. */
     static String encodeForWrite(Object key) {
-        return storedText(key, MapSerializer.write(key));
+        return storedText(key, MapKeyValueSerializer.write(key));
     }
 
     /** Encodes a key that is only looked up. An entry can thus be removed even if its key is no longer readable. */
     static String encodeForLookup(Object key) {
-        return storedText(key, MapSerializer.writeForLookup(key));
+        return storedText(key, MapKeyValueSerializer.writeForLookup(key));
     }
 
     static Object decode(String stored, ClassLoader loader) {
-        Object key = MapSerializer.read(stored, loader);
-        if (MapSerializer.hasUnstableForm(stored)) {
+        Object key = MapKeyValueSerializer.read(stored, loader);
+        if (MapKeyValueSerializer.hasUnstableForm(stored)) {
             forgetCollected();
-            String rewritten = MapSerializer.writeForLookup(key);
+            String rewritten = MapKeyValueSerializer.writeForLookup(key);
             if (!rewritten.equals(stored)) {
                 ORIGINS.put(new WeakIdentity(key, COLLECTED), new Origin(stored, rewritten));
             }
@@ -48,7 +48,7 @@ final class MapKeyCodec {
     }
 
     private static String storedText(Object key, String text) {
-        if (ORIGINS.isEmpty() || !MapSerializer.hasUnstableForm(text)) {
+        if (ORIGINS.isEmpty() || !MapKeyValueSerializer.hasUnstableForm(text)) {
             return text;
         }
         forgetCollected();

@@ -44,9 +44,9 @@ class SerialFilterIT {
                         "-cp",
                         System.getProperty("java.class.path"),
                         FilteredJvm.class.getName(),
-                        MapSerializer.write(new ArrayList<>(List.of(new ForbiddenSerializable()))),
-                        MapSerializer.write(new ForbiddenClusterSerializable()),
-                        MapSerializer.writeForLookup(Collections.nCopies(100_000_000, 1)))
+                        MapKeyValueSerializer.write(new ArrayList<>(List.of(new ForbiddenSerializable()))),
+                        MapKeyValueSerializer.write(new ForbiddenClusterSerializable()),
+                        MapKeyValueSerializer.writeForLookup(Collections.nCopies(100_000_000, 1)))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
@@ -62,24 +62,24 @@ class SerialFilterIT {
         private FilteredJvm() {}
 
         public static void main(String[] texts) {
-            ClassLoader loader = MapSerializer.callerClassLoader();
+            ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
             for (String forbidden : List.of(texts[0], texts[1])) {
                 assertThatIllegalStateException()
-                        .isThrownBy(() -> MapSerializer.read(forbidden, loader))
+                        .isThrownBy(() -> MapKeyValueSerializer.read(forbidden, loader))
                         .withMessageContainingAll("jdk.serialFilter", "Forbidden");
             }
             assertThat(INITIALIZED).isEmpty();
             assertThatIllegalStateException()
-                    .isThrownBy(() -> MapSerializer.read(texts[2], loader))
+                    .isThrownBy(() -> MapKeyValueSerializer.read(texts[2], loader))
                     .withMessageContaining("arrays are too long");
 
             for (Object forbidden : List.of(new ForbiddenSerializable(), new ForbiddenClusterSerializable())) {
                 assertThatIllegalArgumentException()
-                        .isThrownBy(() -> MapSerializer.encode(forbidden))
+                        .isThrownBy(() -> MapKeyValueSerializer.encode(forbidden))
                         .withMessageContaining("jdk.serialFilter");
             }
             for (Object allowed : List.of("a", 1.5, Buffer.buffer("a"), JsonObject.of("a", 1), List.of(1))) {
-                assertThat(MapSerializer.<Object>decode(MapSerializer.encode(allowed), loader))
+                assertThat(MapKeyValueSerializer.<Object>decode(MapKeyValueSerializer.encode(allowed), loader))
                         .isEqualTo(allowed);
             }
         }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.eventbus;
 
-import io.gossip.common.internal.keys.BusKeys;
+import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.HashMap;
@@ -41,22 +41,23 @@ public final class StaleConnectionDetector {
     }
 
     private static String key(NodeIdentity member) {
-        return BusKeys.RECONNECT_PREFIX + BusKeys.nodeId(member);
+        return EventBusReservedKeys.RECONNECT_PREFIX + EventBusReservedKeys.nodeId(member);
     }
 
     public void changed(ClusterEvent event) {
         NodeIdentity member = event.identity();
         if (event instanceof ClusterEvent.MemberDead) {
             failureCounts.merge(member, 1, Integer::sum);
-            reconnect.accept(BusKeys.nodeId(member)); // its requests may arrive again before its heartbeats do
+            reconnect.accept(
+                    EventBusReservedKeys.nodeId(member)); // its requests may arrive again before its heartbeats do
         } else if (event instanceof ClusterEvent.MemberAlive && failureCounts.containsKey(member)) {
-            reconnect.accept(BusKeys.nodeId(member));
+            reconnect.accept(EventBusReservedKeys.nodeId(member));
             write.accept(key(member), Optional.of(String.valueOf(failureCounts.get(member))));
         } else if (event instanceof ClusterEvent.MemberRemoved && failureCounts.remove(member) != null) {
             write.accept(key(member), Optional.empty());
         } else if (event instanceof ClusterEvent.KeysChanged keys
                 && keys.changes().stream().anyMatch(change -> change.key().equals(ownKey))) {
-            reconnect.accept(BusKeys.nodeId(member));
+            reconnect.accept(EventBusReservedKeys.nodeId(member));
         }
     }
 }

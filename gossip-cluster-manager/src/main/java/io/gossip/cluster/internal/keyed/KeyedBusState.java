@@ -28,14 +28,14 @@ public final class KeyedBusState {
     public record LocalConsumer(Future<Void> registered, Runnable onChange) {}
 
     private final Vertx vertx;
-    private final KeyedRoutes routes = new KeyedRoutes(this::changed);
-    private final ConsumerDrain drain;
+    private final RoutingTableRegistry routes = new RoutingTableRegistry(this::changed);
+    private final ConsumerDrainBarrier drain;
     private final Map<String, Map<Integer, LocalConsumer>> consumersByName = new HashMap<>();
 
     /** Creates the state of a joining member, given a context that belongs to no verticle. */
     public KeyedBusState(Context context, ClusterManager manager) {
         vertx = context.owner();
-        drain = new ConsumerDrain(context, manager, routes);
+        drain = new ConsumerDrainBarrier(context, manager, routes);
     }
 
     /** {@return the clustered Vert.x instance} */
@@ -44,12 +44,12 @@ public final class KeyedBusState {
     }
 
     /** {@return the routing tables} */
-    public KeyedRoutes routes() {
+    public RoutingTableRegistry routes() {
         return routes;
     }
 
     /** {@return the protocol that stops consumers gracefully} */
-    public ConsumerDrain drain() {
+    public ConsumerDrainBarrier drain() {
         return drain;
     }
 

@@ -15,17 +15,17 @@ import java.util.stream.Collectors;
 public final class RoutingTable {
     static final RoutingTable EMPTY = new RoutingTable(List.of());
 
-    private record Member(String nodeId, Rendezvous<RoutingTarget> consumers) {}
+    private record Member(String nodeId, Rendezvous<RefCountedConsumerTarget> consumers) {}
 
-    private final Set<RoutingTarget> targets;
+    private final Set<RefCountedConsumerTarget> targets;
     private final Rendezvous<Member> members;
 
-    RoutingTable(List<RoutingTarget> targets) {
+    RoutingTable(List<RefCountedConsumerTarget> targets) {
         this.targets = Set.copyOf(targets);
         List<Member> grouped =
-                targets.stream().collect(Collectors.groupingBy(RoutingTarget::nodeId)).entrySet().stream()
-                        .map(member ->
-                                new Member(member.getKey(), Rendezvous.of(member.getValue(), RoutingTarget::hashName)))
+                targets.stream().collect(Collectors.groupingBy(RefCountedConsumerTarget::nodeId)).entrySet().stream()
+                        .map(member -> new Member(
+                                member.getKey(), Rendezvous.of(member.getValue(), RefCountedConsumerTarget::hashName)))
                         .toList();
         members = Rendezvous.of(grouped, Member::nodeId);
     }
@@ -36,12 +36,12 @@ public final class RoutingTable {
     }
 
     /** {@return the consumer that owns a key} The table must not be empty. */
-    public RoutingTarget owner(String key) {
+    public RefCountedConsumerTarget owner(String key) {
         long keyHash = Rendezvous.hash(key);
         return members.owner(keyHash).consumers().owner(keyHash);
     }
 
-    Set<RoutingTarget> targets() {
+    Set<RefCountedConsumerTarget> targets() {
         return targets;
     }
 }

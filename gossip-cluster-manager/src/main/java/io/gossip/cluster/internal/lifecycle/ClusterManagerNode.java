@@ -1,22 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
-import io.gossip.cluster.internal.eventbus.EventBusRegistry;
-import io.gossip.cluster.internal.eventbus.LocalConsumers;
+import io.gossip.cluster.internal.eventbus.BusMemberAndConsumerRegistry;
+import io.gossip.cluster.internal.eventbus.LocalConsumerSequenceTable;
 import io.gossip.cluster.internal.eventbus.StaleConnectionDetector;
-import io.gossip.cluster.internal.health.HealthMonitor;
-import io.gossip.cluster.internal.logging.MemberNames;
+import io.gossip.cluster.internal.health.DegradedStateTracker;
+import io.gossip.cluster.internal.logging.MemberListFormatter;
 import io.gossip.cluster.internal.maps.MapLimits;
-import io.gossip.cluster.internal.maps.MapOperations;
-import io.gossip.cluster.internal.maps.ReplicatedMaps;
-import io.gossip.cluster.internal.maps.conflict.MapConflictDetector;
-import io.gossip.cluster.internal.propagation.AcknowledgementTracker;
+import io.gossip.cluster.internal.maps.MapOperationExecutor;
+import io.gossip.cluster.internal.maps.MapReplicationRuntime;
+import io.gossip.cluster.internal.maps.conflict.MapKindConflictDetector;
 import io.gossip.cluster.internal.propagation.ControlKeyWriter;
-import io.gossip.cluster.internal.vertx.EventBusAddress;
-import io.gossip.cluster.internal.vertx.EventBusConnections;
+import io.gossip.cluster.internal.propagation.StateVersionAckTracker;
+import io.gossip.cluster.internal.vertx.EventBusAddressConfigurer;
+import io.gossip.cluster.internal.vertx.EventBusReconnector;
 import io.gossip.cluster.internal.vertx.VertxInternals;
-import io.gossip.common.internal.keys.BusKeys;
-import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.event.ClusterEvent;
@@ -24,7 +24,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.address.HostEnvironment;
+import io.gossip.transport.internal.address.AddressSelectionContext;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.vertx.core.Closeable;
@@ -65,53 +65,54 @@ public final class ClusterManagerNode {
     private final DedicatedEventLoop loop;
     private final Context context = Objects.requireNonNull(Vertx.currentContext());
     private final GossipNode node;
-    private final EventBusRegistry members;
-    private final LocalConsumers consumers = new LocalConsumers();
-    private final HealthMonitor monitor = new HealthMonitor();
+    private final BusMemberAndConsumerRegistry members;
+    private final LocalConsumerSequenceTable consumers = new LocalConsumerSequenceTable();
+    private final DegradedStateTracker monitor = new DegradedStateTracker();
     private final ControlKeyWriter controlKeys;
     private final StaleConnectionDetector staleConnections;
-    private final ReplicatedMaps maps;
-    private final MapOperations mapOperations;
-    private final MapConflictDetector mapConflicts;
-    private final JoinBarrier joinBarrier;
-    private final AcknowledgementTracker announcements;
-    private final AcknowledgementTracker registrations;
-    private final AcknowledgementTracker closing;
-    private final AcknowledgementTracker fallbackWrites;
+    private final MapReplicationRuntime maps;
+    private final MapOperationExecutor mapOperations;
+    private final MapKindConflictDetector mapConflicts;
+    private final JoinSyncBarrier joinBarrier;
+    private final StateVersionAckTracker announcements;
+    private final StateVersionAckTracker registrations;
+    private final StateVersionAckTracker closing;
+    private final StateVersionAckTracker fallbackWrites;
     /** Kept in a field, because Vert.x holds only weak references to its close hooks. */
     private final Closeable closeHook = closed -> drain().onComplete(drained -> closed.succeed());
 
-    private ClusterManagerNode(Vertx vertx, DedicatedEventLoop loop, GossipNode node, EventBusRegistry members) {
+    private ClusterManagerNode(
+            Vertx vertx, DedicatedEventLoop loop, GossipNode node, BusMemberAndConsumerRegistry members) {
         this.loop = loop;
         this.vertx = vertx;
         this.node = node;
         this.members = members;
         controlKeys = new ControlKeyWriter(node, context);
         staleConnections = new StaleConnectionDetector(
-                node.self(), new EventBusConnections(vertx)::reconnect, controlKeys::setLater);
-        maps = new ReplicatedMaps(node, context, controlKeys, monitor, this::onTick);
+                node.self(), new EventBusReconnector(vertx)::reconnect, controlKeys::setLater);
+        maps = new MapReplicationRuntime(node, context, controlKeys, monitor, this::onTick);
         announcements = tracker(Operation.REGISTRATION, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
         registrations = tracker(Operation.REGISTRATION, REGISTRATION_TIMEOUT, members::readers);
         closing = tracker(Operation.LEAVE, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
         fallbackWrites = tracker(Operation.WRITE, ACKNOWLEDGEMENT_TIMEOUT, maps.fallback()::readers);
-        mapOperations = new MapOperations(node, context, maps, fallbackWrites, monitor);
-        mapConflicts = new MapConflictDetector(node.self());
-        joinBarrier = new JoinBarrier(context, node, members, maps, monitor);
+        mapOperations = new MapOperationExecutor(node, context, maps, fallbackWrites, monitor);
+        mapConflicts = new MapKindConflictDetector(node.self());
+        joinBarrier = new JoinSyncBarrier(context, node, members, maps, monitor);
     }
 
-    private AcknowledgementTracker tracker(Operation operation, Duration timeout, Supplier<Set<NodeIdentity>> readers) {
+    private StateVersionAckTracker tracker(Operation operation, Duration timeout, Supplier<Set<NodeIdentity>> readers) {
         String change = switch (operation) {
             case WRITE -> "a map write through the gossip fallback";
             case LEAVE -> "that this member is closing";
             case JOIN, REGISTRATION -> "a change of this member's event bus registrations";
         };
-        return new AcknowledgementTracker(
+        return new StateVersionAckTracker(
                 (version, awaited) -> node.awaitKnown(version, awaited, timeout).map(members::onBus),
                 readers,
                 late -> monitor.timedOut(
                         operation,
-                        () -> "No acknowledgement from " + MemberNames.of(late) + " within " + timeout.toSeconds()
-                                + " s for " + change + ". Gossip keeps sending it"));
+                        () -> "No acknowledgement from " + MemberListFormatter.of(late) + " within "
+                                + timeout.toSeconds() + " s for " + change + ". Gossip keeps sending it"));
     }
 
     /**
@@ -121,9 +122,10 @@ public final class ClusterManagerNode {
      * @return the running node, once it observes all changes of the cluster
      */
     public static Future<ClusterManagerNode> start(
-            Vertx vertx, GossipNodeOptions options, Consumer<EventBusRegistry> onCreated) {
-        EventBusAddress.usePort(vertx, options.getBusPort());
-        HostEnvironment environment = new HostEnvironment(true, EventBusAddress.clusterHost(vertx));
+            Vertx vertx, GossipNodeOptions options, Consumer<BusMemberAndConsumerRegistry> onCreated) {
+        EventBusAddressConfigurer.usePort(vertx, options.getBusPort());
+        AddressSelectionContext environment =
+                new AddressSelectionContext(true, EventBusAddressConfigurer.clusterHost(vertx));
         DedicatedEventLoop loop = new DedicatedEventLoop(vertx);
         // A node has a peer port only if some option asks for one.
         GossipNodeOptions withPeerPort = options.isLifeLine()
@@ -132,7 +134,7 @@ public final class ClusterManagerNode {
         return loop.start(() -> NodeInternals.startEmbedded(vertx, withPeerPort, environment)
                 .compose(node -> Future.succeededFuture()
                         .compose(started -> {
-                            EventBusRegistry members = new EventBusRegistry(node.self());
+                            BusMemberAndConsumerRegistry members = new BusMemberAndConsumerRegistry(node.self());
                             onCreated.accept(members);
                             return new ClusterManagerNode(vertx, loop, node, members).observeCluster();
                         })
@@ -142,7 +144,7 @@ public final class ClusterManagerNode {
     // Called on the loop, so the observer is called within each step of the node.
     private Future<ClusterManagerNode> observeCluster() {
         VertxInternals.addCloseHook(vertx, closeHook);
-        NodeInternals.of(node).attach(ClusterManagerMonitor.class, monitor);
+        NodeInternals.of(node).attach(ClusterManagerStatusSupplier.class, monitor);
         node.termination().onComplete(ended -> maps.close());
         return maps.start()
                 .compose(started -> node.observe(
@@ -159,11 +161,11 @@ public final class ClusterManagerNode {
         return node;
     }
 
-    public MapOperations mapOperations() {
+    public MapOperationExecutor mapOperations() {
         return mapOperations;
     }
 
-    public MapConflictDetector mapConflicts() {
+    public MapKindConflictDetector mapConflicts() {
         return mapConflicts;
     }
 
@@ -187,8 +189,8 @@ public final class ClusterManagerNode {
     private void acknowledgeJoins() {
         if (!maps.fallback().isBackfilling()) {
             members.takeAcknowledgement()
-                    .ifPresent(acknowledgement ->
-                            controlKeys.setLater(BusKeys.JOIN_ACKNOWLEDGEMENT, Optional.of(acknowledgement.write())));
+                    .ifPresent(acknowledgement -> controlKeys.setLater(
+                            EventBusReservedKeys.JOIN_ACKNOWLEDGEMENT, Optional.of(acknowledgement.write())));
         }
     }
 
@@ -198,7 +200,7 @@ public final class ClusterManagerNode {
                     names.stream()
                             .filter(Utf8::isWellFormed)
                             .forEach(name -> controlKeys.set(
-                                    access, MapConflictDetector.EVENTUAL_KEY_PREFIX + name, Optional.of("")));
+                                    access, MapKindConflictDetector.EVENTUAL_KEY_PREFIX + name, Optional.of("")));
                     return names;
                 })
                 .mapEmpty();
@@ -206,11 +208,11 @@ public final class ClusterManagerNode {
 
     /** Joins the event bus; completes when this member has the registrations and map entries of the others. */
     public Future<Void> join() {
-        return runOnNode(access -> announce(access, BusKeys.NODE, "{}", announcements)
+        return runOnNode(access -> announce(access, EventBusReservedKeys.NODE, "{}", announcements)
                 .compose(announced -> joinBarrier.await())
                 .map(passed -> {
                     maps.markReady();
-                    monitor.useSource(new StatusCollector(
+                    monitor.useSource(new ClusterManagerStatusCollector(
                             maps,
                             monitor,
                             List.of(joinBarrier::problem, controlKeys::problem),
@@ -230,7 +232,7 @@ public final class ClusterManagerNode {
         return runOnNode(access -> announce(access, key, value, announcements));
     }
 
-    private Future<Void> announce(ClusterAccess access, String key, String value, AcknowledgementTracker tracker) {
+    private Future<Void> announce(ClusterAccess access, String key, String value, StateVersionAckTracker tracker) {
         return tracker.await(controlKeys.set(access, key, Optional.of(value)));
     }
 
@@ -242,7 +244,7 @@ public final class ClusterManagerNode {
                 return Future.succeededFuture();
             }
             consumers.change(address, consumer.seq(), added);
-            long version = controlKeys.set(access, BusKeys.CONSUMERS + address, consumers.value(address));
+            long version = controlKeys.set(access, EventBusReservedKeys.CONSUMERS + address, consumers.value(address));
             return (added ? registrations : announcements).await(version);
         });
     }
@@ -256,12 +258,13 @@ public final class ClusterManagerNode {
     private Future<Void> drain() {
         return runOnNode(access -> consumers.isEmpty() || members.present().size() < 2
                 ? Future.<Void>succeededFuture()
-                : announce(access, BusKeys.CLOSING, "", closing).compose(known -> vertx.timer(DRAIN_MILLIS)));
+                : announce(access, EventBusReservedKeys.CLOSING, "", closing)
+                        .compose(known -> vertx.timer(DRAIN_MILLIS)));
     }
 
     /** Hands over the map entries, leaves gracefully, and ends the event loop. It stops even if the handover fails. */
     public Future<Void> leave() {
-        return runOnNode(access -> LeaveBarrier.await(context, node, maps, monitor))
+        return runOnNode(access -> LeaveMapHandoverBarrier.await(context, node, maps, monitor))
                 .eventually(node::close)
                 .eventually(loop::close);
     }

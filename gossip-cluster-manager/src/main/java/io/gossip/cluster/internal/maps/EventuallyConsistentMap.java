@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps;
 
-import io.gossip.cluster.internal.consistent.ConsistentDataErrors;
-import io.gossip.cluster.internal.maps.store.MapEntry;
+import io.gossip.cluster.internal.consistent.ConsistentDataUnavailableErrors;
 import io.gossip.cluster.internal.maps.store.MapKey;
-import io.gossip.common.internal.serialization.EncodedMap;
-import io.gossip.common.internal.serialization.ValueFormat;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import io.gossip.common.internal.serialization.AbstractSerializingMap;
+import io.gossip.common.internal.serialization.SerializedValueFormat;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -14,14 +14,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An eventually consistent map, in which the last write wins. It rejects the conditional operations. */
-public final class EventuallyConsistentMap<K, V> extends EncodedMap<K, V, byte[]> {
+public final class EventuallyConsistentMap<K, V> extends AbstractSerializingMap<K, V, byte[]> {
     private static final int REMOVALS_PER_BATCH = 1_000;
 
     private final String name;
-    private final MapOperations operations;
+    private final MapOperationExecutor operations;
 
-    public EventuallyConsistentMap(String name, MapOperations operations) {
-        super(ValueFormat.BINARY);
+    public EventuallyConsistentMap(String name, MapOperationExecutor operations) {
+        super(SerializedValueFormat.BINARY);
         this.name = name;
         this.operations = operations;
     }
@@ -34,7 +34,7 @@ public final class EventuallyConsistentMap<K, V> extends EncodedMap<K, V, byte[]
     @Override
     protected Future<Void> putEncoded(String key, byte[] value, long ttlMillis) {
         return operations
-                .write(new MapKey(name, key), value, ttlMillis == NO_EXPIRY ? MapEntry.NEVER : ttlMillis)
+                .write(new MapKey(name, key), value, ttlMillis == NO_EXPIRY ? VersionedMapEntry.NEVER : ttlMillis)
                 .mapEmpty();
     }
 
@@ -68,36 +68,36 @@ public final class EventuallyConsistentMap<K, V> extends EncodedMap<K, V, byte[]
 
     @Override
     public Future<V> putIfAbsent(K key, V value) {
-        return ConsistentDataErrors.conditionalOperation("putIfAbsent");
+        return ConsistentDataUnavailableErrors.conditionalOperation("putIfAbsent");
     }
 
     @Override
     public Future<V> putIfAbsent(K key, V value, long ttlMillis) {
-        return ConsistentDataErrors.conditionalOperation("putIfAbsent");
+        return ConsistentDataUnavailableErrors.conditionalOperation("putIfAbsent");
     }
 
     @Override
     public Future<Boolean> removeIfPresent(K key, V value) {
-        return ConsistentDataErrors.conditionalOperation("removeIfPresent");
+        return ConsistentDataUnavailableErrors.conditionalOperation("removeIfPresent");
     }
 
     @Override
     public Future<V> replace(K key, V value) {
-        return ConsistentDataErrors.conditionalOperation("replace");
+        return ConsistentDataUnavailableErrors.conditionalOperation("replace");
     }
 
     @Override
     public Future<V> replace(K key, V value, long ttlMillis) {
-        return ConsistentDataErrors.conditionalOperation("replace");
+        return ConsistentDataUnavailableErrors.conditionalOperation("replace");
     }
 
     @Override
     public Future<Boolean> replaceIfPresent(K key, V former, V value) {
-        return ConsistentDataErrors.conditionalOperation("replaceIfPresent");
+        return ConsistentDataUnavailableErrors.conditionalOperation("replaceIfPresent");
     }
 
     @Override
     public Future<Boolean> replaceIfPresent(K key, V former, V value, long ttlMillis) {
-        return ConsistentDataErrors.conditionalOperation("replaceIfPresent");
+        return ConsistentDataUnavailableErrors.conditionalOperation("replaceIfPresent");
     }
 }

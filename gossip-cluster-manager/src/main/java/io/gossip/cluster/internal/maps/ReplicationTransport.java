@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps;
 
-import io.gossip.cluster.internal.maps.replication.MapMember;
-import io.gossip.cluster.internal.maps.replication.Replica;
+import io.gossip.cluster.internal.maps.replication.MapReplica;
+import io.gossip.cluster.internal.maps.replication.MemberReplicationRole;
 import io.gossip.cluster.internal.maps.replication.ReplicationCodec;
 import io.gossip.cluster.internal.maps.replication.ReplicationConnection;
 import io.gossip.cluster.internal.maps.replication.ReplicationMessage;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.logging.RateLimitedLog;
-import io.gossip.transport.internal.peer.PeerStream;
-import io.gossip.transport.internal.peer.PeerStreams;
+import io.gossip.transport.internal.peer.PeerStreamConnector;
+import io.gossip.transport.internal.peer.ReliablePeerStream;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.VertxTimers;
+import io.gossip.transport.internal.vertx.CancellableVertxTimers;
 import io.vertx.core.Context;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -21,26 +21,26 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the messages of a {@link Replica} over the peer port. It admits only members that gossip lists as live.
+ * Carries the messages of a {@link MapReplica} over the peer port. It admits only members that gossip lists as live.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
-final class ReplicationTransport implements PeerStreams.Acceptor {
+final class ReplicationTransport implements PeerStreamConnector.Acceptor {
     private static final long AUTHENTICATION_TIMEOUT_MILLIS = 10_000;
 
     private final Context context;
-    private final Replica replica;
-    private final Function<NodeIdentity, @Nullable MapMember> members;
+    private final MapReplica replica;
+    private final Function<NodeIdentity, @Nullable MemberReplicationRole> members;
     private final @Nullable KeyPair keys;
     private final LongSupplier nowMillis;
     private final RateLimitedLog log;
-    private @Nullable PeerStreams streams;
+    private @Nullable PeerStreamConnector streams;
 
     /** {@code keys} is null unless this member signs or verifies state. */
     ReplicationTransport(
             Context context,
-            Replica replica,
-            Function<NodeIdentity, @Nullable MapMember> members,
+            MapReplica replica,
+            Function<NodeIdentity, @Nullable MemberReplicationRole> members,
             @Nullable KeyPair keys,
             LongSupplier nowMillis,
             RateLimitedLog log) {
@@ -53,14 +53,15 @@ final class ReplicationTransport implements PeerStreams.Acceptor {
     }
 
     /** Starts to use the peer port, which is null if the node has none; {@return the endpoint to announce} */
-    String open(@Nullable PeerStreams port) {
+    String open(@Nullable PeerStreamConnector port) {
         streams = port;
-        return MapMember.endpointValue(
-                port == null ? 0 : port.port(), keys == null ? null : MessageAuthenticator.publicKeyText(keys));
+        return MemberReplicationRole.endpointValue(
+                port == null ? 0 : port.port(),
+                keys == null ? null : ReplicationConnectionAuthenticator.publicKeyText(keys));
     }
 
     void connect(NodeIdentity peer) {
-        MapMember member = members.apply(peer);
+        MemberReplicationRole member = members.apply(peer);
         if (streams != null && member != null && member.port() > 0) {
             streams.connect(peer, member.port());
         } else {
@@ -74,8 +75,8 @@ final class ReplicationTransport implements PeerStreams.Acceptor {
     }
 
     @Override
-    public void opened(NodeIdentity peer, PeerStream stream, boolean isOutgoing) {
-        MapMember member = members.apply(peer);
+    public void opened(NodeIdentity peer, ReliablePeerStream stream, boolean isOutgoing) {
+        MemberReplicationRole member = members.apply(peer);
         if (member != null && member.isPresent() && member.replicates()) {
             new StreamConnection(peer, member.publicKey(), stream, isOutgoing).start();
             return;
@@ -86,18 +87,18 @@ final class ReplicationTransport implements PeerStreams.Acceptor {
         }
     }
 
-    private final class StreamConnection implements ReplicationConnection, PeerStream.Listener {
+    private final class StreamConnection implements ReplicationConnection, ReliablePeerStream.Listener {
         private final NodeIdentity peer;
         private final @Nullable String peerKey;
-        private final PeerStream stream;
+        private final ReliablePeerStream stream;
         private final boolean isOutgoing;
         private byte[] nonce = {};
-        private @Nullable MessageAuthenticator authenticator;
+        private @Nullable ReplicationConnectionAuthenticator authenticator;
         private TimerHandle timeout = TimerHandle.NONE;
         private boolean isEstablished;
         private boolean isClosed;
 
-        StreamConnection(NodeIdentity peer, @Nullable String peerKey, PeerStream stream, boolean isOutgoing) {
+        StreamConnection(NodeIdentity peer, @Nullable String peerKey, ReliablePeerStream stream, boolean isOutgoing) {
             this.peer = peer;
             this.peerKey = peerKey;
             this.stream = stream;
@@ -109,8 +110,8 @@ final class ReplicationTransport implements PeerStreams.Acceptor {
             if (keys == null || peerKey == null) {
                 establish();
             } else {
-                nonce = MessageAuthenticator.newNonce();
-                timeout = VertxTimers.setTimer(context, AUTHENTICATION_TIMEOUT_MILLIS, this::close);
+                nonce = ReplicationConnectionAuthenticator.newNonce();
+                timeout = CancellableVertxTimers.setTimer(context, AUTHENTICATION_TIMEOUT_MILLIS, this::close);
                 stream.send(ByteBuffer.wrap(nonce));
             }
         }
@@ -134,7 +135,7 @@ final class ReplicationTransport implements PeerStreams.Acceptor {
                     authenticator.verify(bytes);
                     establish();
                 } else if (keys != null && peerKey != null) {
-                    authenticator = new MessageAuthenticator(keys, peerKey, nonce, bytes);
+                    authenticator = new ReplicationConnectionAuthenticator(keys, peerKey, nonce, bytes);
                     send(ByteBuffer.allocate(0)); // proves the key before this connection replaces another one
                 }
             } catch (IllegalArgumentException invalid) {

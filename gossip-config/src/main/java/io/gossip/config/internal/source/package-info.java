@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Reads settings from files and the environment, validates them, and layers the sources by precedence. */
+/** Validates the settings from flags, the environment and files, and layers these sources by precedence. */
 @NullMarked
 package io.gossip.config.internal.source;
 

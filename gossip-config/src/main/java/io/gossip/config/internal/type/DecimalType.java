@@ -2,7 +2,7 @@
 package io.gossip.config.internal.type;
 
 import com.fasterxml.jackson.core.JsonToken;
-import io.gossip.config.internal.text.NumberText;
+import io.gossip.config.internal.text.NumberParser;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.OptionException;
 import io.vertx.core.json.JsonObject;
@@ -23,7 +23,7 @@ public record DecimalType(double exclusiveMin, double max) implements ScalarType
 
     @Override
     public Object typed(String text) {
-        return NumberText.parse(text, expected(), BigDecimal::doubleValue);
+        return NumberParser.parse(text, expected(), BigDecimal::doubleValue);
     }
 
     @Override
@@ -39,7 +39,7 @@ public record DecimalType(double exclusiveMin, double max) implements ScalarType
 
     @Override
     public String expected() {
-        return NumberText.ANY;
+        return NumberParser.ANY;
     }
 
     @Override
@@ -54,7 +54,7 @@ public record DecimalType(double exclusiveMin, double max) implements ScalarType
 
     @Override
     public boolean accepts(JsonToken token, String text) {
-        return NumberTokens.isNumber(token, text);
+        return NumberTokenCheck.isNumber(token, text);
     }
 
     private String range() {

@@ -18,7 +18,8 @@ public record OptionalTimeoutType(ScalarType<Long> finite, long neverMillis) imp
     /** {@return the type of timeouts from 0 to {@code maxMillis}, or {@code never}} */
     public static OptionalTimeoutType upTo(long maxMillis, long neverMillis) {
         return new OptionalTimeoutType(
-                new IntegerType<Long>(IntegerType.Unit.MILLIS, 0, maxMillis, number -> number), neverMillis);
+                new IntegerQuantityType<Long>(IntegerQuantityType.Unit.MILLIS, 0, maxMillis, number -> number),
+                neverMillis);
     }
 
     @Override

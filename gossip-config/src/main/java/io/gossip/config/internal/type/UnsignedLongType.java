@@ -2,7 +2,7 @@
 package io.gossip.config.internal.type;
 
 import com.fasterxml.jackson.core.JsonToken;
-import io.gossip.config.internal.text.NumberText;
+import io.gossip.config.internal.text.NumberParser;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.OptionException;
 import io.vertx.core.json.JsonObject;
@@ -26,7 +26,7 @@ public record UnsignedLongType() implements ScalarType<Long> {
 
     @Override
     public Object typed(String text) {
-        return NumberText.parse(text, expected(), BigDecimal::toBigIntegerExact);
+        return NumberParser.parse(text, expected(), BigDecimal::toBigIntegerExact);
     }
 
     @Override
@@ -41,7 +41,7 @@ public record UnsignedLongType() implements ScalarType<Long> {
 
     @Override
     public String expected() {
-        return NumberText.WHOLE;
+        return NumberParser.WHOLE;
     }
 
     @Override
@@ -56,7 +56,7 @@ public record UnsignedLongType() implements ScalarType<Long> {
 
     @Override
     public boolean accepts(JsonToken token, String text) {
-        return NumberTokens.isInteger(token, text);
+        return NumberTokenCheck.isInteger(token, text);
     }
 
     /** {@return a number that JSON encodes as the unsigned value of the given bits} */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.source;
 
-import io.gossip.config.internal.key.ConfigKeys;
+import io.gossip.config.internal.key.ConfigKeyCatalog;
 import io.gossip.config.internal.type.AddressType;
 import io.gossip.config.internal.type.MapType;
 import io.gossip.config.internal.type.PathType;
@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Locale;
 
 /** A small option table with one key of every type. */
-final class SampleKeys {
-    static final OptionTable TABLE = table();
-    static final ConfigKeys KEYS = ConfigKeys.of(TABLE);
+public final class SampleKeys {
+    public static final OptionTable TABLE = table();
+    public static final ConfigKeyCatalog KEYS = ConfigKeyCatalog.of(TABLE);
 
     private SampleKeys() {}
 
@@ -26,7 +26,7 @@ final class SampleKeys {
     }
 
     /** {@return the values of settings as {@code --key=value}, which is compact to compare} */
-    static List<String> asFlags(Collection<Setting> settings) {
+    public static List<String> asFlags(Collection<RawSetting> settings) {
         return settings.stream()
                 .flatMap(setting ->
                         setting.values().stream().map(value -> setting.key().flag() + "=" + value))

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Tests of configuration files, the environment and their precedence. */
+/** Tests of settings from the environment, and of the precedence of sources. */
 @NullMarked
 package io.gossip.config.internal.source;
 

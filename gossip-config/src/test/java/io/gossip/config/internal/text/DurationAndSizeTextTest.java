@@ -49,7 +49,7 @@ final class DurationAndSizeTextTest {
         "PT0.5H, PT30M"
     })
     void readsDurations(String text, Duration expected) {
-        assertThat(DurationText.parse(text)).isEqualTo(expected);
+        assertThat(DurationFormat.parse(text)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -76,7 +76,7 @@ final class DurationAndSizeTextTest {
             })
     void rejectsMalformedDurations(String text) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> DurationText.parse(text))
+                .isThrownBy(() -> DurationFormat.parse(text))
                 .withMessageContaining("'" + text + "'");
     }
 
@@ -94,7 +94,7 @@ final class DurationAndSizeTextTest {
             })
     void listsTheAlternativesForAnAmbiguousDuration(String text, String advice) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> DurationText.parse(text))
+                .isThrownBy(() -> DurationFormat.parse(text))
                 .withMessageContaining("write " + advice);
     }
 
@@ -120,7 +120,7 @@ final class DurationAndSizeTextTest {
         "65536.0, 65536"
     })
     void readsSizes(String text, long expected) {
-        assertThat(SizeText.parse(text)).isEqualTo(expected);
+        assertThat(ByteSizeFormat.parse(text)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -128,7 +128,7 @@ final class DurationAndSizeTextTest {
             strings = {"", "-1", "1.5", "1e-3", "MiB", "1mb", "8b", "1PB", "1 000", "999999999999999999GiB", "0x10"})
     void rejectsMalformedSizes(String text) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> SizeText.parse(text))
+                .isThrownBy(() -> ByteSizeFormat.parse(text))
                 .withMessageContaining("'" + text + "'");
     }
 
@@ -136,7 +136,7 @@ final class DurationAndSizeTextTest {
     @ValueSource(strings = {"16K", "1 M", "2g"})
     void listsTheAlternativesForAnAmbiguousSize(String text) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> SizeText.parse(text))
+                .isThrownBy(() -> ByteSizeFormat.parse(text))
                 .withMessageEndingWith(
                         "'" + text
                                 + "': the unit is ambiguous; write kB, MB or GB (powers of 1000), or KiB, MiB or GiB (powers of 1024)");

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.client;
 
-import io.gossip.consistent.internal.state.Command;
 import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.state.StateMachineCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -13,20 +13,20 @@ import java.util.function.Consumer;
 public final class PagedMapReader {
     private static final int MAX_STARTS = 5;
 
-    private final GroupClient client;
-    private final Command firstPage;
+    private final RaftGroupClient client;
+    private final StateMachineCommand firstPage;
     private final CompletableFuture<Map<String, String>> result = new CompletableFuture<>();
     private final Map<String, String> entries = new LinkedHashMap<>();
     private int starts;
 
-    private PagedMapReader(GroupClient client, Command firstPage) {
+    private PagedMapReader(RaftGroupClient client, StateMachineCommand firstPage) {
         this.client = client;
         this.firstPage = firstPage;
     }
 
     /** {@return the entries of a map at one point in time} With {@code isKeysOnly}, the values may be empty. */
-    public static CompletableFuture<Map<String, String>> read(GroupClient client, String map, boolean isKeysOnly) {
-        PagedMapReader reader = new PagedMapReader(client, Command.firstPage(map, isKeysOnly));
+    public static CompletableFuture<Map<String, String>> read(RaftGroupClient client, String map, boolean isKeysOnly) {
+        PagedMapReader reader = new PagedMapReader(client, StateMachineCommand.firstPage(map, isKeysOnly));
         reader.start();
         return reader.result;
     }
@@ -37,7 +37,7 @@ public final class PagedMapReader {
             result.completeExceptionally(new IllegalStateException("Reading the whole map was interrupted " + MAX_STARTS
                     + " times by a change of the Raft leader or a slow connection. Try again"));
         } else {
-            await(client.submit(firstPage, GroupClient.TIMEOUT_NANOS).response, this::add);
+            await(client.submit(firstPage, RaftGroupClient.TIMEOUT_NANOS).response, this::add);
         }
     }
 
@@ -48,7 +48,7 @@ public final class PagedMapReader {
             return;
         }
         // Ahead of the queue, where first pages may be waiting for this listing to end.
-        await(client.callUrgently(Command.nextPage(page.number(), entries.size())), next -> {
+        await(client.callUrgently(StateMachineCommand.nextPage(page.number(), entries.size())), next -> {
             if (next.text() == null) {
                 start();
             } else {

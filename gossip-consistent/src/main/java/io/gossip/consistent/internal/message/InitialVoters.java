@@ -15,7 +15,7 @@ public record InitialVoters(String group, List<String> members) {
     }
 
     /** {@return the initial voters as Raft endpoints} */
-    public List<Voter> voters() {
-        return members.stream().map(member -> new Voter(member, 0)).toList();
+    public List<VoterEndpoint> voters() {
+        return members.stream().map(member -> new VoterEndpoint(member, 0)).toList();
     }
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.microraft;
 
-import static io.gossip.consistent.internal.microraft.RaftModels.FACTORY;
+import static io.gossip.consistent.internal.microraft.RaftModelFactoryProvider.FACTORY;
 
 import io.microraft.RaftEndpoint;
 import io.microraft.impl.log.RaftLog;
@@ -47,11 +47,11 @@ final class LogCompactor {
     private static final long CAUGHT_UP_ENTRIES = 100;
 
     /** A learner that is silent for longer must not slow the group down. In MicroRaft's time. */
-    private static final long SILENCE_MILLIS = 1_500L * RaftClock.SPEED_FACTOR;
+    private static final long SILENCE_MILLIS = 1_500L * AcceleratedRaftClock.SPEED_FACTOR;
 
     private final RaftState raft;
-    private final RaftClock clock;
-    private final RaftReplica.Host host;
+    private final AcceleratedRaftClock clock;
+    private final MicroRaftNodeAdapter.Host host;
     private final int snapshotEntries;
 
     /** The members that were sent a chunk of the current snapshot. */
@@ -61,7 +61,7 @@ final class LogCompactor {
     private boolean isPostponing;
     private long creditBytes;
 
-    LogCompactor(RaftState raft, RaftClock clock, RaftReplica.Host host, int snapshotEntries) {
+    LogCompactor(RaftState raft, AcceleratedRaftClock clock, MicroRaftNodeAdapter.Host host, int snapshotEntries) {
         this.raft = raft;
         this.clock = clock;
         this.host = host;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.microraft;
 
-import io.gossip.transport.internal.timer.Timers;
+import io.gossip.transport.internal.timer.TimerScheduler;
 import io.microraft.executor.RaftNodeExecutor;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -15,14 +15,14 @@ final class RaftTaskExecutor implements RaftNodeExecutor {
         long millis(Runnable task, long requestedMillis);
     }
 
-    private final Timers timers;
+    private final TimerScheduler timers;
     private final Delays delays;
     private final Consumer<Throwable> bugs;
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private boolean isRunning;
     private boolean isStopped;
 
-    RaftTaskExecutor(Timers timers, Delays delays, Consumer<Throwable> bugs) {
+    RaftTaskExecutor(TimerScheduler timers, Delays delays, Consumer<Throwable> bugs) {
         this.delays = delays;
         this.timers = timers;
         this.bugs = bugs;
@@ -52,7 +52,7 @@ final class RaftTaskExecutor implements RaftNodeExecutor {
 
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
-        timers.setTimer(1 + delays.millis(task, unit.toMillis(delay)) / RaftClock.SPEED_FACTOR, () -> {
+        timers.setTimer(1 + delays.millis(task, unit.toMillis(delay)) / AcceleratedRaftClock.SPEED_FACTOR, () -> {
             if (!isStopped) {
                 execute(task);
             }

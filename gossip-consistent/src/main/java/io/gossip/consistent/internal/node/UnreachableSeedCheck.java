@@ -34,7 +34,7 @@ final class UnreachableSeedCheck {
 
     private final GossipNode node;
     private final Context context;
-    private final GossipMembership membership;
+    private final GossipRaftMemberTracker membership;
 
     /** Null until the seed addresses have been read from the node. */
     private @Nullable List<GossipAddress> seeds;
@@ -49,7 +49,7 @@ final class UnreachableSeedCheck {
     private boolean isProbing;
     private long steps;
 
-    UnreachableSeedCheck(GossipNode node, Context context, GossipMembership membership) {
+    UnreachableSeedCheck(GossipNode node, Context context, GossipRaftMemberTracker membership) {
         this.node = node;
         this.context = context;
         this.membership = membership;
@@ -70,7 +70,7 @@ final class UnreachableSeedCheck {
         return silent.isEmpty() ? null : "the seed nodes " + silent + " do not respond";
     }
 
-    /** Checks the seed nodes again. Must be called every {@link SeedlessBootstrap#STEP_MILLIS} until there is a group. */
+    /** Checks the seed nodes again. Must be called every {@link SeedlessDuplicateBootstrapGuard#STEP_MILLIS} until there is a group. */
     void step() {
         boolean isProbeDue = steps++ % STEPS_BETWEEN_PROBES == 0;
         boolean isFirst = steps == 1;

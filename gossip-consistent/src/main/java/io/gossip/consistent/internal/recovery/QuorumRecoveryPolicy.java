@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.recovery;
 
-import io.gossip.consistent.internal.client.GroupClient;
-import io.gossip.consistent.internal.group.GroupEnvironment;
-import io.gossip.consistent.internal.group.GroupName;
-import io.gossip.consistent.internal.group.GroupSettings;
-import io.gossip.consistent.internal.group.MemberInfo;
-import io.gossip.consistent.internal.group.PeerAnnouncements;
+import io.gossip.consistent.internal.client.RaftGroupClient;
+import io.gossip.consistent.internal.group.GossipedMemberInfo;
+import io.gossip.consistent.internal.group.PeerRaftRoleTable;
+import io.gossip.consistent.internal.group.RaftGroupNameFormat;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.server.RaftServer;
 import io.gossip.consistent.internal.voters.VoterChangeRules;
 import java.util.Collection;
@@ -46,15 +46,15 @@ public final class QuorumRecoveryPolicy {
     }
 
     private final String self;
-    private final GroupSettings settings;
-    private final GroupEnvironment environment;
+    private final RaftMemberSettings settings;
+    private final RaftMemberEnvironment environment;
 
     /** Counted in ticks, because a paused process receives nothing. */
     private long leaderlessMillis;
 
     private long majorityMillis;
 
-    public QuorumRecoveryPolicy(String self, GroupSettings settings, GroupEnvironment environment) {
+    public QuorumRecoveryPolicy(String self, RaftMemberSettings settings, RaftMemberEnvironment environment) {
         this.self = self;
         this.settings = settings;
         this.environment = environment;
@@ -65,23 +65,23 @@ public final class QuorumRecoveryPolicy {
     }
 
     /**
-     * {@return the recovery that is due now} Must be called every {@link GroupSettings#TICK_MILLIS} while this member
+     * {@return the recovery that is due now} Must be called every {@link RaftMemberSettings#TICK_MILLIS} while this member
      * belongs to a group.
      */
-    public Kind tick(String group, @Nullable RaftServer node, PeerAnnouncements peers, GroupClient client) {
+    public Kind tick(String group, @Nullable RaftServer node, PeerRaftRoleTable peers, RaftGroupClient client) {
         RaftServer voter = node != null && node.votes() ? node : null;
         boolean isLeaderless = voter == null || voter.leader() == null;
         boolean seesLeader =
                 !isLeaderless || peers.leader(group) != null || (client.session() != 0 && client.isResponsive());
-        leaderlessMillis = seesLeader ? 0 : leaderlessMillis + GroupSettings.TICK_MILLIS;
+        leaderlessMillis = seesLeader ? 0 : leaderlessMillis + RaftMemberSettings.TICK_MILLIS;
         boolean hasMajority = 2 * (peers.live().size() + 1) > settings.expectedMembers();
-        majorityMillis = hasMajority ? majorityMillis + GroupSettings.TICK_MILLIS : 0;
+        majorityMillis = hasMajority ? majorityMillis + RaftMemberSettings.TICK_MILLIS : 0;
 
-        boolean prefersAvailability = settings.recoveryTimeoutMillis() != GroupSettings.NEVER;
+        boolean prefersAvailability = settings.recoveryTimeoutMillis() != RaftMemberSettings.NEVER;
         String rival = peers.rivalOf(group);
         if (rival != null) {
             boolean wins = voter != null && self.equals(voter.leader()) && group.compareTo(rival) < 0;
-            return prefersAvailability && wins && GroupName.restarts(group) > 0 ? Kind.TIE_BREAK : Kind.NONE;
+            return prefersAvailability && wins && RaftGroupNameFormat.restarts(group) > 0 ? Kind.TIE_BREAK : Kind.NONE;
         }
         if (voter != null && isLeaderless && wasRestarted(voter.onlyOtherVoter(), peers)) {
             return Kind.LOSSLESS;
@@ -89,15 +89,15 @@ public final class QuorumRecoveryPolicy {
         return prefersAvailability && isMyTurn(group, node, peers) ? Kind.LOSSY : Kind.NONE;
     }
 
-    private boolean wasRestarted(@Nullable String member, PeerAnnouncements peers) {
+    private boolean wasRestarted(@Nullable String member, PeerRaftRoleTable peers) {
         if (member == null || peers.live().containsKey(member)) {
             return false;
         }
-        MemberInfo info = environment.describe(member);
+        GossipedMemberInfo info = environment.describe(member);
         return info.wasRestarted() && info.supportsRaftV2();
     }
 
-    private boolean isMyTurn(String group, @Nullable RaftServer node, PeerAnnouncements peers) {
+    private boolean isMyTurn(String group, @Nullable RaftServer node, PeerRaftRoleTable peers) {
         // Waiting for at least a lease lets the locks of a group that has really ended run out.
         long timeoutMillis = Math.max(settings.recoveryTimeoutMillis(), settings.leaseMillis());
         long overdueMillis = Math.min(leaderlessMillis - timeoutMillis, majorityMillis - MAJORITY_MILLIS);
@@ -109,7 +109,7 @@ public final class QuorumRecoveryPolicy {
             return overdueMillis >= TURN_MILLIS * rank(liveVoters);
         }
         if (!liveVoters.isEmpty()
-                || !PeerAnnouncements.unreachableVoters(environment, group).isEmpty()) {
+                || !PeerRaftRoleTable.unreachableVoters(environment, group).isEmpty()) {
             return false;
         }
         boolean isLearner = node != null && node.hasState();

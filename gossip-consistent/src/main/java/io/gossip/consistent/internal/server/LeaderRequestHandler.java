@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.server;
 
-import io.gossip.consistent.internal.group.GroupEnvironment;
-import io.gossip.consistent.internal.group.GroupSettings;
-import io.gossip.consistent.internal.message.GroupMessage;
-import io.gossip.consistent.internal.message.GroupMessage.Outcome;
-import io.gossip.consistent.internal.message.Voter;
-import io.gossip.consistent.internal.microraft.RaftReplica;
-import io.gossip.consistent.internal.routing.MessageRoute;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.RaftGroupMessage.Outcome;
+import io.gossip.consistent.internal.message.VoterEndpoint;
+import io.gossip.consistent.internal.microraft.MicroRaftNodeAdapter;
+import io.gossip.consistent.internal.routing.DirectOrRelayedRaftRoute;
 import io.gossip.consistent.internal.state.ClientRequest;
-import io.gossip.consistent.internal.state.Command;
-import io.gossip.consistent.internal.state.Command.Verb;
 import io.gossip.consistent.internal.state.CommandResponse;
-import io.gossip.consistent.internal.state.GroupStateMachine;
-import io.gossip.consistent.internal.state.LoggedRequest;
+import io.gossip.consistent.internal.state.RaftLogRequest;
+import io.gossip.consistent.internal.state.RaftStateMachine;
+import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
 import io.microraft.exception.CannotReplicateException;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
         "FutureReturnValueIgnored") // outcomes are handled in callbacks, and the leader's own entries are retried
 final class LeaderRequestHandler {
     /** Leaves room in MicroRaft's limits for keep-alives and for opening and ending sessions. */
-    private static final int MAX_PENDING = RaftReplica.MAX_PENDING * 4 / 5;
+    private static final int MAX_PENDING = MicroRaftNodeAdapter.MAX_PENDING * 4 / 5;
 
     private static final long MAX_PENDING_BYTES = 8 << 20;
 
@@ -48,18 +48,18 @@ final class LeaderRequestHandler {
     /** A follower that has applied entries late corrects its clock with the next one, so an idle leader appends its time. */
     private static final long MAX_TIME_AGE_MILLIS = 1_000;
 
-    private final RaftReplica raft;
-    private final GroupStateMachine state;
-    private final GroupClock clock;
-    private final GroupSettings settings;
-    private final GroupEnvironment environment;
-    private final BiConsumer<MessageRoute, GroupMessage> sender;
+    private final MicroRaftNodeAdapter raft;
+    private final RaftStateMachine state;
+    private final EntryExpiryClock clock;
+    private final RaftMemberSettings settings;
+    private final RaftMemberEnvironment environment;
+    private final BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> sender;
     private final Supplier<@Nullable String> leader;
     private final BooleanSupplier isElected;
-    private final SessionExpiry expiry;
-    private final MapPager pager;
-    private final SessionWriteOrder order = new SessionWriteOrder();
-    private final Map<String, MessageRoute> relayedMembers = new HashMap<>();
+    private final SessionExpiryTracker expiry;
+    private final MapListingPaginator pager;
+    private final SessionWriteOrderGuard order = new SessionWriteOrderGuard();
+    private final Map<String, DirectOrRelayedRaftRoute> relayedMembers = new HashMap<>();
     private final Map<String, Long> responseBytes = new HashMap<>();
 
     private int pending;
@@ -67,12 +67,12 @@ final class LeaderRequestHandler {
     private long pendingGrowth;
 
     LeaderRequestHandler(
-            RaftReplica raft,
-            GroupStateMachine state,
-            GroupClock clock,
-            GroupSettings settings,
-            GroupEnvironment environment,
-            BiConsumer<MessageRoute, GroupMessage> sender,
+            MicroRaftNodeAdapter raft,
+            RaftStateMachine state,
+            EntryExpiryClock clock,
+            RaftMemberSettings settings,
+            RaftMemberEnvironment environment,
+            BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> sender,
             Supplier<@Nullable String> leader,
             BooleanSupplier isElected) {
         this.raft = raft;
@@ -83,14 +83,14 @@ final class LeaderRequestHandler {
         this.sender = sender;
         this.leader = leader;
         this.isElected = isElected;
-        this.expiry = new SessionExpiry(this::leaseMillis);
-        this.pager = new MapPager(state, environment);
+        this.expiry = new SessionExpiryTracker(this::leaseMillis);
+        this.pager = new MapListingPaginator(state, environment);
     }
 
     /** The lease of a session that passed through 0.2.0 is unknown. Its member most likely has this member's setting. */
     private long leaseMillis(long session) {
         long recorded = state.leaseMillis(session);
-        return recorded > 0 ? recorded : Math.max(GroupSettings.LEGACY_LEASE_MILLIS, settings.leaseMillis());
+        return recorded > 0 ? recorded : Math.max(RaftMemberSettings.LEGACY_LEASE_MILLIS, settings.leaseMillis());
     }
 
     /** Restarts all leases. Must be called when this replica has gained or lost the leadership. */
@@ -103,7 +103,7 @@ final class LeaderRequestHandler {
         }
     }
 
-    /** Must be called every {@link GroupSettings#TICK_MILLIS}. Only silence ends a session: a member that seems gone may be running. */
+    /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}. Only silence ends a session: a member that seems gone may be running. */
     void tick(boolean leads) {
         responseBytes.clear();
         pager.dropIdle();
@@ -119,22 +119,22 @@ final class LeaderRequestHandler {
 
     private void endSession(long session) {
         relayedMembers.remove(state.owner(session));
-        raft.replicate(LoggedRequest.byLeader(clock.millis(), Command.endSession(session)));
+        raft.replicate(RaftLogRequest.byLeader(clock.millis(), StateMachineCommand.endSession(session)));
     }
 
     /** Appends the current time to the log. */
     CompletableFuture<?> advanceTime() {
-        return raft.replicate(LoggedRequest.byLeader(clock.millis(), Command.tick()));
+        return raft.replicate(RaftLogRequest.byLeader(clock.millis(), StateMachineCommand.tick()));
     }
 
     void notifyGranted(String member, long session, long requestId, long token) {
         sender.accept(
-                relayedMembers.getOrDefault(member, MessageRoute.direct(member)),
-                new GroupMessage.LockGranted(session, requestId, token));
+                relayedMembers.getOrDefault(member, DirectOrRelayedRaftRoute.direct(member)),
+                new RaftGroupMessage.LockGranted(session, requestId, token));
     }
 
-    void serve(MessageRoute from, ClientRequest request) {
-        Command command = request.command();
+    void serve(DirectOrRelayedRaftRoute from, ClientRequest request) {
+        StateMachineCommand command = request.command();
         if (!expiry.renew(request.session(), environment.nanoTime())) {
             decline(from, request);
             return;
@@ -159,11 +159,11 @@ final class LeaderRequestHandler {
         }
     }
 
-    private static boolean isOrdered(Command command) {
+    private static boolean isOrdered(StateMachineCommand command) {
         return command.verb().needsSession() || command.verb() == Verb.END_SESSION;
     }
 
-    private void noteRoute(MessageRoute from) {
+    private void noteRoute(DirectOrRelayedRaftRoute from) {
         if (from.relay() == null) {
             relayedMembers.remove(from.member());
         } else {
@@ -175,7 +175,7 @@ final class LeaderRequestHandler {
         return state.isHeld(request.command().name()) && !state.isSettled(request);
     }
 
-    private void rejectIfHeld(MessageRoute from, ClientRequest request) {
+    private void rejectIfHeld(DirectOrRelayedRaftRoute from, ClientRequest request) {
         pending++;
         raft.read(() -> isLockHeld(request)).whenComplete((isHeld, failure) -> {
             pending--;
@@ -189,8 +189,8 @@ final class LeaderRequestHandler {
         });
     }
 
-    private void write(MessageRoute from, ClientRequest request) {
-        Command command = request.command();
+    private void write(DirectOrRelayedRaftRoute from, ClientRequest request) {
+        StateMachineCommand command = request.command();
         long growth = state.growth(command);
         long free = settings.maxStateBytes() - state.bytes();
         if (growth > 0 && growth > free - pendingGrowth && !state.isSettled(request) && supportsRaftV2(from)) {
@@ -206,12 +206,12 @@ final class LeaderRequestHandler {
         }
     }
 
-    private void append(MessageRoute from, ClientRequest request, long growth) {
+    private void append(DirectOrRelayedRaftRoute from, ClientRequest request, long growth) {
         long bytes = request.command().length();
         pending++;
         pendingBytes += bytes;
         pendingGrowth += growth;
-        raft.<@Nullable CommandResponse>replicate(new LoggedRequest(clock.millis(), request))
+        raft.<@Nullable CommandResponse>replicate(new RaftLogRequest(clock.millis(), request))
                 .whenComplete((result, failure) -> {
                     pending--;
                     pendingBytes -= bytes;
@@ -232,11 +232,11 @@ final class LeaderRequestHandler {
                 });
     }
 
-    private void read(MessageRoute from, ClientRequest request) {
+    private void read(DirectOrRelayedRaftRoute from, ClientRequest request) {
         pending++;
         long floor = request.command().tokenFloor();
         CompletableFuture<?> preparation = floor > state.highestToken()
-                ? raft.replicate(GroupStateMachine.raiseTokens(clock.millis(), floor))
+                ? raft.replicate(RaftStateMachine.raiseTokens(clock.millis(), floor))
                 : state.isBehind(clock.millis()) ? advanceTime() : null;
         Supplier<Optional<CommandResponse>> reader = () -> Optional.ofNullable(readNow(from, request));
         (preparation == null ? raft.read(reader) : preparation.thenCompose(done -> raft.read(reader)))
@@ -252,8 +252,8 @@ final class LeaderRequestHandler {
                 });
     }
 
-    private @Nullable CommandResponse readNow(MessageRoute from, ClientRequest request) {
-        Command command = request.command();
+    private @Nullable CommandResponse readNow(DirectOrRelayedRaftRoute from, ClientRequest request) {
+        StateMachineCommand command = request.command();
         if (command.isFirstPage()) {
             boolean isOverBudget = responseBytes.getOrDefault(from.member(), 0L) > MAX_RESPONSE_BYTES_PER_TICK;
             return isOverBudget ? null : pager.first(command);
@@ -262,18 +262,18 @@ final class LeaderRequestHandler {
             return pager.next(command);
         }
         CommandResponse response = state.read(request);
-        return command.verb() == Verb.KEEP_ALIVE && isInGroup(new Voter(command.name(), command.number()))
+        return command.verb() == Verb.KEEP_ALIVE && isInGroup(new VoterEndpoint(command.name(), command.number()))
                 ? new CommandResponse(response.isDone(), 1, null, response.entries())
                 : response;
     }
 
-    private boolean isInGroup(Voter voter) {
+    private boolean isInGroup(VoterEndpoint voter) {
         return raft.node().getCommittedMembers().getMembers().contains(voter)
                 || raft.node().getEffectiveMembers().getMembers().contains(voter);
     }
 
-    private void respond(MessageRoute from, ClientRequest request, CommandResponse response) {
-        Command command = request.command();
+    private void respond(DirectOrRelayedRaftRoute from, ClientRequest request, CommandResponse response) {
+        StateMachineCommand command = request.command();
         // A listing has only one page in flight, and a keep-alive must not be delayed.
         boolean isExempt = command.verb() == Verb.KEEP_ALIVE
                 || command.isNextPage()
@@ -288,18 +288,19 @@ final class LeaderRequestHandler {
     }
 
     /** Responds that a request had no effect. */
-    void decline(MessageRoute from, ClientRequest request) {
+    void decline(DirectOrRelayedRaftRoute from, ClientRequest request) {
         if (isOrdered(request.command()) && isElected.getAsBoolean()) {
             order.declined(request);
         }
         reply(from, request, supportsRaftV2(from) ? Outcome.DECLINED : Outcome.RETRY, null);
     }
 
-    private boolean supportsRaftV2(MessageRoute from) {
+    private boolean supportsRaftV2(DirectOrRelayedRaftRoute from) {
         return from.relay() != null || environment.describe(from.member()).supportsRaftV2();
     }
 
-    private void reply(MessageRoute to, ClientRequest request, Outcome outcome, @Nullable CommandResponse response) {
-        sender.accept(to, new GroupMessage.Reply(request.number(), outcome, leader.get(), response));
+    private void reply(
+            DirectOrRelayedRaftRoute to, ClientRequest request, Outcome outcome, @Nullable CommandResponse response) {
+        sender.accept(to, new RaftGroupMessage.Reply(request.number(), outcome, leader.get(), response));
     }
 }

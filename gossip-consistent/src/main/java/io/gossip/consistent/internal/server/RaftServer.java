@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.server;
 
-import io.gossip.consistent.internal.group.GroupEnvironment;
-import io.gossip.consistent.internal.group.GroupSettings;
-import io.gossip.consistent.internal.message.GroupMessage;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.message.InitialVoters;
-import io.gossip.consistent.internal.message.Voter;
-import io.gossip.consistent.internal.microraft.RaftReplica;
-import io.gossip.consistent.internal.routing.MessageRoute;
+import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.VoterEndpoint;
+import io.gossip.consistent.internal.microraft.MicroRaftNodeAdapter;
+import io.gossip.consistent.internal.routing.DirectOrRelayedRaftRoute;
 import io.gossip.consistent.internal.state.ClientRequest;
-import io.gossip.consistent.internal.state.GroupStateMachine;
+import io.gossip.consistent.internal.state.RaftStateMachine;
 import io.gossip.consistent.internal.state.SnapshotRecord;
+import io.gossip.consistent.internal.voters.VoterChangeExecutor;
 import io.gossip.consistent.internal.voters.VoterChangeRules;
 import io.gossip.consistent.internal.voters.VoterChangeRules.ReplicaStatus;
-import io.gossip.consistent.internal.voters.VoterManager;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNodeStatus;
 import io.microraft.model.message.RaftMessage;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One voter or learner, which is a Raft replica with its copy of the state. While it leads, it serves requests through
- * a {@link LeaderRequestHandler} and maintains the set of voters through a {@link VoterManager}. Not thread-safe.
+ * a {@link LeaderRequestHandler} and maintains the set of voters through a {@link VoterChangeExecutor}. Not thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a group of one commits at once
 public final class RaftServer {
@@ -37,14 +37,14 @@ public final class RaftServer {
     private static final long SECOND_VOTER_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     private final InitialVoters initialVoters;
-    private final Voter self;
-    private final GroupEnvironment environment;
-    private final BiConsumer<MessageRoute, GroupMessage> sender;
-    private final GroupClock clock;
-    private final GroupStateMachine state;
-    private final RaftReplica raft;
+    private final VoterEndpoint self;
+    private final RaftMemberEnvironment environment;
+    private final BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> sender;
+    private final EntryExpiryClock clock;
+    private final RaftStateMachine state;
+    private final MicroRaftNodeAdapter raft;
     private final LeaderRequestHandler requests;
-    private final VoterManager manager;
+    private final VoterChangeExecutor manager;
     private Set<String> gone = Set.of();
 
     /** Whether MicroRaft last reported this replica as the leader. */
@@ -58,23 +58,23 @@ public final class RaftServer {
 
     public RaftServer(
             InitialVoters initialVoters,
-            Voter self,
-            GroupSettings settings,
-            GroupEnvironment environment,
-            BiConsumer<MessageRoute, GroupMessage> sender) {
+            VoterEndpoint self,
+            RaftMemberSettings settings,
+            RaftMemberEnvironment environment,
+            BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> sender) {
         this.initialVoters = initialVoters;
         this.self = self;
         this.environment = environment;
         this.sender = sender;
-        this.clock = new GroupClock(environment, () -> isElected);
-        this.state = new GroupStateMachine(this::granted);
-        this.raft = new RaftReplica(
+        this.clock = new EntryExpiryClock(environment, () -> isElected);
+        this.state = new RaftStateMachine(this::granted);
+        this.raft = new MicroRaftNodeAdapter(
                 initialVoters.group(),
                 self,
                 List.copyOf(initialVoters.voters()),
                 settings.snapshotEntries(),
-                new StateMachineAdapter(state, clock),
-                new RaftReplica.Wiring(
+                new RaftStateMachineAdapter(state, clock),
+                new MicroRaftNodeAdapter.Wiring(
                         environment,
                         environment::nanoTime,
                         environment.random().nextLong(),
@@ -84,7 +84,8 @@ public final class RaftServer {
         this.requests = new LeaderRequestHandler(
                 raft, state, clock, settings, environment, sender, this::leader, () -> isElected);
         // The time in the log sets the clock of a new voter, which has so far seen only old entries.
-        this.manager = new VoterManager(raft, settings.voters(), environment, this::review, requests::advanceTime);
+        this.manager =
+                new VoterChangeExecutor(raft, settings.voters(), environment, this::review, requests::advanceTime);
     }
 
     /**
@@ -119,7 +120,7 @@ public final class RaftServer {
         return state.tokenBound();
     }
 
-    public Voter self() {
+    public VoterEndpoint self() {
         return self;
     }
 
@@ -141,13 +142,13 @@ public final class RaftServer {
     /** {@return the leader, as far as this replica knows} */
     public @Nullable String leader() {
         RaftEndpoint leader = raft.node().getTerm().getLeaderEndpoint();
-        return leader == null || (leader.equals(self) && !serves()) ? null : ((Voter) leader).member();
+        return leader == null || (leader.equals(self) && !serves()) ? null : ((VoterEndpoint) leader).member();
     }
 
     /** {@return the voters of the last committed configuration that this replica knows} */
     public List<String> voters() {
         return raft.node().getCommittedMembers().getVotingMembers().stream()
-                .map(voter -> ((Voter) voter).member())
+                .map(voter -> ((VoterEndpoint) voter).member())
                 .sorted()
                 .toList();
     }
@@ -161,7 +162,7 @@ public final class RaftServer {
                 && voters.containsAll(raft.node().getCommittedMembers().getMembers());
         return voters.stream()
                 .filter(voter -> isPair && !voter.equals(self))
-                .map(voter -> ((Voter) voter).member())
+                .map(voter -> ((VoterEndpoint) voter).member())
                 .findFirst()
                 .orElse(null);
     }
@@ -185,15 +186,16 @@ public final class RaftServer {
     }
 
     private void send(RaftEndpoint target, RaftMessage message) {
-        Voter voter = (Voter) target;
-        sender.accept(MessageRoute.direct(voter.member()), new GroupMessage.Raft(voter.admission(), message));
+        VoterEndpoint voter = (VoterEndpoint) target;
+        sender.accept(
+                DirectOrRelayedRaftRoute.direct(voter.member()), new RaftGroupMessage.Raft(voter.admission(), message));
     }
 
     public void receive(RaftMessage message) {
         raft.receive(message);
     }
 
-    public void serve(MessageRoute from, ClientRequest request) {
+    public void serve(DirectOrRelayedRaftRoute from, ClientRequest request) {
         if (!serves()) {
             requests.decline(from, request);
             return;
@@ -204,7 +206,7 @@ public final class RaftServer {
         requests.serve(from, request);
     }
 
-    /** Must be called every {@link GroupSettings#TICK_MILLIS}, with the live members and those that are certainly gone. */
+    /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}, with the live members and those that are certainly gone. */
     public void tick(Set<String> live, Set<String> departed) {
         gone = departed;
         manager.observe(live);
@@ -215,12 +217,13 @@ public final class RaftServer {
             initialVoters.members().stream()
                     .filter(member -> !member.equals(self.member()))
                     .forEach(member -> sender.accept(
-                            MessageRoute.direct(member), new GroupMessage.StartReplica(initialVoters, 0)));
+                            DirectOrRelayedRaftRoute.direct(member),
+                            new RaftGroupMessage.StartReplica(initialVoters, 0)));
         }
     }
 
     private void review() {
-        List<RaftReplica.Progress> progress = isRemoved() ? List.of() : raft.progress();
+        List<MicroRaftNodeAdapter.Progress> progress = isRemoved() ? List.of() : raft.progress();
         if (progress.isEmpty()) {
             return;
         }
@@ -234,13 +237,13 @@ public final class RaftServer {
         }
     }
 
-    private ReplicaStatus replica(RaftReplica.Progress progress) {
-        Voter voter = (Voter) progress.member();
+    private ReplicaStatus replica(MicroRaftNodeAdapter.Progress progress) {
+        VoterEndpoint voter = (VoterEndpoint) progress.member();
         if (!progress.hasAcknowledged()) {
             // It may not know yet that it was added. If it does, it ignores this.
             sender.accept(
-                    MessageRoute.direct(voter.member()),
-                    new GroupMessage.StartReplica(initialVoters, voter.admission()));
+                    DirectOrRelayedRaftRoute.direct(voter.member()),
+                    new RaftGroupMessage.StartReplica(initialVoters, voter.admission()));
         }
         boolean hasEnded = environment.describe(voter.member()).wasRestarted();
         return new ReplicaStatus(

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.singleton;
 
-import io.gossip.consistent.internal.group.GroupEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.locks.HeldLock;
-import io.gossip.consistent.internal.member.GroupMember;
+import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.singleton.SingletonKey;
-import io.gossip.transport.internal.singleton.SingletonKey.State;
+import io.gossip.transport.internal.singleton.SingletonAnnouncement;
+import io.gossip.transport.internal.singleton.SingletonAnnouncement.State;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -63,10 +63,10 @@ final class SingletonCandidate {
 
     private final String name;
     private final NodeIdentity self;
-    private final StopLimits limits;
+    private final SingletonStopTimeouts limits;
     private final LongFunction<SingletonInstance> launcher;
-    private final GroupMember member;
-    private final GroupEnvironment environment;
+    private final RaftGroupMember member;
+    private final RaftMemberEnvironment environment;
     private final Consumer<Optional<String>> announcer;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private @Nullable CompletableFuture<HeldLock> request;
@@ -78,7 +78,7 @@ final class SingletonCandidate {
     private long backoffMillis;
 
     /** The successor that this member has yet to queue behind, or has queued behind. */
-    private @Nullable SingletonKey successor;
+    private @Nullable SingletonAnnouncement successor;
 
     private long successorSinceNanos;
     private boolean isBehindSuccessor;
@@ -88,10 +88,10 @@ final class SingletonCandidate {
     SingletonCandidate(
             String name,
             NodeIdentity self,
-            StopLimits limits,
+            SingletonStopTimeouts limits,
             LongFunction<SingletonInstance> launcher,
-            GroupMember member,
-            GroupEnvironment environment,
+            RaftGroupMember member,
+            RaftMemberEnvironment environment,
             Consumer<Optional<String>> announcer) {
         this.name = name;
         this.self = self;
@@ -103,7 +103,7 @@ final class SingletonCandidate {
         this.idleSinceNanos = environment.nanoTime();
     }
 
-    void tick(SuccessionPlan plan) {
+    void tick(SingletonSuccessionPlan plan) {
         if (term != null) {
             supervise(term);
         } else if (request != null) {
@@ -116,14 +116,14 @@ final class SingletonCandidate {
         announce();
     }
 
-    private long queueDelayMillis(SuccessionPlan plan) {
+    private long queueDelayMillis(SingletonSuccessionPlan plan) {
         if (requests > 0) {
             return Math.max(FIRST_BACKOFF_MILLIS, backoffMillis);
         }
         if (plan.holders().containsKey(name)) {
             return 0;
         }
-        SingletonKey preferred = plan.successor(name);
+        SingletonAnnouncement preferred = plan.successor(name);
         return preferred != null && preferred.member().equals(self) ? PREFERRED_DELAY_MILLIS : OTHERS_DELAY_MILLIS;
     }
 
@@ -140,7 +140,7 @@ final class SingletonCandidate {
         });
     }
 
-    private void keepBehind(@Nullable SingletonKey planned) {
+    private void keepBehind(@Nullable SingletonAnnouncement planned) {
         if (!Objects.equals(planned, successor)) {
             successor = planned;
             successorSinceNanos = environment.nanoTime();
@@ -265,12 +265,14 @@ final class SingletonCandidate {
         }
     }
 
-    private SingletonKey key() {
+    private SingletonAnnouncement key() {
         if (term != null) {
-            return new SingletonKey(name, self, term.hasStarted ? State.RUNNING : State.STARTING, term.lock.token());
+            return new SingletonAnnouncement(
+                    name, self, term.hasStarted ? State.RUNNING : State.STARTING, term.lock.token());
         }
         boolean isQueued = request != null && isLeaseSafe();
-        return new SingletonKey(name, self, backoffMillis == 0 ? State.STANDBY : State.FAILED, isQueued ? requests : 0);
+        return new SingletonAnnouncement(
+                name, self, backoffMillis == 0 ? State.STANDBY : State.FAILED, isQueued ? requests : 0);
     }
 
     private boolean isLeaseSafe() {
@@ -279,7 +281,7 @@ final class SingletonCandidate {
 
     /** The lease is shorter than configured while a member that runs 0.2.0 could lead. */
     private long marginMillis() {
-        return Math.min(limits.marginMillis(), StopLimits.maxMarginMillis(member.leaseMillis()));
+        return Math.min(limits.marginMillis(), SingletonStopTimeouts.maxMarginMillis(member.leaseMillis()));
     }
 
     private long millisSince(long nanos) {

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.singleton;
 
-import io.gossip.consistent.internal.group.GroupEnvironment;
-import io.gossip.consistent.internal.member.GroupMember;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.singleton.SingletonKey;
+import io.gossip.transport.internal.singleton.SingletonAnnouncement;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +32,11 @@ public final class SingletonScheduler {
     private static final long MOVE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final NodeIdentity self;
-    private final GroupMember member;
-    private final GroupEnvironment environment;
+    private final RaftGroupMember member;
+    private final RaftMemberEnvironment environment;
     private final BiConsumer<String, Optional<String>> announcer;
     private final Map<String, SingletonCandidate> candidates = new LinkedHashMap<>();
-    private SuccessionPlan plan = new SuccessionPlan(List.of());
+    private SingletonSuccessionPlan plan = new SingletonSuccessionPlan(List.of());
     private long candidatesChangedNanos;
     private long holdersChangedNanos;
     private boolean isTicking;
@@ -45,8 +45,8 @@ public final class SingletonScheduler {
     /** Creates a scheduler. {@code announcer} sets or deletes this member's gossip key for the named singleton. */
     public SingletonScheduler(
             NodeIdentity self,
-            GroupMember member,
-            GroupEnvironment environment,
+            RaftGroupMember member,
+            RaftMemberEnvironment environment,
             BiConsumer<String, Optional<String>> announcer) {
         this.self = self;
         this.member = member;
@@ -59,7 +59,7 @@ public final class SingletonScheduler {
      *
      * @throws IllegalStateException if it already is one, or the scheduler is closed
      */
-    public void add(String name, StopLimits limits, LongFunction<SingletonInstance> launcher) {
+    public void add(String name, SingletonStopTimeouts limits, LongFunction<SingletonInstance> launcher) {
         if (isClosed) {
             throw new IllegalStateException("Cannot deploy the singleton '" + name
                     + "', because this member has left the Raft group. Deploy it with the data of a running node");
@@ -92,9 +92,9 @@ public final class SingletonScheduler {
     }
 
     /** Updates the plan from the announcements of all live members, including this one. */
-    public void update(List<SingletonKey> announcements) {
-        SuccessionPlan former = plan;
-        plan = new SuccessionPlan(announcements);
+    public void update(List<SingletonAnnouncement> announcements) {
+        SingletonSuccessionPlan former = plan;
+        plan = new SingletonSuccessionPlan(announcements);
         if (!plan.candidates().equals(former.candidates())) {
             candidatesChangedNanos = environment.nanoTime();
         }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.voters;
 
-import io.gossip.consistent.internal.message.Voter;
+import io.gossip.consistent.internal.message.VoterEndpoint;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +29,7 @@ public final class VoterChangeRules {
     static final long RESPONSE_MILLIS = 1_000;
 
     /** A voter or a learner as the leader sees it. */
-    public record ReplicaStatus(Voter voter, boolean votes, long silentMillis, boolean hasCaughtUp) {
+    public record ReplicaStatus(VoterEndpoint voter, boolean votes, long silentMillis, boolean hasCaughtUp) {
         boolean responds() {
             return silentMillis < RESPONSE_MILLIS;
         }
@@ -64,15 +64,15 @@ public final class VoterChangeRules {
     }
 
     /** One membership change. {@code voter} is null for {@link Step#NOTHING}. */
-    record Change(Step step, @Nullable Voter voter) {
+    record Change(Step step, @Nullable VoterEndpoint voter) {
         static final Change NOTHING = new Change(Step.NOTHING, null);
     }
 
-    private final Voter leader;
+    private final VoterEndpoint leader;
     private final int wanted;
-    private final VoterPlacement placement;
+    private final VoterSpreadScorer placement;
 
-    VoterChangeRules(Voter leader, int wanted, VoterPlacement placement) {
+    VoterChangeRules(VoterEndpoint leader, int wanted, VoterSpreadScorer placement) {
         this.leader = leader;
         this.wanted = wanted;
         this.placement = placement;
@@ -104,7 +104,7 @@ public final class VoterChangeRules {
         List<String> candidates = placement.best(liveVoters, candidates(voters, liveVoters, members));
         if (!candidates.isEmpty()) {
             String candidate = candidates.get((int) (admission % candidates.size()));
-            return new Change(Step.ADD_LEARNER, new Voter(candidate, admission));
+            return new Change(Step.ADD_LEARNER, new VoterEndpoint(candidate, admission));
         }
         return removal(voters, liveVoters, members);
     }

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.locks.HeldLock;
-import io.gossip.consistent.internal.locks.LockRequests;
-import io.gossip.consistent.internal.member.GroupMember;
-import io.gossip.consistent.internal.message.GroupMessage;
+import io.gossip.consistent.internal.locks.LockRequestTracker;
+import io.gossip.consistent.internal.member.RaftGroupMember;
+import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.Command;
 import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.state.StateMachineCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +27,7 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
     private void countCallsOf(Machine machine) {
         calls = 0;
         world.beforeSend(
-                (sender, message) -> calls += sender == machine && message instanceof GroupMessage.Call ? 1 : 0);
+                (sender, message) -> calls += sender == machine && message instanceof RaftGroupMessage.Call ? 1 : 0);
     }
 
     @Test
@@ -38,10 +38,10 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
         countCallsOf(client);
 
         List<CompletableFuture<CommandResponse>> burst = IntStream.range(0, 10_000)
-                .mapToObj(i -> client.member.call(Command.add("counter", 1)))
+                .mapToObj(i -> client.member.call(StateMachineCommand.add("counter", 1)))
                 .toList();
 
-        assertThat(calls).isEqualTo(GroupClient.WINDOW_CALLS);
+        assertThat(calls).isEqualTo(RaftGroupClient.WINDOW_CALLS);
         assertThat(await(burst.get(9_999)).number()).isEqualTo(10_001);
         assertThat(calls).as("besides keep-alives").isLessThan(10_010);
     }
@@ -54,7 +54,7 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
         world.delayMessagesTo(client, 400);
 
         List<CompletableFuture<CommandResponse>> burst = IntStream.range(0, 12_000)
-                .mapToObj(i -> client.member.call(Command.add("counter", 1)))
+                .mapToObj(i -> client.member.call(StateMachineCommand.add("counter", 1)))
                 .toList();
         CompletableFuture<CommandResponse> other = put(world.leader(), "key", "value");
         world.run(100);
@@ -133,7 +133,7 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
     @Test
     void limitsTheWaitingLockRequests() {
         Machine alone = world.start("alone");
-        IntStream.range(0, LockRequests.MAX_WAITING).forEach(i -> alone.member.acquire("lock", 60_000));
+        IntStream.range(0, LockRequestTracker.MAX_WAITING).forEach(i -> alone.member.acquire("lock", 60_000));
 
         assertThat(rejectionOf(alone.member.acquire("lock", 60_000)))
                 .isEqualTo(RejectedOperationException.Kind.OVERLOAD);
@@ -162,8 +162,8 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
     @Test
     void leavesAtOnceWhileItsSessionIsBeingOpened() {
         start(1, settings(3), 3);
-        GroupMember member = follower().member;
-        member.call(Command.add("counter", 1));
+        RaftGroupMember member = follower().member;
+        member.call(StateMachineCommand.add("counter", 1));
 
         CompletableFuture<Void> left = member.leave();
         world.run(1_000);

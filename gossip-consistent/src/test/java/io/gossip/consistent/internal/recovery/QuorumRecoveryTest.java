@@ -4,13 +4,13 @@ package io.gossip.consistent.internal.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.consistent.internal.group.GroupSettings;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.Command;
 import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.state.StateMachineCommand;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @SuppressWarnings("FutureReturnValueIgnored") // background load
 class QuorumRecoveryTest extends SimulatedGroupTestBase {
-    private static GroupSettings available(int expectedMembers) {
-        return new GroupSettings(expectedMembers, true, 3, LEASE_MILLIS, 10_000, 60_000, 15_000, Long.MAX_VALUE);
+    private static RaftMemberSettings available(int expectedMembers) {
+        return new RaftMemberSettings(expectedMembers, true, 3, LEASE_MILLIS, 10_000, 60_000, 15_000, Long.MAX_VALUE);
     }
 
     @ParameterizedTest
@@ -31,7 +31,7 @@ class QuorumRecoveryTest extends SimulatedGroupTestBase {
         for (int round = 1; round <= 6; round++) {
             Machine victim = machines.remove(world.random.nextInt(2));
             // If the victim leads, the survivor has this entry but does not know that it is committed.
-            CompletableFuture<CommandResponse> last = victim.member.call(Command.add("counter", 1));
+            CompletableFuture<CommandResponse> last = victim.member.call(StateMachineCommand.add("counter", 1));
             last.thenRun(() -> world.partition(List.of(victim)));
             assertThat(await(last).number()).isEqualTo(2L * round - 1);
             world.kill(victim);
@@ -184,7 +184,7 @@ class QuorumRecoveryTest extends SimulatedGroupTestBase {
         assertThat(increment(client)).isPositive();
         // Stands for millions of entries that the former group commits during the partition.
         long jump = await(leader.member.acquire("other", 1_000)).token() + 50_000_000;
-        await(leader.member.call(Command.keepAlive(leader.name, -1, false, -1, jump)));
+        await(leader.member.call(StateMachineCommand.keepAlive(leader.name, -1, false, -1, jump)));
         HeldLock former = await(leader.member.acquire("lock", 1_000));
         assertThat(former.token()).isGreaterThan(jump);
 

@@ -3,13 +3,13 @@ package io.gossip.consistent.internal.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.internal.group.GroupSettings;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
-import io.gossip.consistent.internal.state.Command;
-import io.gossip.consistent.internal.state.Command.Verb;
+import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -24,11 +24,11 @@ class ExpiryTimingTest extends SimulatedGroupTestBase {
         Machine leader = world.leader();
         machines.remove(leader);
         Machine client = machines.get(0);
-        await(client.member.call(Command.put(Verb.PUT, "map", "before", null, "value", 20_000)));
+        await(client.member.call(StateMachineCommand.put(Verb.PUT, "map", "before", null, "value", 20_000)));
 
         world.setClockOffset(leader, offsetMillis);
         world.run(5_000);
-        await(client.member.call(Command.put(Verb.PUT, "map", "during", null, "value", 20_000)));
+        await(client.member.call(StateMachineCommand.put(Verb.PUT, "map", "during", null, "value", 20_000)));
         machines.forEach(machine -> world.setClockOffset(machine, -offsetMillis));
         world.kill(leader);
         world.run(14_500);
@@ -67,7 +67,7 @@ class ExpiryTimingTest extends SimulatedGroupTestBase {
         world.run(1_000);
 
         world.dropMessagesFrom(holder);
-        world.run(GroupSettings.LEGACY_LEASE_MILLIS - 300);
+        world.run(RaftMemberSettings.LEGACY_LEASE_MILLIS - 300);
 
         assertThat(held.lost()).isCompleted();
     }

@@ -3,16 +3,16 @@ package io.gossip.consistent.internal.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.internal.group.GroupSettings;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
-import io.gossip.consistent.internal.message.GroupMessage;
-import io.gossip.consistent.internal.message.GroupMessageCodec;
+import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
-import io.gossip.consistent.internal.state.Command;
-import io.gossip.consistent.internal.state.Command.Verb;
 import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotRequest;
 import java.util.List;
@@ -28,8 +28,8 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
     private boolean isWriting = true;
     private int writes;
 
-    private static GroupSettings limited(long bytes) {
-        return new GroupSettings(3, true, 3, LEASE_MILLIS, 10_000, 60_000, GroupSettings.NEVER, bytes);
+    private static RaftMemberSettings limited(long bytes) {
+        return new RaftMemberSettings(3, true, 3, LEASE_MILLIS, 10_000, 60_000, RaftMemberSettings.NEVER, bytes);
     }
 
     private void fill(Machine machine, int entries, String value) {
@@ -66,7 +66,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         await(client.member.acquire("lock", 0));
         await(put(client, "key 1", null));
         await(put(client, "key 9", LARGE));
-        await(client.member.call(Command.clear("map")));
+        await(client.member.call(StateMachineCommand.clear("map")));
         fill(client, 9, LARGE);
     }
 
@@ -91,7 +91,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
             await(put(machines.get(0), "hot", LARGE));
         }
         long[] sent = {0};
-        world.beforeSend((sender, message) -> sent[0] += GroupMessageCodec.write(message).length);
+        world.beforeSend((sender, message) -> sent[0] += RaftGroupMessageCodec.write(message).length);
 
         world.start("new");
         awaitVoters(3);
@@ -130,7 +130,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         IntStream.range(0, 4).forEach(i -> keepOverwriting(leader));
         boolean[] hasCaughtUp = {false};
         world.beforeSend((sender, message) -> hasCaughtUp[0] |= sender == behind
-                && message instanceof GroupMessage.Raft raft
+                && message instanceof RaftGroupMessage.Raft raft
                 && raft.message() instanceof AppendEntriesSuccessResponse response
                 && response.getLastLogIndex() > 200);
 
@@ -158,13 +158,13 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         fill(client, 30, LARGE);
         int[] largest = {0};
         world.beforeSend(
-                (sender, message) -> largest[0] = Math.max(largest[0], GroupMessageCodec.write(message).length));
+                (sender, message) -> largest[0] = Math.max(largest[0], RaftGroupMessageCodec.write(message).length));
 
         CompletableFuture<Map<String, String>> entries = client.member.entries("map", false);
         put(client, "later", "value").thenRun(() -> put(client, "key 29", null));
 
         assertThat(await(entries)).containsKey("key 29").hasSizeBetween(30, 31);
-        assertThat(largest[0]).isLessThan(2 * MapPager.PAGE_BYTES);
+        assertThat(largest[0]).isLessThan(2 * MapListingPaginator.PAGE_BYTES);
         assertThat(await(client.member.entries("map", true))).hasSize(30).containsEntry("key 0", "");
     }
 
@@ -201,7 +201,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         Machine idle = follower();
         await(put(idle, "key", LARGE));
         IntStream.range(0, 50)
-                .mapToObj(i -> idle.member.call(Command.put(Verb.PUT_IF_ABSENT, "map", "key", null, "", 0)))
+                .mapToObj(i -> idle.member.call(StateMachineCommand.put(Verb.PUT_IF_ABSENT, "map", "key", null, "", 0)))
                 .toList()
                 .forEach(this::await);
         world.run(1_000);
@@ -209,7 +209,8 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         IntStream.range(0, 30).forEach(i -> increment(machines.get(0)));
         int[] chunks = {0};
         world.beforeSend((sender, message) -> {
-            if (message instanceof GroupMessage.Raft raft && raft.message() instanceof InstallSnapshotRequest request) {
+            if (message instanceof RaftGroupMessage.Raft raft
+                    && raft.message() instanceof InstallSnapshotRequest request) {
                 chunks[0] = request.getTotalSnapshotChunkCount();
             }
         });

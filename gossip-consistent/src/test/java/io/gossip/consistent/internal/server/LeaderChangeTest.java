@@ -3,11 +3,11 @@ package io.gossip.consistent.internal.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.internal.group.GroupSettings;
-import io.gossip.consistent.internal.message.GroupMessage;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.Command;
+import io.gossip.consistent.internal.state.StateMachineCommand;
 import io.microraft.MembershipChangeMode;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.message.AppendEntriesRequest;
@@ -32,7 +32,8 @@ class LeaderChangeTest {
 
     private void start(long randomSeed, long recoveryTimeoutMillis, long delayMillis) {
         world = new SimulatedWorld(
-                randomSeed, new GroupSettings(3, true, 3, 3_000, 1_000, 60_000, recoveryTimeoutMillis, Long.MAX_VALUE));
+                randomSeed,
+                new RaftMemberSettings(3, true, 3, 3_000, 1_000, 60_000, recoveryTimeoutMillis, Long.MAX_VALUE));
         Stream.of("a", "b", "c").forEach(name -> world.delayMessagesTo(world.start(name, "east"), delayMillis));
         world.run(8_000);
         world.machines().forEach(machine -> world.delayMessagesTo(machine, 0));
@@ -42,7 +43,7 @@ class LeaderChangeTest {
     }
 
     private void start() {
-        start(1, GroupSettings.NEVER, 0);
+        start(1, RaftMemberSettings.NEVER, 0);
     }
 
     /** Runs until a Raft message matches, and acts on its sender before it leaves. Returns the sender. */
@@ -50,7 +51,7 @@ class LeaderChangeTest {
         List<Machine> senders = new ArrayList<>();
         world.beforeSend((sender, message) -> {
             if (senders.isEmpty()
-                    && message instanceof GroupMessage.Raft raft
+                    && message instanceof RaftGroupMessage.Raft raft
                     && condition.test(sender, raft.message())) {
                 senders.add(sender);
                 action.accept(sender);
@@ -74,14 +75,16 @@ class LeaderChangeTest {
 
     private void assertWorks() {
         world.run(10_000);
-        assertThat(get(leader.member.call(Command.add("counter", 1))).isDone()).isTrue();
+        assertThat(get(leader.member.call(StateMachineCommand.add("counter", 1)))
+                        .isDone())
+                .isTrue();
         assertThat(world.bugs).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void electsALeaderOnASlowNetwork(long randomSeed) {
-        start(randomSeed, GroupSettings.NEVER, 120);
+        start(randomSeed, RaftMemberSettings.NEVER, 120);
 
         assertWorks();
     }
@@ -89,11 +92,11 @@ class LeaderChangeTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void electsTheVoterWithTheBestLogAlthoughItsTermIsOld(long randomSeed) {
-        start(randomSeed, GroupSettings.NEVER, 0);
-        get(leader.member.call(Command.add("counter", 1)));
+        start(randomSeed, RaftMemberSettings.NEVER, 0);
+        get(leader.member.call(StateMachineCommand.add("counter", 1)));
         world.run(500);
         world.partition(List.of(leader));
-        leader.member.call(Command.add("counter", 1));
+        leader.member.call(StateMachineCommand.add("counter", 1));
         Machine candidate = intercept(
                 (sender, message) -> message instanceof VoteRequest,
                 sender -> followers.forEach(follower -> world.cutLinkOneWay(follower, sender)));
@@ -152,21 +155,25 @@ class LeaderChangeTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void expiresNothingEarlyAfterALeaderWhoseClockWasLate(long randomSeed) {
-        start(randomSeed, GroupSettings.NEVER, 80);
+        start(randomSeed, RaftMemberSettings.NEVER, 80);
         world.partition(List.of(leader));
         world.run(3_000);
         world.heal();
         world.run(1_000);
 
-        CompletableFuture<?> put =
-                leader.member.call(Command.put(Command.Verb.PUT, "map", "key", null, "value", 5_000));
+        CompletableFuture<?> put = leader.member.call(
+                StateMachineCommand.put(StateMachineCommand.Verb.PUT, "map", "key", null, "value", 5_000));
         world.run(100);
         assertThat(put).isCompleted();
         world.kill(world.leader());
         world.run(4_860);
 
-        assertThat(get(leader.member.call(Command.get("map", "key"))).text()).isEqualTo("value");
+        assertThat(get(leader.member.call(StateMachineCommand.get("map", "key")))
+                        .text())
+                .isEqualTo("value");
         world.run(300);
-        assertThat(get(leader.member.call(Command.get("map", "key"))).text()).isNull();
+        assertThat(get(leader.member.call(StateMachineCommand.get("map", "key")))
+                        .text())
+                .isNull();
     }
 }

@@ -4,8 +4,8 @@ package io.gossip.consistent.internal.simulation;
 import static io.gossip.consistent.internal.simulation.InvariantViolations.Invariant.NO_EXCEPTION;
 import static io.gossip.consistent.internal.simulation.InvariantViolations.Invariant.ONE_GROUP;
 
-import io.gossip.consistent.internal.group.GroupName;
-import io.gossip.consistent.internal.group.GroupSettings;
+import io.gossip.consistent.internal.group.RaftGroupNameFormat;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -26,11 +26,11 @@ final class GroupChecker {
     }
 
     void start() {
-        world.later(GroupSettings.TICK_MILLIS, this::start);
+        world.later(RaftMemberSettings.TICK_MILLIS, this::start);
         for (Machine machine : world.machines()) {
             String group = machine.member.view().group();
             if (group != null && seen.add(group)) {
-                String other = byRestarts.put(GroupName.restarts(group), group);
+                String other = byRestarts.put(RaftGroupNameFormat.restarts(group), group);
                 if (other != null) {
                     violations.add(ONE_GROUP, machine.name + " joined " + group + " beside " + other);
                 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.simulation;
 
-import io.gossip.consistent.internal.group.GroupSettings;
-import io.gossip.consistent.internal.member.GroupView;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.member.LocalRaftGroupView;
 import io.gossip.consistent.internal.simulation.InvariantViolations.Invariant;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.VoterChangeObserver.Moment;
@@ -55,7 +55,7 @@ final class GroupSimulation {
     final List<String> trace = new ArrayList<>();
 
     private final Scenario scenario;
-    private final GroupSettings settings;
+    private final RaftMemberSettings settings;
     private final MemberOrchestrator fleet;
     private final RandomFaults faults;
     private final VoterChangeObserver voters;
@@ -80,7 +80,7 @@ final class GroupSimulation {
         world.limitLatency(random.nextBoolean() ? 400_000 : 2_000_000);
     }
 
-    private static GroupSettings settings(Scenario scenario, SplittableRandom random, long seconds) {
+    private static RaftMemberSettings settings(Scenario scenario, SplittableRandom random, long seconds) {
         int members = switch (scenario) {
             case CHURN -> random.nextInt(3, 8);
             case VOTER_CHANGES, AVAILABLE -> 5;
@@ -88,14 +88,14 @@ final class GroupSimulation {
             case TWO_REPLICAS -> 2;
         };
         long roomForCountersAndRaces = 1_000 * seconds;
-        return new GroupSettings(
+        return new RaftMemberSettings(
                 members,
                 true,
                 members > 5 && random.nextBoolean() ? 5 : 3,
                 LEASE_MILLIS,
                 random.nextBoolean() ? 50 : 1_000,
-                GroupSettings.NEVER,
-                scenario == Scenario.AVAILABLE ? RECOVERY_TIMEOUT_MILLIS : GroupSettings.NEVER,
+                RaftMemberSettings.NEVER,
+                scenario == Scenario.AVAILABLE ? RECOVERY_TIMEOUT_MILLIS : RaftMemberSettings.NEVER,
                 SimulatedWorkload.LARGE_KEYS * SimulatedWorkload.MAX_VALUE_LENGTH * 2L / 5 + roomForCountersAndRaces);
     }
 
@@ -264,9 +264,9 @@ final class GroupSimulation {
     private boolean isHealthy() {
         List<String> names =
                 world.machines().stream().map(machine -> machine.name).toList();
-        List<GroupView> views =
+        List<LocalRaftGroupView> views =
                 world.machines().stream().map(machine -> machine.member.view()).toList();
-        GroupView first = views.get(0);
+        LocalRaftGroupView first = views.get(0);
         return !fleet.isAnyLeaving()
                 && first.voters().size() == Math.min(names.size(), settings.voters())
                 && names.containsAll(first.voters())
@@ -276,7 +276,7 @@ final class GroupSimulation {
     }
 
     private void await(BooleanSupplier condition) {
-        for (long millis = 0; !condition.getAsBoolean(); millis += GroupSettings.TICK_MILLIS) {
+        for (long millis = 0; !condition.getAsBoolean(); millis += RaftMemberSettings.TICK_MILLIS) {
             if (millis >= SETTLING_MILLIS) {
                 List<String> views = world.machines().stream()
                         .map(machine -> machine.name + ": " + machine.member.view())
@@ -285,7 +285,7 @@ final class GroupSimulation {
                 isOver = true;
                 return;
             }
-            world.run(GroupSettings.TICK_MILLIS);
+            world.run(RaftMemberSettings.TICK_MILLIS);
         }
     }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.simulation;
 
-import io.gossip.consistent.internal.group.GroupSettings;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 final class MemberOrchestrator {
     private final SimulatedWorld world;
     private final SimulatedWorkload load;
-    private final GroupSettings settings;
+    private final RaftMemberSettings settings;
     private final int zones;
     private final Consumer<String> trace;
     private final List<Machine> leaving = new ArrayList<>();
@@ -20,7 +20,11 @@ final class MemberOrchestrator {
 
     /** Creates an empty fleet. {@code zones} is 0 for members without a zone. */
     MemberOrchestrator(
-            SimulatedWorld world, SimulatedWorkload load, GroupSettings settings, int zones, Consumer<String> trace) {
+            SimulatedWorld world,
+            SimulatedWorkload load,
+            RaftMemberSettings settings,
+            int zones,
+            Consumer<String> trace) {
         this.world = world;
         this.load = load;
         this.settings = settings;

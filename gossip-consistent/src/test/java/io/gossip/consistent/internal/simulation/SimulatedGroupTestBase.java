@@ -3,12 +3,12 @@ package io.gossip.consistent.internal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.internal.group.GroupSettings;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.Command;
-import io.gossip.consistent.internal.state.Command.Verb;
 import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +21,7 @@ public abstract class SimulatedGroupTestBase {
 
     protected SimulatedWorld world = new SimulatedWorld(1, settings(3));
 
-    protected static GroupSettings settings(int expectedMembers) {
+    protected static RaftMemberSettings settings(int expectedMembers) {
         return TestSettings.of(expectedMembers, LEASE_MILLIS, 10_000);
     }
 
@@ -31,7 +31,7 @@ public abstract class SimulatedGroupTestBase {
     }
 
     /** Starts members in a new world, and waits until all that can vote do so. */
-    protected List<Machine> start(long randomSeed, GroupSettings settings, int count) {
+    protected List<Machine> start(long randomSeed, RaftMemberSettings settings, int count) {
         world = new SimulatedWorld(randomSeed, settings);
         List<Machine> machines = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -67,16 +67,16 @@ public abstract class SimulatedGroupTestBase {
     }
 
     protected long increment(Machine machine) {
-        return await(machine.member.call(Command.add("counter", 1))).number();
+        return await(machine.member.call(StateMachineCommand.add("counter", 1))).number();
     }
 
     protected static CompletableFuture<CommandResponse> put(Machine machine, String key, @Nullable String value) {
-        return machine.member.call(Command.put(Verb.PUT, "map", key, null, value, 0));
+        return machine.member.call(StateMachineCommand.put(Verb.PUT, "map", key, null, value, 0));
     }
 
     @Nullable
     protected String get(Machine machine, String key) {
-        return await(machine.member.call(Command.get("map", key))).text();
+        return await(machine.member.call(StateMachineCommand.get("map", key))).text();
     }
 
     protected static RejectedOperationException.@Nullable Kind rejectionOf(CompletableFuture<?> future) {

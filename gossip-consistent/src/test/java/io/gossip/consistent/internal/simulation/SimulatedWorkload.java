@@ -4,14 +4,14 @@ package io.gossip.consistent.internal.simulation;
 import static io.gossip.consistent.internal.simulation.InvariantViolations.Invariant.NO_WAITER_FORGOTTEN;
 import static io.gossip.consistent.internal.simulation.InvariantViolations.Invariant.WORKS_AT_THE_END;
 
-import io.gossip.consistent.internal.client.GroupClient;
-import io.gossip.consistent.internal.group.GroupSettings;
+import io.gossip.consistent.internal.client.RaftGroupClient;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.simulation.LockChecker.Holder;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.Command;
-import io.gossip.consistent.internal.state.Command.Verb;
+import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -92,7 +92,7 @@ final class SimulatedWorkload {
     /** Submits more increments at once than fit into the window of a client. */
     void burst(Machine machine) {
         CounterChecker own = newCounter();
-        for (int i = 0; i < GroupClient.WINDOW_CALLS + 100; i++) {
+        for (int i = 0; i < RaftGroupClient.WINDOW_CALLS + 100; i++) {
             increment(machine, own);
         }
     }
@@ -139,7 +139,7 @@ final class SimulatedWorkload {
         checker.incrementStarted();
         return track(
                 machine,
-                machine.member.call(Command.add(checker.name, 1)),
+                machine.member.call(StateMachineCommand.add(checker.name, 1)),
                 response -> checker.incremented(floor, response.number()),
                 checker::incrementRejected);
     }
@@ -148,7 +148,7 @@ final class SimulatedWorkload {
         long floor = checker.floor();
         return track(
                 machine,
-                machine.member.call(Command.getCounter(checker.name)),
+                machine.member.call(StateMachineCommand.getCounter(checker.name)),
                 response -> checker.read(floor, response.number()));
     }
 
@@ -157,7 +157,7 @@ final class SimulatedWorkload {
         String value = "attempt " + attempts++;
         return track(
                 machine,
-                machine.member.call(Command.put(Verb.PUT_IF_ABSENT, "races", key, null, value, 0)),
+                machine.member.call(StateMachineCommand.put(Verb.PUT_IF_ABSENT, "races", key, null, value, 0)),
                 response -> small.raced(key, response.isDone() ? value : String.valueOf(response.text())));
     }
 
@@ -169,7 +169,7 @@ final class SimulatedWorkload {
         String value = write.label + "x".repeat(world.random.nextInt(maxLength / 3, maxLength));
         return track(
                 machine,
-                machine.member.call(Command.put(Verb.PUT, map, key, null, value, ttlMillis)),
+                machine.member.call(StateMachineCommand.put(Verb.PUT, map, key, null, value, ttlMillis)),
                 response -> checker.acknowledged(write),
                 () -> checker.rejected(write));
     }
@@ -179,7 +179,7 @@ final class SimulatedWorkload {
         long beginNanos = world.nanoTime();
         return track(
                 machine,
-                machine.member.call(Command.get("small", key)),
+                machine.member.call(StateMachineCommand.get("small", key)),
                 response -> small.read(key, beginNanos, response.text()));
     }
 
@@ -230,12 +230,12 @@ final class SimulatedWorkload {
     }
 
     private boolean finishesInTime() {
-        for (long millis = 0; millis < DRAIN_MILLIS; millis += GroupSettings.TICK_MILLIS) {
+        for (long millis = 0; millis < DRAIN_MILLIS; millis += RaftMemberSettings.TICK_MILLIS) {
             unfinished.values().removeIf(Machine::isKilled);
             if (unfinished.isEmpty()) {
                 return true;
             }
-            world.run(GroupSettings.TICK_MILLIS);
+            world.run(RaftMemberSettings.TICK_MILLIS);
         }
         return false;
     }
@@ -253,7 +253,9 @@ final class SimulatedWorkload {
     /** Checks that every member can write and take every lock. */
     void checkService() {
         Machine first = world.machines().get(0);
-        requireSuccess("making room", List.of(track(first, first.member.call(Command.clear("large")), response -> {})));
+        requireSuccess(
+                "making room",
+                List.of(track(first, first.member.call(StateMachineCommand.clear("large")), response -> {})));
         CounterChecker last = newCounter();
         List<CompletableFuture<?>> operations = new ArrayList<>();
         for (Machine machine : world.machines()) {

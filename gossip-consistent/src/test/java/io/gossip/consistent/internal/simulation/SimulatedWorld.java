@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.simulation;
 
-import io.gossip.consistent.internal.group.GroupEnvironment;
-import io.gossip.consistent.internal.group.GroupSettings;
-import io.gossip.consistent.internal.group.MemberInfo;
-import io.gossip.consistent.internal.member.GroupMember;
-import io.gossip.consistent.internal.message.GroupMessage;
-import io.gossip.consistent.internal.message.GroupMessageCodec;
+import io.gossip.consistent.internal.group.GossipedMemberInfo;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.member.RaftGroupMember;
+import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
 import io.gossip.transport.internal.timer.TimerHandle;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,14 +56,14 @@ public final class SimulatedWorld {
     private record Announcement(long atNanos, String text) {}
 
     public final SplittableRandom random;
-    private final GroupSettings settings;
+    private final RaftMemberSettings settings;
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private final Map<String, Machine> machines = new LinkedHashMap<>();
     private final Map<String, Machine> everStarted = new LinkedHashMap<>();
     public final List<Throwable> bugs = new ArrayList<>();
     public final List<String> warnings = new ArrayList<>();
     public final List<String> errors = new ArrayList<>();
-    private @Nullable BiConsumer<Machine, GroupMessage> sendObserver;
+    private @Nullable BiConsumer<Machine, RaftGroupMessage> sendObserver;
     private long bytesPerSecond = Long.MAX_VALUE;
     private boolean isPartitioned;
     private boolean isRejecting;
@@ -74,19 +74,19 @@ public final class SimulatedWorld {
     private long nowNanos = -5_000_000_000L; // negative, as System.nanoTime may be
     private long nextNumber;
 
-    public SimulatedWorld(long randomSeed, GroupSettings settings) {
+    public SimulatedWorld(long randomSeed, RaftMemberSettings settings) {
         this.random = new SplittableRandom(randomSeed);
         this.settings = settings;
         gossip();
     }
 
     /** One process. */
-    public final class Machine implements GroupEnvironment {
+    public final class Machine implements RaftMemberEnvironment {
         public final String name;
         final String zone;
         final String host;
-        final GroupSettings settings;
-        public final GroupMember member;
+        final RaftMemberSettings settings;
+        public final RaftGroupMember member;
         private final SplittableRandom own = random.split();
         private long clockOffsetMillis = random.nextLong(-1_000, 1_000);
         private final Map<String, Long> heardNanos = new TreeMap<>();
@@ -108,13 +108,13 @@ public final class SimulatedWorld {
         private boolean hasVanished;
         private List<Machine> discovered = List.of();
 
-        private Machine(String name, String zone, String host, GroupSettings settings) {
+        private Machine(String name, String zone, String host, RaftMemberSettings settings) {
             this.name = name;
             this.address = name;
             this.zone = zone;
             this.host = host;
             this.settings = settings;
-            this.member = new GroupMember(name, settings, this);
+            this.member = new RaftGroupMember(name, settings, this);
         }
 
         boolean isFrozen() {
@@ -133,7 +133,7 @@ public final class SimulatedWorld {
         @Override
         public void send(String target, byte[] message) {
             if (sendObserver != null) {
-                sendObserver.accept(this, Objects.requireNonNull(GroupMessageCodec.read(message)));
+                sendObserver.accept(this, Objects.requireNonNull(RaftGroupMessageCodec.read(message)));
             }
             Machine receiver = machines.get(target);
             if (receiver == null || !reaches(receiver) || isMuted) {
@@ -167,12 +167,12 @@ public final class SimulatedWorld {
         }
 
         @Override
-        public MemberInfo describe(String member) {
+        public GossipedMemberInfo describe(String member) {
             Machine other = everStarted.get(member);
             if (other == null) {
-                return new MemberInfo("", "", false, false);
+                return new GossipedMemberInfo("", "", false, false);
             }
-            return new MemberInfo(other.zone, other.host, other.supportsRaftV2, hasHeardSuccessorOf(other));
+            return new GossipedMemberInfo(other.zone, other.host, other.supportsRaftV2, hasHeardSuccessorOf(other));
         }
 
         private boolean hasHeardSuccessorOf(Machine other) {
@@ -307,11 +307,11 @@ public final class SimulatedWorld {
         return start(name, zone, name, settings);
     }
 
-    public Machine start(String name, GroupSettings ownSettings) {
+    public Machine start(String name, RaftMemberSettings ownSettings) {
         return start(name, "", name, ownSettings);
     }
 
-    public Machine start(String name, String zone, String host, GroupSettings ownSettings) {
+    public Machine start(String name, String zone, String host, RaftMemberSettings ownSettings) {
         Machine machine = new Machine(name, zone, host, ownSettings);
         if (everStarted.putIfAbsent(name, machine) != null) {
             throw new IllegalArgumentException("The name " + name + " has been used before");
@@ -455,7 +455,7 @@ public final class SimulatedWorld {
     }
 
     /** Shows each message and its sender to an observer, which can partition the network before the message leaves. */
-    public void beforeSend(BiConsumer<Machine, GroupMessage> observer) {
+    public void beforeSend(BiConsumer<Machine, RaftGroupMessage> observer) {
         sendObserver = observer;
     }
 

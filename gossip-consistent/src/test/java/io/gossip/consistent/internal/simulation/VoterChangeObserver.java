@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.simulation;
 
-import io.gossip.consistent.internal.group.GroupName;
-import io.gossip.consistent.internal.member.GroupView;
-import io.gossip.consistent.internal.message.GroupMessage;
-import io.gossip.consistent.internal.message.Voter;
+import io.gossip.consistent.internal.group.RaftGroupNameFormat;
+import io.gossip.consistent.internal.member.LocalRaftGroupView;
+import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.VoterEndpoint;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
@@ -47,13 +47,13 @@ final class VoterChangeObserver {
         this.listener = listener;
     }
 
-    void sent(Machine sender, GroupMessage message) {
-        if (message instanceof GroupMessage.Accept propose && group.isEmpty()) {
+    void sent(Machine sender, RaftGroupMessage message) {
+        if (message instanceof RaftGroupMessage.Accept propose && group.isEmpty()) {
             uncommitted.add(new Configuration(1, propose.initialVoters().members()));
             notifyOnce("proposal " + propose.ballot(), Moment.BOOTSTRAP, sender);
-        } else if (message instanceof GroupMessage.StartReplica vote && vote.admission() == 0) {
+        } else if (message instanceof RaftGroupMessage.StartReplica vote && vote.admission() == 0) {
             notifyOnce("start " + vote.initialVoters().group(), Moment.BOOTSTRAP, sender);
-        } else if (message instanceof GroupMessage.Raft raft
+        } else if (message instanceof RaftGroupMessage.Raft raft
                 && raft.message() instanceof AppendEntriesRequest request) {
             appended(sender, request);
         }
@@ -61,8 +61,8 @@ final class VoterChangeObserver {
 
     private void appended(Machine sender, AppendEntriesRequest request) {
         String name = (String) request.getGroupId();
-        if (group.isEmpty() || GroupName.restarts(name) > GroupName.restarts(group)) {
-            if (GroupName.restarts(name) > 0) {
+        if (group.isEmpty() || RaftGroupNameFormat.restarts(name) > RaftGroupNameFormat.restarts(group)) {
+            if (RaftGroupNameFormat.restarts(name) > 0) {
                 uncommitted.clear();
             }
             group = name;
@@ -95,7 +95,7 @@ final class VoterChangeObserver {
     }
 
     private static List<String> names(Collection<RaftEndpoint> members) {
-        return members.stream().map(member -> ((Voter) member).member()).toList();
+        return members.stream().map(member -> ((VoterEndpoint) member).member()).toList();
     }
 
     /** {@return whether these members are a quorum of every set of voters that is in force, or about to be} */
@@ -105,7 +105,7 @@ final class VoterChangeObserver {
         sets.add(withLearners);
         world.machines().stream()
                 .map(machine -> machine.member.view())
-                .filter(GroupView::votes)
+                .filter(LocalRaftGroupView::votes)
                 .forEach(view -> sets.add(view.voters()));
         List<String> names = survivors.stream().map(machine -> machine.name).toList();
         return sets.stream()

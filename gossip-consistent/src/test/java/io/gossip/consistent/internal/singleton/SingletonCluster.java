@@ -7,7 +7,7 @@ import io.gossip.consistent.internal.simulation.TestSettings;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.singleton.SingletonKey;
+import io.gossip.transport.internal.singleton.SingletonAnnouncement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +21,8 @@ import java.util.concurrent.TimeUnit;
 @SuppressWarnings("FutureReturnValueIgnored") // callbacks record events
 final class SingletonCluster {
     static final long LEASE_MILLIS = 5_000;
-    static final StopLimits LIMITS = new StopLimits(10_000, StopLimits.defaultMarginMillis(LEASE_MILLIS));
+    static final SingletonStopTimeouts LIMITS =
+            new SingletonStopTimeouts(10_000, SingletonStopTimeouts.defaultMarginMillis(LEASE_MILLIS));
 
     final SimulatedWorld world;
     final List<Run> runs = new ArrayList<>();
@@ -44,7 +45,7 @@ final class SingletonCluster {
     final class Host {
         final Machine machine;
         final SingletonScheduler scheduler;
-        private final Map<String, SingletonKey> keys = new TreeMap<>();
+        private final Map<String, SingletonAnnouncement> keys = new TreeMap<>();
         long stopMillis = LIMITS.marginMillis();
         boolean failsToStart;
 
@@ -57,7 +58,7 @@ final class SingletonCluster {
             this.machine = machine;
             this.scheduler = new SingletonScheduler(identity, machine.member, machine, (name, value) -> {
                 keys.remove(name);
-                value.flatMap(text -> SingletonKey.read(identity, ReservedKeys.SINGLETONS + name, text))
+                value.flatMap(text -> SingletonAnnouncement.read(identity, ReservedKeys.SINGLETONS + name, text))
                         .ifPresent(key -> keys.put(name, key));
             });
         }

@@ -3,8 +3,8 @@ package io.gossip.consistent.internal.voters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.internal.group.MemberInfo;
-import io.gossip.consistent.internal.message.Voter;
+import io.gossip.consistent.internal.group.GossipedMemberInfo;
+import io.gossip.consistent.internal.message.VoterEndpoint;
 import io.gossip.consistent.internal.voters.VoterChangeRules.Change;
 import io.gossip.consistent.internal.voters.VoterChangeRules.ReplicaStatus;
 import io.gossip.consistent.internal.voters.VoterChangeRules.Step;
@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class VoterChangeRulesTest {
-    private static final Voter A = new Voter("a", 0);
+    private static final VoterEndpoint A = new VoterEndpoint("a", 0);
 
     private final List<ReplicaStatus> group = new ArrayList<>();
 
@@ -23,11 +23,11 @@ class VoterChangeRulesTest {
     }
 
     private void votes(String member, long silentMillis) {
-        group.add(new ReplicaStatus(new Voter(member, 0), true, silentMillis, true));
+        group.add(new ReplicaStatus(new VoterEndpoint(member, 0), true, silentMillis, true));
     }
 
     private void learns(String member, boolean hasCaughtUp) {
-        group.add(new ReplicaStatus(new Voter(member, 7), false, 0, hasCaughtUp));
+        group.add(new ReplicaStatus(new VoterEndpoint(member, 7), false, 0, hasCaughtUp));
     }
 
     private Change next(Set<String> staying, Set<String> gone) {
@@ -35,7 +35,7 @@ class VoterChangeRulesTest {
     }
 
     private Change next(Set<String> staying, Set<String> gone, Set<String> leaving) {
-        VoterPlacement placement = new VoterPlacement(member -> new MemberInfo("", member, true, false));
+        VoterSpreadScorer placement = new VoterSpreadScorer(member -> new GossipedMemberInfo("", member, true, false));
         return new VoterChangeRules(A, 3, placement)
                 .next(group, new VoterChangeRules.Members(staying, staying, Set.of(), gone, leaving), 8);
     }
@@ -44,7 +44,8 @@ class VoterChangeRulesTest {
     void admitsMembersUntilEnoughVote() {
         votes("b", 0);
 
-        assertThat(next(Set.of("a", "b", "c"), Set.of())).isEqualTo(new Change(Step.ADD_LEARNER, new Voter("c", 8)));
+        assertThat(next(Set.of("a", "b", "c"), Set.of()))
+                .isEqualTo(new Change(Step.ADD_LEARNER, new VoterEndpoint("c", 8)));
         learns("c", false);
         assertThat(next(Set.of("a", "b", "c"), Set.of()).step()).isEqualTo(Step.AWAIT_LEARNER);
         group.remove(2);
@@ -55,7 +56,7 @@ class VoterChangeRulesTest {
     @Test
     void keepsALeavingVoterUntilTheOthersHaveAcknowledgedTheLog() {
         votes("b", 0);
-        group.add(new ReplicaStatus(new Voter("c", 0), true, 0, false));
+        group.add(new ReplicaStatus(new VoterEndpoint("c", 0), true, 0, false));
 
         assertThat(next(Set.of("a", "c"), Set.of(), Set.of("b"))).isEqualTo(Change.NOTHING);
     }
@@ -67,7 +68,8 @@ class VoterChangeRulesTest {
 
         assertThat(next(Set.of("a", "b", "d"), Set.of("c")).step()).isEqualTo(Step.ADD_LEARNER);
         votes("d", 0);
-        assertThat(next(Set.of("a", "b", "d"), Set.of("c"))).isEqualTo(new Change(Step.REMOVE, new Voter("c", 0)));
+        assertThat(next(Set.of("a", "b", "d"), Set.of("c")))
+                .isEqualTo(new Change(Step.REMOVE, new VoterEndpoint("c", 0)));
     }
 
     @Test
@@ -76,7 +78,7 @@ class VoterChangeRulesTest {
         votes("c", 10_000);
 
         assertThat(next(Set.of("a", "b"), Set.of())).isEqualTo(Change.NOTHING);
-        assertThat(next(Set.of("a", "b"), Set.of("c"))).isEqualTo(new Change(Step.REMOVE, new Voter("c", 0)));
+        assertThat(next(Set.of("a", "b"), Set.of("c"))).isEqualTo(new Change(Step.REMOVE, new VoterEndpoint("c", 0)));
     }
 
     @Test
@@ -113,7 +115,8 @@ class VoterChangeRulesTest {
         votes("b", 0);
 
         assertThat(next(Set.of("a"), Set.of("b"))).isEqualTo(Change.NOTHING);
-        assertThat(next(Set.of("a"), Set.of(), Set.of("b"))).isEqualTo(new Change(Step.REMOVE, new Voter("b", 0)));
+        assertThat(next(Set.of("a"), Set.of(), Set.of("b")))
+                .isEqualTo(new Change(Step.REMOVE, new VoterEndpoint("b", 0)));
     }
 
     @Test

@@ -3,13 +3,13 @@ package io.gossip.consistent.internal.voters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.internal.message.GroupMessage;
-import io.gossip.consistent.internal.message.Voter;
+import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.VoterEndpoint;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
-import io.gossip.consistent.internal.state.Command;
 import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.state.StateMachineCommand;
 import io.microraft.MembershipChangeMode;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.message.AppendEntriesRequest;
@@ -55,8 +55,8 @@ class VoterReplacementTest {
         CompletableFuture<Void> left = leaving.member.leave();
         world.runUntil(() -> leaders.size() == 2, 5_000);
         List<CompletableFuture<CommandResponse>> puts = machines.stream()
-                .map(machine -> machine.member.call(
-                        Command.put(Command.Verb.PUT_IF_ABSENT, "map", "key", null, machine.name, 0)))
+                .map(machine -> machine.member.call(StateMachineCommand.put(
+                        StateMachineCommand.Verb.PUT_IF_ABSENT, "map", "key", null, machine.name, 0)))
                 .toList();
         world.run(2_500);
 
@@ -72,15 +72,16 @@ class VoterReplacementTest {
         assertThat(world.bugs).isEmpty();
     }
 
-    private void partition(SimulatedWorld world, Machine sender, GroupMessage message) {
-        if (!(message instanceof GroupMessage.Raft raft && raft.message() instanceof AppendEntriesRequest request)) {
+    private void partition(SimulatedWorld world, Machine sender, RaftGroupMessage message) {
+        if (!(message instanceof RaftGroupMessage.Raft raft
+                && raft.message() instanceof AppendEntriesRequest request)) {
             return;
         }
         if (leaders.isEmpty()) {
             request.getLogEntries().forEach(entry -> {
                 if (entry.getOperation() instanceof UpdateRaftGroupMembersOp change
                         && change.getMode() == MembershipChangeMode.REMOVE_MEMBER) {
-                    change.getVotingMembers().forEach(voter -> remainingVoters.add(((Voter) voter).member()));
+                    change.getVotingMembers().forEach(voter -> remainingVoters.add(((VoterEndpoint) voter).member()));
                     leaders.add(sender);
                     world.partition(List.of(sender));
                 }
@@ -97,7 +98,7 @@ class VoterReplacementTest {
 
     private static List<CompletableFuture<CommandResponse>> incrementAtEach(List<Machine> machines) {
         return machines.stream()
-                .map(machine -> machine.member.call(Command.add("counter", 1)))
+                .map(machine -> machine.member.call(StateMachineCommand.add("counter", 1)))
                 .toList();
     }
 

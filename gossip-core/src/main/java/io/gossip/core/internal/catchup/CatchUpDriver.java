@@ -7,10 +7,10 @@ import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.admission.SolicitedResponseFilter;
 import io.gossip.core.internal.effects.EffectBuffer;
-import io.gossip.core.internal.encoding.WireFormat;
+import io.gossip.core.internal.encoding.WireFormatPrimitives;
 import io.gossip.core.internal.membership.MemberRegistry;
-import io.gossip.core.internal.membership.SourceTrust;
-import io.gossip.core.internal.sending.OutgoingMessages;
+import io.gossip.core.internal.membership.SourceAddressTrustPolicy;
+import io.gossip.core.internal.sending.OutgoingMessageEncoder;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.wire.ProtocolVersion;
@@ -27,7 +27,7 @@ import java.util.Map;
  * adapts the size of its responses, and learns of a loss from the repeated request.
  *
  * <p>Catch-up cannot be used to amplify traffic. A transfer starts only when a verified peer responds to a SYN of this
- * node. Each further request needs a response with new entries or is charged to the {@link RetryBudget}, and all share
+ * node. Each further request needs a response with new entries or is charged to the {@link CatchUpRetryBudget}, and all share
  * a limit per round.
  */
 public final class CatchUpDriver {
@@ -50,15 +50,15 @@ public final class CatchUpDriver {
             GossipAddress source, ProtocolVersion version, Delta delta, int bytes, boolean hadNewEntries) {}
 
     private final MemberRegistry members;
-    private final OutgoingMessages outgoing;
+    private final OutgoingMessageEncoder outgoing;
     private final EffectBuffer effects;
     private final SolicitedResponseFilter solicited;
-    private final RetryBudget retries = new RetryBudget();
+    private final CatchUpRetryBudget retries = new CatchUpRetryBudget();
 
     /** The time of the last SYN to each address that has not responded to it. */
     private final Map<GossipAddress, Long> unanswered = new LinkedHashMap<>();
 
-    private final Map<GossipAddress, PeerTransfer> transfers = new LinkedHashMap<>();
+    private final Map<GossipAddress, PeerCatchUpState> transfers = new LinkedHashMap<>();
     private int bytesLeft;
     private long round;
 
@@ -67,7 +67,7 @@ public final class CatchUpDriver {
 
     public CatchUpDriver(
             MemberRegistry members,
-            OutgoingMessages outgoing,
+            OutgoingMessageEncoder outgoing,
             EffectBuffer effects,
             SolicitedResponseFilter solicited) {
         this.members = members;
@@ -79,7 +79,7 @@ public final class CatchUpDriver {
     public void roundBegins() {
         round++;
         int maxBytes = members.config().maxDatagramBytes();
-        bytesLeft = DATAGRAMS_PER_ROUND * (WireFormat.MAX_DATAGRAM_BYTES / maxBytes) * maxBytes;
+        bytesLeft = DATAGRAMS_PER_ROUND * (WireFormatPrimitives.MAX_DATAGRAM_BYTES / maxBytes) * maxBytes;
         retries.roundBegins();
         if (!transfers.isEmpty()) {
             transfers.values().removeIf(transfer -> transfer.isAbandoned(round));
@@ -102,14 +102,14 @@ public final class CatchUpDriver {
      */
     public void synAck(Response response, Digest digest, boolean sentSynAck, long nowNanos) {
         Long askedNanos = unanswered.remove(response.source());
-        PeerTransfer running = transfers.get(response.source());
+        PeerCatchUpState running = transfers.get(response.source());
         if (running != null && (running.isTimed() || askedNanos == null)) {
             if (askedNanos != null) {
                 running.want(digest);
             }
             proceed(running, response, nowNanos);
         } else if (askedNanos != null && (response.hadNewEntries() || sentSynAck) && isVerified(response.source())) {
-            PeerTransfer transfer = new PeerTransfer(members, response.version(), nowNanos - askedNanos);
+            PeerCatchUpState transfer = new PeerCatchUpState(members, response.version(), nowNanos - askedNanos);
             transfer.want(digest);
             start(transfer, response, sentSynAck, nowNanos);
         }
@@ -117,7 +117,7 @@ public final class CatchUpDriver {
 
     /** Handles an ACK, and requests more data if it responds to a request and the transfer is not complete. */
     public void ack(Response response, long nowNanos) {
-        PeerTransfer transfer = transfers.get(response.source());
+        PeerCatchUpState transfer = transfers.get(response.source());
         // Updates are pushed in ACKs too, but never in V2.
         if (transfer != null
                 && response.version() == transfer.version()
@@ -131,11 +131,11 @@ public final class CatchUpDriver {
         if (transfers.isEmpty()) {
             return;
         }
-        for (Iterator<Map.Entry<GossipAddress, PeerTransfer>> all =
+        for (Iterator<Map.Entry<GossipAddress, PeerCatchUpState>> all =
                         transfers.entrySet().iterator();
                 all.hasNext(); ) {
-            Map.Entry<GossipAddress, PeerTransfer> entry = all.next();
-            PeerTransfer transfer = entry.getValue();
+            Map.Entry<GossipAddress, PeerCatchUpState> entry = all.next();
+            PeerCatchUpState transfer = entry.getValue();
             if (transfer.isTimed() && nowNanos - transfer.deadlineNanos() >= 0) {
                 if (transfer.remaining().isEmpty()) {
                     all.remove();
@@ -149,7 +149,7 @@ public final class CatchUpDriver {
         }
     }
 
-    private void start(PeerTransfer transfer, Response response, boolean isRequested, long nowNanos) {
+    private void start(PeerCatchUpState transfer, Response response, boolean isRequested, long nowNanos) {
         transfers.remove(response.source());
         if (transfer.remaining().isEmpty() || transfers.size() >= MAX_TRANSFERS) {
             return;
@@ -162,7 +162,7 @@ public final class CatchUpDriver {
         }
     }
 
-    private void proceed(PeerTransfer transfer, Response response, long nowNanos) {
+    private void proceed(PeerCatchUpState transfer, Response response, long nowNanos) {
         if (transfer.received(response.delta(), response.hadNewEntries(), nowNanos)) {
             if (transfer.isRetrying()) {
                 retries.retriesSucceeded();
@@ -171,7 +171,7 @@ public final class CatchUpDriver {
         }
     }
 
-    private void followUp(PeerTransfer transfer, Response response, long nowNanos) {
+    private void followUp(PeerCatchUpState transfer, Response response, long nowNanos) {
         GossipAddress peer = response.source();
         progress++;
         retries.earn(response.bytes());
@@ -191,11 +191,11 @@ public final class CatchUpDriver {
         }
     }
 
-    private void awaitAnswer(PeerTransfer transfer, long nowNanos) {
+    private void awaitAnswer(PeerCatchUpState transfer, long nowNanos) {
         transfer.requested(nowNanos, round, progress, members.config().adaptive() && transfer.expectsAnswer());
     }
 
-    private void retry(GossipAddress peer, PeerTransfer transfer, long nowNanos) {
+    private void retry(GossipAddress peer, PeerCatchUpState transfer, long nowNanos) {
         // Several peers offer the same data. While one of them delivers, retrying the others would fetch it twice.
         if (transfer.isOvertaken(progress) || !transfer.expectsAnswer() || !mayAsk(peer)) {
             transfer.stopTimer();
@@ -215,7 +215,7 @@ public final class CatchUpDriver {
         transfer.stopTimer();
     }
 
-    private Effect.Send request(GossipAddress peer, PeerTransfer transfer, boolean hasLoss) {
+    private Effect.Send request(GossipAddress peer, PeerCatchUpState transfer, boolean hasLoss) {
         if (transfer.version() != ProtocolVersion.V2 && !hasLoss) {
             return syn(peer, transfer.version());
         }
@@ -229,7 +229,7 @@ public final class CatchUpDriver {
 
     private void send(Effect.Send request, int answerBytes, long nowNanos) {
         int exchangeBytes = members.config().adaptive()
-                ? Math.max(OutgoingMessages.UNFRAGMENTED_BYTES, Math.max(answerBytes, request.datagram().length))
+                ? Math.max(OutgoingMessageEncoder.UNFRAGMENTED_BYTES, Math.max(answerBytes, request.datagram().length))
                 : Integer.MAX_VALUE;
         bytesLeft -= Math.min(exchangeBytes, members.config().maxDatagramBytes());
         if (request.type() == DatagramType.SYN) {
@@ -244,6 +244,6 @@ public final class CatchUpDriver {
     }
 
     private boolean isVerified(GossipAddress peer) {
-        return members.trust.of(peer) == SourceTrust.Level.TRUSTED;
+        return members.trust.of(peer) == SourceAddressTrustPolicy.Level.TRUSTED;
     }
 }

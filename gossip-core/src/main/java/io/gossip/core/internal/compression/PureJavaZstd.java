@@ -40,7 +40,8 @@ final class PureJavaZstd {
                     .bindTo(owner.getConstructor().newInstance());
         } catch (ReflectiveOperationException e) {
             throw new LinkageError(
-                    "Cannot load native zstd (" + ZstdLibrary.nativeFailure().orElse("")
+                    "Cannot load native zstd ("
+                            + ZstdImplementationSelector.nativeFailure().orElse("")
                             + "), and the fallback io.airlift:aircompressor is missing. Add that jar, or set"
                             + " -Djava.io.tmpdir to a directory that is writable and not mounted noexec.",
                     e);

@@ -2,15 +2,16 @@
 package io.gossip.core.internal.compression;
 
 import com.github.luben.zstd.ZstdCompressCtx;
-import io.gossip.core.internal.encoding.WireFormat;
+import io.gossip.core.internal.encoding.WireFormatPrimitives;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Compresses one block into one zstd frame that has a content size and no checksum. */
 public final class ZstdCompressor {
     /** The worst-case compressed length of one block, as {@code ZSTD_COMPRESSBOUND} computes it. */
-    public static final int BLOCK_BOUND =
-            WireFormat.BLOCK_BYTES + (WireFormat.BLOCK_BYTES >> 8) + (((128 << 10) - WireFormat.BLOCK_BYTES) >> 11);
+    public static final int BLOCK_BOUND = WireFormatPrimitives.BLOCK_BYTES
+            + (WireFormatPrimitives.BLOCK_BYTES >> 8)
+            + (((128 << 10) - WireFormatPrimitives.BLOCK_BYTES) >> 11);
 
     /**
      * The compressor for deltas. Its output is slightly smaller than at chitchat's level 3, and takes 10 to 15 % less
@@ -56,7 +57,7 @@ public final class ZstdCompressor {
      * @return the number of bytes written
      */
     public int compress(byte[] source, int from, int length, byte[] target, int at) {
-        if (!ZstdLibrary.isNative()) return FALLBACK.get().compress(source, from, length, target, at);
+        if (!ZstdImplementationSelector.isNative()) return FALLBACK.get().compress(source, from, length, target, at);
         return context().compressByteArray(target, at, BLOCK_BOUND, source, from, length);
     }
 
@@ -64,7 +65,7 @@ public final class ZstdCompressor {
         Map<ZstdCompressor, ZstdCompressCtx> contexts = CONTEXTS.get();
         return contexts.computeIfAbsent(
                 this,
-                wanted -> NativeMemoryCleaner.freedWith(
+                wanted -> ZstdContextCleaner.freedWith(
                         contexts, new ZstdCompressCtx().setLevel(wanted.level).setHashLog(wanted.hashLog)));
     }
 }

@@ -5,10 +5,10 @@ import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.effects.EffectBuffer;
-import io.gossip.core.internal.membership.Member;
 import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.negotiation.ProtocolNegotiator;
-import io.gossip.core.internal.sending.OutgoingMessages;
+import io.gossip.core.internal.sending.OutgoingMessageEncoder;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.state.NodeDelta;
 import io.gossip.core.state.NodeState;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EagerPush {
     /** The size of a push. Updates that do not fit wait for the next push, but not beyond the next round. */
-    public static final int MAX_BYTES = OutgoingMessages.UNFRAGMENTED_BYTES;
+    public static final int MAX_BYTES = OutgoingMessageEncoder.UNFRAGMENTED_BYTES;
 
     /**
      * The number of versions that are repeated. A delta that starts beyond the receiver's version is rejected, as are
@@ -90,7 +90,7 @@ public final class EagerPush {
     }
 
     private final MemberRegistry members;
-    private final OutgoingMessages outgoing;
+    private final OutgoingMessageEncoder outgoing;
     private final ProtocolNegotiator versions;
     private final EffectBuffer effects;
     private final RandomGenerator random;
@@ -102,12 +102,12 @@ public final class EagerPush {
     private int pauses;
 
     private long pushedAtNanos;
-    private List<Member> ring = List.of();
+    private List<TrackedMember> ring = List.of();
     private long ringVersion = -1;
 
     public EagerPush(
             MemberRegistry members,
-            OutgoingMessages outgoing,
+            OutgoingMessageEncoder outgoing,
             ProtocolNegotiator versions,
             EffectBuffer effects,
             RandomGenerator random) {
@@ -169,8 +169,8 @@ public final class EagerPush {
                         update -> update.isOver() || !update.node.equals(members.cluster.find(update.node.identity())));
         boolean isBulk = pending.size() > BULK_MEMBERS;
         Map<NodeState, Long> from = fromVersions(!isBulk);
-        OutgoingMessages.Push shared = null;
-        OutgoingMessages.Push last = null;
+        OutgoingMessageEncoder.Push shared = null;
+        OutgoingMessageEncoder.Push last = null;
         for (GossipAddress target : targets()) {
             // No member is sent its own state, so only an owner of an update needs a datagram of its own.
             boolean isOwner = pending.values().stream().anyMatch(update -> update.isOwnedBy(target));
@@ -191,8 +191,8 @@ public final class EagerPush {
     }
 
     /** Writes a push. Repeated versions are omitted if they would leave no space for new ones. */
-    private OutgoingMessages.Push write(Map<NodeState, Long> from, GossipAddress target, boolean isBulk) {
-        OutgoingMessages.Push written =
+    private OutgoingMessageEncoder.Push write(Map<NodeState, Long> from, GossipAddress target, boolean isBulk) {
+        OutgoingMessageEncoder.Push written =
                 outgoing.push(versions.version(), from, target, isBulk ? BULK_BYTES : MAX_BYTES);
         if (isBulk || !written.isTruncated() || hasNewVersions(written.delta())) {
             return written;
@@ -250,7 +250,7 @@ public final class EagerPush {
      * pushes. Only members that announce the capability are neighbours, unless none does.
      */
     private Set<GossipAddress> targets() {
-        List<Member> others = ring();
+        List<TrackedMember> others = ring();
         Set<GossipAddress> targets = new LinkedHashSet<>();
         int fanout = members.config().fanout();
         if (others.isEmpty()) {
@@ -262,7 +262,7 @@ public final class EagerPush {
         }
         int maxTargets = fanout;
         for (int tries = 4 * fanout; tries > 0 && targets.size() < Math.min(maxTargets, others.size()); tries--) {
-            Member other = others.get(random.nextInt(others.size()));
+            TrackedMember other = others.get(random.nextInt(others.size()));
             GossipAddress address = other.identity().gossipAddress();
             if (hasUpdateFor(address) && targets.add(address) && !forwardsPushes(other)) {
                 maxTargets = fanout + 1;
@@ -271,8 +271,8 @@ public final class EagerPush {
         return targets;
     }
 
-    private void addNeighbour(List<Member> others, int from, int step, Set<GossipAddress> targets) {
-        Member neighbour = others.get(from);
+    private void addNeighbour(List<TrackedMember> others, int from, int step, Set<GossipAddress> targets) {
+        TrackedMember neighbour = others.get(from);
         for (int i = from; i >= 0 && i < others.size(); i += step) {
             if (forwardsPushes(others.get(i))) {
                 neighbour = others.get(i);
@@ -289,19 +289,19 @@ public final class EagerPush {
                 .anyMatch(update -> !Objects.equals(address, update.source) && !update.isOwnedBy(address));
     }
 
-    private static boolean forwardsPushes(Member member) {
+    private static boolean forwardsPushes(TrackedMember member) {
         return member.capabilities().forwardsPushes();
     }
 
     /**
      * Returns the other live members in identity order, starting after this node. The list is rebuilt when they change.
      */
-    private List<Member> ring() {
+    private List<TrackedMember> ring() {
         if (ringVersion != members.peersVersion()) {
             ringVersion = members.peersVersion();
-            List<Member> before = new ArrayList<>();
-            List<Member> others = new ArrayList<>();
-            for (Member member : members.inOrder()) {
+            List<TrackedMember> before = new ArrayList<>();
+            List<TrackedMember> others = new ArrayList<>();
+            for (TrackedMember member : members.inOrder()) {
                 if (member.isLive()
                         && !member.isUnlisted()
                         && members.isPeerAddress(member.identity().gossipAddress())) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.heartbeat;
 
-import io.gossip.core.internal.slots.SlotArrays;
+import io.gossip.core.internal.slots.SlotArraySizing;
 import java.util.Arrays;
 
 /**
@@ -49,7 +49,7 @@ public final class HeartbeatRelayLimiter {
     /** Initializes or resets a slot. It must be called before any other method for that slot. */
     public void start(int member) {
         if (member >= credit.length) {
-            grow(SlotArrays.capacityFor(member));
+            grow(SlotArraySizing.capacityFor(member));
         }
         credit[member] = STEP;
         timed[member] = false;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.heartbeat;
 
-import io.gossip.core.internal.slots.SlotArrays;
+import io.gossip.core.internal.slots.SlotArraySizing;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -79,8 +79,8 @@ public final class HeartbeatValidator {
 
     /** The evidence against the accepted heartbeat. There is usually none, so it is created on demand. */
     private static final class Evidence {
-        final HeartbeatEvidence claim = new HeartbeatEvidence();
-        final HeartbeatEvidence lower = new HeartbeatEvidence();
+        final ConflictingHeartbeatEvidence claim = new ConflictingHeartbeatEvidence();
+        final ConflictingHeartbeatEvidence lower = new ConflictingHeartbeatEvidence();
         long refuted;
         long directLower;
     }
@@ -143,7 +143,7 @@ public final class HeartbeatValidator {
      */
     public void start(int member, long heartbeat) {
         if (member >= accepted.length) {
-            grow(SlotArrays.capacityFor(member));
+            grow(SlotArraySizing.capacityFor(member));
         }
         accepted[member] = heartbeat;
         floor[member] = 0;
@@ -264,7 +264,7 @@ public final class HeartbeatValidator {
     }
 
     private Verdict validateClaim(int member, long heartbeat, double phi, long nowNanos) {
-        HeartbeatEvidence claim = evidence(member).claim;
+        ConflictingHeartbeatEvidence claim = evidence(member).claim;
         long step = heartbeat - claim.reached;
         long stepNanos = nowNanos - claim.nanos;
         int risesBefore = claim.weight;
@@ -294,7 +294,7 @@ public final class HeartbeatValidator {
         if (!isSilent(phi, evidencePhi)) {
             return false;
         }
-        HeartbeatEvidence lower = evidence(member).lower;
+        ConflictingHeartbeatEvidence lower = evidence(member).lower;
         boolean isBelowLeap = leapt[member] && isAbove(heartbeat, floor[member]);
         lower.follow(heartbeat, GREATEST, isBelowLeap ? STRONG_EVIDENCE : WEAK_EVIDENCE, nowNanos);
         return lower.weight >= PROOF;

@@ -38,7 +38,7 @@ public final class HeartbeatTable {
         return (int) Math.max(1, Math.min(1_000_000, (1 + 3 * config.fanout()) * roundsPerSecond));
     }
 
-    void reconfigure(GossipConfig wanted, List<Member> all, long nowNanos) {
+    void reconfigure(GossipConfig wanted, List<TrackedMember> all, long nowNanos) {
         accepted.reconfigure(wanted.detector().phiThreshold());
         usualPerSecond = usualPerSecond(wanted);
         if (wanted.authenticated() != isAuthenticated) {

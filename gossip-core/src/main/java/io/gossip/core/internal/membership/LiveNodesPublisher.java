@@ -41,7 +41,7 @@ public final class LiveNodesPublisher {
         }
         Map<NodeState, Long> maxVersions = new LinkedHashMap<>();
         for (NodeState node : members.cluster.inOrder()) {
-            Member member = members.find(node.identity());
+            TrackedMember member = members.find(node.identity());
             if (member == null || member.isLive()) {
                 NodeState shown = member == null ? node : member.shown();
                 maxVersions.put(shown, shown.maxVersion());

@@ -3,7 +3,7 @@ package io.gossip.core.internal.membership;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.slots.SlotArrays;
+import io.gossip.core.internal.slots.SlotArraySizing;
 import io.gossip.core.state.ClusterState;
 import io.gossip.core.state.NodeState;
 import java.util.ArrayList;
@@ -17,16 +17,16 @@ import org.jspecify.annotations.Nullable;
  * Finds the other members by identity and by {@linkplain NodeState#slot slot}.
  *
  * <p>A digest lists all members, and for almost all of them it changes only a few numbers. The data needed for each
- * entry is therefore kept in arrays here, and the {@link Member} object is read only in special cases. With many
+ * entry is therefore kept in arrays here, and the {@link TrackedMember} object is read only in special cases. With many
  * members, the cost is dominated by cache misses.
  */
 public final class MemberIndex {
     private static final int NONE = -1;
 
     private final ClusterState cluster;
-    private final Map<NodeIdentity, Member> byIdentity = new HashMap<>();
+    private final Map<NodeIdentity, TrackedMember> byIdentity = new HashMap<>();
 
-    private List<Member> inOrder = List.of();
+    private List<TrackedMember> inOrder = List.of();
     private NodeIdentity[] identities = {};
     private int[] slots = {};
     private long inOrderVersion = -1;
@@ -34,7 +34,7 @@ public final class MemberIndex {
     private long updates;
 
     // indexed by slot
-    private @Nullable Member[] bySlot = {};
+    private @Nullable TrackedMember[] bySlot = {};
     private GossipAddress[] addresses = {};
     private int[] addressHashes = {};
     private boolean[] ordinary = {};
@@ -44,10 +44,10 @@ public final class MemberIndex {
         this.cluster = cluster;
     }
 
-    public void add(Member member) {
+    public void add(TrackedMember member) {
         int slot = member.slot();
         if (slot >= bySlot.length) {
-            grow(SlotArrays.capacityFor(slot));
+            grow(SlotArraySizing.capacityFor(slot));
         }
         byIdentity.put(member.identity(), member);
         bySlot[slot] = member;
@@ -65,7 +65,7 @@ public final class MemberIndex {
         mentioned = Arrays.copyOf(mentioned, length);
     }
 
-    public void remove(Member member) {
+    public void remove(TrackedMember member) {
         byIdentity.remove(member.identity());
         bySlot[member.slot()] = null;
     }
@@ -75,15 +75,15 @@ public final class MemberIndex {
     }
 
     /** Returns the member in an occupied slot. */
-    public Member at(int slot) {
-        Member member = bySlot[slot];
+    public TrackedMember at(int slot) {
+        TrackedMember member = bySlot[slot];
         if (member == null) {
             throw new IllegalArgumentException("no member has slot " + slot);
         }
         return member;
     }
 
-    public @Nullable Member find(NodeIdentity identity) {
+    public @Nullable TrackedMember find(NodeIdentity identity) {
         int slot = slotOf(identity);
         return slot < 0 ? null : bySlot[slot];
     }
@@ -102,7 +102,7 @@ public final class MemberIndex {
                 return slots[++found];
             }
         }
-        Member member = byIdentity.get(identity);
+        TrackedMember member = byIdentity.get(identity);
         if (member == null) {
             return NONE;
         }
@@ -128,14 +128,14 @@ public final class MemberIndex {
      * Returns all members in identity order, including unlisted ones. The list is replaced when membership changes.
      * That also updates what depends on the order: positions, shared node ids, and which members are ordinary.
      */
-    public List<Member> inOrder() {
+    public List<TrackedMember> inOrder() {
         if (!isInOrder()) {
             inOrderVersion = cluster.membershipVersion();
             inOrder = sorted();
             identities = new NodeIdentity[inOrder.size()];
             slots = new int[inOrder.size()];
             for (int i = 0; i < slots.length; i++) {
-                Member member = inOrder.get(i);
+                TrackedMember member = inOrder.get(i);
                 identities[i] = member.identity();
                 slots[i] = member.slot();
             }
@@ -148,7 +148,7 @@ public final class MemberIndex {
     public List<NodeState> inDigest() {
         List<NodeState> included = new ArrayList<>(size() + 1);
         for (NodeState node : cluster.inOrder()) {
-            Member member = node.slot() < bySlot.length ? bySlot[node.slot()] : null;
+            TrackedMember member = node.slot() < bySlot.length ? bySlot[node.slot()] : null;
             if (member == null || member.isInDigest()) {
                 included.add(node);
             }
@@ -156,11 +156,11 @@ public final class MemberIndex {
         return included;
     }
 
-    private List<Member> sorted() {
-        List<Member> sorted = new ArrayList<>(byIdentity.size());
+    private List<TrackedMember> sorted() {
+        List<TrackedMember> sorted = new ArrayList<>(byIdentity.size());
         List<NodeIdentity> all = cluster.inOrder().identities();
         for (int i = 0; i < all.size(); i++) {
-            Member member = byIdentity.get(all.get(i));
+            TrackedMember member = byIdentity.get(all.get(i));
             if (member != null) {
                 member.reindex(sorted.size(), haveSameNodeId(all, i - 1) || haveSameNodeId(all, i));
                 sorted.add(member);
@@ -191,16 +191,16 @@ public final class MemberIndex {
         return addressHashes[slot] == address.hashCode();
     }
 
-    /** Returns the cached result of {@link Member#isOrdinary}. */
+    /** Returns the cached result of {@link TrackedMember#isOrdinary}. */
     public boolean isOrdinary(int slot) {
         return ordinary[slot];
     }
 
     /**
-     * Updates the cache. It must be called after each transition of a member, even if {@link Member#isOrdinary} cannot
+     * Updates the cache. It must be called after each transition of a member, even if {@link TrackedMember#isOrdinary} cannot
      * have changed.
      */
-    public void update(Member member) {
+    public void update(TrackedMember member) {
         ordinary[member.slot()] = member.isOrdinary();
         updates++;
     }
@@ -225,7 +225,7 @@ public final class MemberIndex {
     }
 
     /** Returns whether the last digest lists a member. */
-    public boolean isMentioned(Member member) {
+    public boolean isMentioned(TrackedMember member) {
         return mentioned[member.slot()];
     }
 }

@@ -32,20 +32,20 @@ public final class MemberRegistry {
 
     public final ClusterState cluster;
     public final NodeState self;
-    public final SourceTrust trust = new SourceTrust(this::config);
-    public final UnverifiedMembers unverified;
+    public final SourceAddressTrustPolicy trust = new SourceAddressTrustPolicy(this::config);
+    public final UnverifiedMemberLimiter unverified;
     public final DeadNodeMemory deadNodes;
     public final MemberIndex index;
     public final PhiAccrualDetector detector;
     public final HeartbeatTable heartbeats;
-    public final EvictedCopies evicted = new EvictedCopies(this);
-    public final DigestSender sender;
+    public final EvictedMemberStateTracker evicted = new EvictedMemberStateTracker(this);
+    public final DigestSenderIdentifier sender;
 
     private Hearing hearing;
 
     private GossipConfig config;
     private final EffectBuffer effects;
-    private final NodeIdLookup nodeIds;
+    private final MembersByNodeIdLookup nodeIds;
     private long digestVersion;
     private long livenessVersion;
     private long listingVersion;
@@ -58,11 +58,11 @@ public final class MemberRegistry {
                 config.sharedInstances() == null ? new ClusterState() : new ClusterState(config.sharedInstances());
         this.self = cluster.create(config.self());
         this.index = new MemberIndex(cluster);
-        this.nodeIds = new NodeIdLookup(cluster, index);
+        this.nodeIds = new MembersByNodeIdLookup(cluster, index);
         this.detector = new PhiAccrualDetector(config.detector());
         this.heartbeats = new HeartbeatTable(cluster, config);
-        this.unverified = new UnverifiedMembers(this::config);
-        this.sender = new DigestSender(index, unverified);
+        this.unverified = new UnverifiedMemberLimiter(this::config);
+        this.sender = new DigestSenderIdentifier(index, unverified);
         this.deadNodes = new DeadNodeMemory(config.deadNodeMemory());
         this.hearing = config.detector().rule().hearing(config.gossipInterval().toNanos(), config.fanout());
     }
@@ -105,7 +105,7 @@ public final class MemberRegistry {
         return hearing;
     }
 
-    public @Nullable Member find(NodeIdentity identity) {
+    public @Nullable TrackedMember find(NodeIdentity identity) {
         return index.find(identity);
     }
 
@@ -113,7 +113,7 @@ public final class MemberRegistry {
      * Returns all other members in identity order, including unlisted ones. The list is replaced when membership
      * changes.
      */
-    public List<Member> inOrder() {
+    public List<TrackedMember> inOrder() {
         return index.inOrder();
     }
 
@@ -141,9 +141,9 @@ public final class MemberRegistry {
         return cluster.membershipVersion() + livenessVersion + listingVersion;
     }
 
-    public Member admit(NodeIdentity identity, Member.Origin origin, long heartbeat, long nowNanos) {
+    public TrackedMember admit(NodeIdentity identity, TrackedMember.Origin origin, long heartbeat, long nowNanos) {
         deadNodes.forget(identity);
-        Member member = new Member(cluster.create(identity), origin, nowNanos);
+        TrackedMember member = new TrackedMember(cluster.create(identity), origin, nowNanos);
         if (config.signatures().areRequired()) {
             member.resetVerifiedState();
         }
@@ -160,7 +160,7 @@ public final class MemberRegistry {
     }
 
     /** Marks a member as verified, because a trusted source listed it or its direct heartbeats made it live. */
-    public void verify(Member member) {
+    public void verify(TrackedMember member) {
         if (member.isUnverified()) {
             unverified.remove(member);
             member.markVerified();
@@ -176,14 +176,14 @@ public final class MemberRegistry {
     }
 
     /** Records that a member which only unverified senders had listed has sent a datagram from its own address. */
-    public void selfAnnounced(Member member) {
+    public void selfAnnounced(TrackedMember member) {
         member.markSelfAnnounced();
         if (member.isLive()) {
             verify(member);
         }
     }
 
-    public void becomeLive(Member member, long nowNanos) {
+    public void becomeLive(TrackedMember member, long nowNanos) {
         evicted.release(member);
         if (member.isUnlisted()) {
             relist(member);
@@ -194,10 +194,10 @@ public final class MemberRegistry {
         setScheduledForDeletion(member, false);
         revivals += first ? 0 : 1;
 
-        if (member.origin() == Member.Origin.SELF_ANNOUNCED
+        if (member.origin() == TrackedMember.Origin.SELF_ANNOUNCED
                 && (!startsQuickly() || member.directHeartbeats() >= HEARTBEATS_TO_VERIFY)) {
             verify(member);
-        } else if (member.origin() == Member.Origin.VERIFIED) {
+        } else if (member.origin() == TrackedMember.Origin.VERIFIED) {
             if (first) {
                 trust.becameKnown(addressOf(member));
             }
@@ -211,7 +211,7 @@ public final class MemberRegistry {
     }
 
     /** With quick start, makes a member live as soon as its heartbeat arrives. Otherwise the next round decides. */
-    public void tryBecomeLive(Member member, long listenedNanos, long nowNanos) {
+    public void tryBecomeLive(TrackedMember member, long listenedNanos, long nowNanos) {
         if (!startsQuickly()
                 || member.isLive()
                 || member.isLeaving()
@@ -219,19 +219,19 @@ public final class MemberRegistry {
                 || !detector.isLive(member.slot(), listenedNanos)) {
             return;
         }
-        List<Member> others = nodeIds.of(member);
-        boolean isReplaced = Successors.hasTakenNodeId(self.identity(), member.identity())
+        List<TrackedMember> others = nodeIds.of(member);
+        boolean isReplaced = IdentitySuccessionRule.hasTakenNodeId(self.identity(), member.identity())
                 || others.stream()
                         .anyMatch(other -> other.isLive()
                                 && other.maySucceed()
-                                && Successors.hasTakenNodeId(other.identity(), member.identity()));
+                                && IdentitySuccessionRule.hasTakenNodeId(other.identity(), member.identity()));
         if (isReplaced) {
             return;
         }
-        for (Member other : others) {
+        for (TrackedMember other : others) {
             if (other.isLive()
                     && member.maySucceed()
-                    && Successors.hasTakenNodeId(member.identity(), other.identity())) {
+                    && IdentitySuccessionRule.hasTakenNodeId(member.identity(), other.identity())) {
                 other.retire();
                 becomeDead(other, nowNanos);
             }
@@ -243,8 +243,8 @@ public final class MemberRegistry {
      * Records an increase of an unverified member's direct heartbeat. With quick start, one increase makes the member
      * live. Anyone can forge that with two datagrams, so the limits for unverified members apply until the second.
      */
-    public void directHeartbeatRose(Member member) {
-        if (member.origin() != Member.Origin.SELF_ANNOUNCED) {
+    public void directHeartbeatRose(TrackedMember member) {
+        if (member.origin() != TrackedMember.Origin.SELF_ANNOUNCED) {
             return;
         }
         member.countDirectHeartbeat();
@@ -263,7 +263,7 @@ public final class MemberRegistry {
         return revivals;
     }
 
-    public void becomeDead(Member member, long nowNanos) {
+    public void becomeDead(TrackedMember member, long nowNanos) {
         ceaseLive(member, MemberState.DEAD, nowNanos);
         double phi = detector.phi(member.slot(), hearing.listenedNanos(nowNanos));
         effects.changed(new ClusterEvent.MemberDead(
@@ -272,7 +272,7 @@ public final class MemberRegistry {
 
     /** Declares a member dead because its process is known to have ended. Heartbeats that still arrive are stale. */
     public void processGone(NodeIdentity identity, long nowNanos) {
-        Member member = find(identity);
+        TrackedMember member = find(identity);
         if (member == null || member.isLeaving()) {
             return;
         }
@@ -284,7 +284,7 @@ public final class MemberRegistry {
     }
 
     /** Records that a member whose process was reported as ended is running. */
-    public void processReturned(Member member, long listenedNanos, long nowNanos) {
+    public void processReturned(TrackedMember member, long listenedNanos, long nowNanos) {
         member.markReturned();
         boolean beats = detector.isLive(member.slot(), listenedNanos);
         if (beats && !member.isLive() && !member.isLeaving() && !member.isRetired()) {
@@ -293,14 +293,14 @@ public final class MemberRegistry {
     }
 
     /** Applies the announced interval and the graceful leave after a member's keys have changed. */
-    public void keysChanged(Member member, long nowNanos) {
+    public void keysChanged(TrackedMember member, long nowNanos) {
         if (!member.isEvicted()) { // a member that has left stays left without its keys
             applyAnnouncedInterval(member);
             applyLeave(member, nowNanos);
         }
     }
 
-    private void applyLeave(Member member, long nowNanos) {
+    private void applyLeave(TrackedMember member, long nowNanos) {
         VersionedValue state = member.shown().get(ReservedKeys.STATE);
         if (state == null || state.isDeleted() || !state.value().equals(ReservedKeys.LEAVING)) {
             if (member.isLeaving()) {
@@ -312,13 +312,13 @@ public final class MemberRegistry {
     }
 
     /** Records that a member announced its graceful leave at a version, unsigned. */
-    public void applyLeave(Member member, long version, long nowNanos) {
+    public void applyLeave(TrackedMember member, long version, long nowNanos) {
         if (member.startLeaving(version, nowNanos)) {
             becomeLeft(member, nowNanos);
         }
     }
 
-    private void becomeLeft(Member member, long nowNanos) {
+    private void becomeLeft(TrackedMember member, long nowNanos) {
 
         boolean wasLeft = member.state() == MemberState.LEFT;
         ceaseLive(member, MemberState.LEFT, nowNanos);
@@ -328,7 +328,7 @@ public final class MemberRegistry {
     }
 
     /** Disregards a graceful leave. The member counts as dead until it becomes live. */
-    public void cancelLeave(Member member) {
+    public void cancelLeave(TrackedMember member) {
         member.cancelLeave();
         index.update(member);
         if (!member.isUnlisted()) {
@@ -336,11 +336,11 @@ public final class MemberRegistry {
         }
     }
 
-    private void ceaseLive(Member member, MemberState state, long nowNanos) {
+    private void ceaseLive(TrackedMember member, MemberState state, long nowNanos) {
         if (member.isLive()) {
 
             livenessVersion++;
-            if (member.origin() == Member.Origin.VERIFIED) {
+            if (member.origin() == TrackedMember.Origin.VERIFIED) {
                 trust.ceasedLive(addressOf(member));
             }
         }
@@ -349,7 +349,7 @@ public final class MemberRegistry {
     }
 
     /** Hides a dead member from readers. Its digest entry stays until it is scheduled for deletion. */
-    public void unlist(Member member) {
+    public void unlist(TrackedMember member) {
         member.unlist();
         // A retired member would otherwise become live when its successor ends, without any new heartbeat.
         detector.forgetIntervals(member.slot());
@@ -358,7 +358,7 @@ public final class MemberRegistry {
         effects.changed(new ClusterEvent.MemberRemoved(member.identity()));
     }
 
-    private void relist(Member member) {
+    private void relist(TrackedMember member) {
         member.relist();
         listingVersion++;
         effects.changed(new ClusterEvent.MemberJoined(member.identity()));
@@ -368,7 +368,7 @@ public final class MemberRegistry {
     }
 
     /** Removes a member, and remembers only its identity and last heartbeat. */
-    public void remove(Member member) {
+    public void remove(TrackedMember member) {
         long heartbeat = heartbeats.accepted(member.slot());
         forget(member);
         deadNodes.remember(member.identity(), heartbeat);
@@ -378,11 +378,11 @@ public final class MemberRegistry {
      * Removes an unverified member without remembering it, so that a flood of them cannot displace real removed
      * members.
      */
-    public void evict(Member member) {
+    public void evict(TrackedMember member) {
         forget(member);
     }
 
-    private void forget(Member member) {
+    private void forget(TrackedMember member) {
         NodeIdentity identity = member.identity();
         if (member.isLive()) {
             throw new IllegalStateException("cannot remove a live member: " + identity);
@@ -391,7 +391,7 @@ public final class MemberRegistry {
         index.remove(member);
         cluster.remove(identity);
         unverified.remove(member);
-        if (member.wasEverLive() && member.origin() == Member.Origin.VERIFIED) {
+        if (member.wasEverLive() && member.origin() == TrackedMember.Origin.VERIFIED) {
             trust.forgotten(addressOf(member));
         }
         digestVersion += member.isInDigest() ? 1 : 0;
@@ -400,7 +400,7 @@ public final class MemberRegistry {
         }
     }
 
-    public void setScheduledForDeletion(Member member, boolean scheduled) {
+    public void setScheduledForDeletion(TrackedMember member, boolean scheduled) {
         if (member.isScheduledForDeletion() != scheduled) {
             if (scheduled) {
                 member.scheduleForDeletion();
@@ -413,7 +413,7 @@ public final class MemberRegistry {
     }
 
     /** Retires a member because it has a live successor, or reinstates it. The caller then evaluates its liveness. */
-    public void setRetired(Member member, boolean retired) {
+    public void setRetired(TrackedMember member, boolean retired) {
         if (member.isRetired() != retired) {
             if (retired) {
                 member.retire();
@@ -428,14 +428,14 @@ public final class MemberRegistry {
      * Passes a member's announced gossip interval to the detector. A node with fewer rounds than the member hears of it no
      * more often than its own interval, and with as many rounds slightly more often.
      */
-    private void applyAnnouncedInterval(Member member) {
+    private void applyAnnouncedInterval(TrackedMember member) {
         boolean isUsed = config.detector().rule() != DetectorRule.REFERENCE;
         long intervalNanos = TimeUnit.MILLISECONDS.toNanos(member.capabilities().intervalMillis());
         long expectedNanos = Math.max(intervalNanos, config.gossipInterval().toNanos()) / 10 * 7;
         detector.expect(member.slot(), isUsed && intervalNanos > 0 ? expectedNanos : Long.MAX_VALUE);
     }
 
-    private static GossipAddress addressOf(Member member) {
+    private static GossipAddress addressOf(TrackedMember member) {
         return member.identity().gossipAddress();
     }
 }

@@ -2,7 +2,7 @@
 package io.gossip.core.internal.negotiation;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.internal.membership.Member;
+import io.gossip.core.internal.membership.TrackedMember;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembersByAddress {
     private final GossipAddress[] addresses;
-    private final Member[] members;
+    private final TrackedMember[] members;
 
     /** Creates the map. {@code decisive} chooses between two members at one address. */
-    MembersByAddress(List<Member> all, BinaryOperator<Member> decisive) {
-        Map<GossipAddress, Member> sorted = new TreeMap<>();
-        for (Member member : all) {
+    MembersByAddress(List<TrackedMember> all, BinaryOperator<TrackedMember> decisive) {
+        Map<GossipAddress, TrackedMember> sorted = new TreeMap<>();
+        for (TrackedMember member : all) {
             sorted.merge(member.identity().gossipAddress(), member, decisive);
         }
         addresses = sorted.keySet().toArray(new GossipAddress[0]);
-        members = sorted.values().toArray(new Member[0]);
+        members = sorted.values().toArray(new TrackedMember[0]);
     }
 
     @Nullable
-    Member get(GossipAddress address) {
+    TrackedMember get(GossipAddress address) {
         int at = Arrays.binarySearch(addresses, address);
         return at < 0 ? null : members[at];
     }

@@ -4,8 +4,8 @@ package io.gossip.core.internal.negotiation;
 import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.internal.membership.Member;
 import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ public final class ProtocolNegotiator {
     private MembersByAddress byAddress = new MembersByAddress(List.of(), this::decisive);
 
     /** The live members that announce no versions. Only these are inspected in each round. */
-    private final List<Member> unannounced = new ArrayList<>();
+    private final List<TrackedMember> unannounced = new ArrayList<>();
 
     /** The addresses without a live member whose last SYN was an unanswered one in V2. */
     private final Set<GossipAddress> askedInV2 = new HashSet<>();
@@ -79,7 +79,7 @@ public final class ProtocolNegotiator {
 
     /** Returns the version for a message that is sent only once, and that the receiver must therefore understand. */
     public ProtocolVersion towards(GossipAddress target) {
-        Member member = byAddress.get(target);
+        TrackedMember member = byAddress.get(target);
         return forReaderOf(
                 member != null && (member.isLive() || !member.wasEverLive()) ? readBy(member) : ProtocolVersion.V0);
     }
@@ -94,7 +94,7 @@ public final class ProtocolNegotiator {
 
     /** Returns the version for the SYN of a round. It may be a guess, because more SYNs will follow. */
     public ProtocolVersion forRound(GossipAddress target) {
-        Member member = byAddress.get(target);
+        TrackedMember member = byAddress.get(target);
         if (member != null && member.isLive()) {
             return forReaderOf(readBy(member));
         }
@@ -120,7 +120,7 @@ public final class ProtocolNegotiator {
         if (version == ProtocolVersion.V2 && !askedInV2.isEmpty()) {
             askedInV2.remove(source);
         }
-        Member member = version == ProtocolVersion.V1 ? byAddress.get(source) : null;
+        TrackedMember member = version == ProtocolVersion.V1 ? byAddress.get(source) : null;
         if (member != null && member.isLive()) {
             member.v1Probe()
                     .confirmUntil(round
@@ -145,8 +145,8 @@ public final class ProtocolNegotiator {
         unannounced.removeIf(this::announces);
         readByAll = leastAnnounced;
         boolean probes = choice() == ProtocolChoice.AUTO && (!announcesV2 || round > JOINING_ROUNDS);
-        Member due = null;
-        for (Member member : unannounced) {
+        TrackedMember due = null;
+        for (TrackedMember member : unannounced) {
             ProtocolVersion best = readBy(member);
             readByAll = lower(readByAll, best);
             if (probes
@@ -160,13 +160,13 @@ public final class ProtocolNegotiator {
         return due == null ? null : probe(due);
     }
 
-    private GossipAddress probe(Member member) {
+    private GossipAddress probe(TrackedMember member) {
         member.v1Probe().sent(round, FIRST_PAUSE_ROUNDS, MAX_PAUSE_ROUNDS);
         return member.identity().gossipAddress();
     }
 
     /** Returns whether a live member has announced its versions by now, and if so takes them into account. */
-    private boolean announces(Member member) {
+    private boolean announces(TrackedMember member) {
         ProtocolVersion best = readBy(member);
         if (member.announcedVersion() == null) {
             return false;
@@ -176,7 +176,7 @@ public final class ProtocolNegotiator {
     }
 
     // The supported versions do not change while a member runs, so its key is parsed only once.
-    private ProtocolVersion readBy(Member member) {
+    private ProtocolVersion readBy(TrackedMember member) {
         ProtocolVersion announced = member.announcedVersion();
         if (announced == null) {
             announced = announcedIn(member.node);
@@ -200,9 +200,9 @@ public final class ProtocolNegotiator {
     }
 
     private void collect() {
-        List<Member> reachable = new ArrayList<>();
+        List<TrackedMember> reachable = new ArrayList<>();
         unannounced.clear();
-        for (Member member : members.inOrder()) {
+        for (TrackedMember member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
             if (!member.isUnlisted() && members.isPeerAddress(address)) {
                 reachable.add(member);
@@ -217,7 +217,7 @@ public final class ProtocolNegotiator {
     }
 
     /** Chooses between two members at one address: the live one, or else the one with the lower version. */
-    private Member decisive(Member one, Member other) {
+    private TrackedMember decisive(TrackedMember one, TrackedMember other) {
         if (one.isLive() != other.isLive()) {
             return one.isLive() ? one : other;
         }

@@ -3,8 +3,8 @@ package io.gossip.core.internal.protocolv2;
 
 import io.gossip.core.identity.Fingerprints;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.internal.membership.Member;
 import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.reconcile.Bucket;
 import io.gossip.core.reconcile.HashRange;
 import io.gossip.core.state.NodeState;
@@ -186,7 +186,7 @@ final class HashOrderedMembers {
         if (slot == SELF || members.index.isOrdinary(slot)) {
             return false;
         }
-        Member member = members.index.at(slot);
+        TrackedMember member = members.index.at(slot);
         GossipAddress address = member.identity().gossipAddress();
         return member.isRetired()
                 || member.isEvicted()

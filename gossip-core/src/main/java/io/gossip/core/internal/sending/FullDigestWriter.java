@@ -6,8 +6,8 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.membership.Member;
 import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.state.NodeStates;
 import io.gossip.core.wire.DatagramWriter;
@@ -172,9 +172,9 @@ final class FullDigestWriter {
                 : (int) Math.min(max, 1.03 * last * image.plainBytes() / laidOut.size());
     }
 
-    private boolean writeWith(List<Member> senders, DatagramWriter writer, int reserveBytes) {
+    private boolean writeWith(List<TrackedMember> senders, DatagramWriter writer, int reserveBytes) {
         List<NodeState> nodes = laidOut;
-        for (Member sender : senders) {
+        for (TrackedMember sender : senders) {
             if (!sender.isInDigest() && !sender.isScheduledForDeletion()) {
                 nodes = nodes == laidOut ? new ArrayList<>(laidOut) : nodes;
                 nodes.add(sender.node);

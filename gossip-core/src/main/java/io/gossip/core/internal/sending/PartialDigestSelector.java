@@ -3,8 +3,8 @@ package io.gossip.core.internal.sending;
 
 import io.gossip.core.identity.Fingerprints;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.internal.membership.Member;
 import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.state.NodeStates;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
@@ -71,7 +71,7 @@ final class PartialDigestSelector {
         long salt = random.nextLong();
         long drawnBelow = (long) places * (1 << 16) / (DRAWN_SHARE * Math.max(1L, nodes.size()));
         for (int at = 0; at < nodes.size(); at++) {
-            Member member = members.find(nodes.identity(at));
+            TrackedMember member = members.find(nodes.identity(at));
             if (member == null) {
                 selfAt = at;
                 continue;
@@ -85,7 +85,7 @@ final class PartialDigestSelector {
         Arrays.sort(ranks, 0, size);
     }
 
-    private long classAndAge(Member member, boolean answering, long nowNanos) {
+    private long classAndAge(TrackedMember member, boolean answering, long nowNanos) {
         long silenceNanos =
                 members.detector.silenceNanos(member.slot(), members.hearing().listenedNanos(nowNanos));
         long age = silenceNanos < 0 ? MAX_AGE : age(silenceNanos);

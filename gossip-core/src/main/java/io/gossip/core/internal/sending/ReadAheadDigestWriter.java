@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.sending;
 
-import io.gossip.core.internal.membership.Member;
 import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.reconcile.Buckets;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.reconcile.NodeDigest;
@@ -30,7 +30,7 @@ final class ReadAheadDigestWriter {
             DatagramWriter writer,
             ProtocolVersion version,
             MemberRegistry members,
-            Member peer,
+            TrackedMember peer,
             RandomGenerator random) {
         List<NodeState> nodes = new ArrayList<>(List.of(members.self, peer.node));
         int receiptBytes = peer.identity().wireLength() + FIXED_BYTES / 2;
@@ -39,10 +39,10 @@ final class ReadAheadDigestWriter {
                 - peer.identity().wireLength()
                 - entryBytes(members.self)
                 - entryBytes(peer.node);
-        List<Member> all = members.inOrder();
+        List<TrackedMember> all = members.inOrder();
         int start = random.nextInt(all.size());
         for (int i = 0; i < all.size() && left >= 0; i++) {
-            Member member = all.get((start + i) % all.size());
+            TrackedMember member = all.get((start + i) % all.size());
             if (member.isInDigest() && !member.equals(peer)) {
                 left -= entryBytes(member.node);
                 if (left >= 0) {

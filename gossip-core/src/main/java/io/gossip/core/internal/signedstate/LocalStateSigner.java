@@ -69,8 +69,8 @@ public final class LocalStateSigner {
         }
         SignatureForm form = members.config().signatures().form();
         long version = self.maxVersion() + 1;
-        List<KeyMutation> entries = SignedPayload.covered(self, form, version);
-        byte[] text = SignedPayload.of(members.config(), self.identity(), version, entries);
+        List<KeyMutation> entries = SignedPayloadBuilder.covered(self, form, version);
+        byte[] text = SignedPayloadBuilder.of(members.config(), self.identity(), version, entries);
         self.set(form.key(), SignatureValue.of(key, text).text(), nowNanos)
                 .or(() -> self.touch(form.key(), nowNanos))
                 .ifPresent(written);

@@ -7,10 +7,10 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.admission.SolicitedResponseFilter;
 import io.gossip.core.internal.effects.EffectBuffer;
-import io.gossip.core.internal.membership.Member;
 import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.negotiation.ProtocolNegotiator;
-import io.gossip.core.internal.sending.OutgoingMessages;
+import io.gossip.core.internal.sending.OutgoingMessageEncoder;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,23 +33,23 @@ public final class ReadAheadRequester {
     private static final int MAX_FOLLOW_UPS_PER_ROUND = 64;
 
     private final MemberRegistry members;
-    private final StateLimiter bounds;
-    private final OutgoingMessages outgoing;
+    private final StateSizeLimiter bounds;
+    private final OutgoingMessageEncoder outgoing;
     private final ProtocolNegotiator versions;
     private final SolicitedResponseFilter solicited;
     private final EffectBuffer effects;
     private final RandomGenerator random;
 
     /** The members whose copies were incomplete at the last check. It is bounded by the member list. */
-    private final Set<Member> incomplete = new LinkedHashSet<>();
+    private final Set<TrackedMember> incomplete = new LinkedHashSet<>();
 
     private final Set<GossipAddress> unanswered = new HashSet<>();
     private int followUpsLeft;
 
     public ReadAheadRequester(
             MemberRegistry members,
-            StateLimiter bounds,
-            OutgoingMessages outgoing,
+            StateSizeLimiter bounds,
+            OutgoingMessageEncoder outgoing,
             ProtocolNegotiator versions,
             SolicitedResponseFilter solicited,
             EffectBuffer effects,
@@ -70,7 +70,7 @@ public final class ReadAheadRequester {
             return;
         }
         incomplete.removeIf(member -> member.node.isComplete() || !member.equals(members.find(member.identity())));
-        for (Member member : incomplete) {
+        for (TrackedMember member : incomplete) {
             if (member.node.lacksControlKeys() && bounds.tryRescan(member)) {
                 member.node.rescan();
             }
@@ -83,7 +83,7 @@ public final class ReadAheadRequester {
     }
 
     /** Records that a delta has advanced the scanned version of an incomplete copy. */
-    public void advanced(Member member) {
+    public void advanced(TrackedMember member) {
         incomplete.add(member);
     }
 
@@ -99,7 +99,7 @@ public final class ReadAheadRequester {
         }
     }
 
-    private boolean mayAsk(Member peer) {
+    private boolean mayAsk(TrackedMember peer) {
         GossipAddress address = peer.identity().gossipAddress();
         boolean ignoresReceipts = peer.node.value(ReservedKeys.CAN).isPresent()
                 && !peer.capabilities().supportsReceipts();
@@ -110,11 +110,11 @@ public final class ReadAheadRequester {
                 && (peer.node.isComplete() || !ignoresReceipts);
     }
 
-    private void askOneOf(List<Member> peers, long nowNanos) {
+    private void askOneOf(List<TrackedMember> peers, long nowNanos) {
         if (peers.isEmpty()) {
             return;
         }
-        Member peer = peers.get(random.nextInt(peers.size()));
+        TrackedMember peer = peers.get(random.nextInt(peers.size()));
         GossipAddress target = peer.identity().gossipAddress();
         byte[] request = outgoing.readAhead(versions.towards(target), peer);
         if (request != null) {

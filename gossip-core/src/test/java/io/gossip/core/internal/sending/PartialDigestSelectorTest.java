@@ -8,8 +8,8 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.membership.Member;
 import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.state.NodeStates;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ class PartialDigestSelectorTest {
         for (int i = 1; i <= 8; i++) {
             live(i, i * SECOND);
         }
-        members.admit(identity(9), Member.Origin.VERIFIED, 0, 0); // never heard
+        members.admit(identity(9), TrackedMember.Origin.VERIFIED, 0, 0); // never heard
         assertThat(ranked(0, false, 10 * SECOND)).containsExactly(9, 1, 2, 3, 4, 5, 6, 7, 8);
     }
 
@@ -138,13 +138,13 @@ class PartialDigestSelectorTest {
     }
 
     private void live(int number, long heardNanos) {
-        Member member = members.admit(identity(number), Member.Origin.VERIFIED, 0, 0);
+        TrackedMember member = members.admit(identity(number), TrackedMember.Origin.VERIFIED, 0, 0);
         members.detector.signOfLife(member.slot(), heardNanos);
         members.becomeLive(member, heardNanos);
     }
 
-    private Member member(int number) {
-        Member member = members.find(identity(number));
+    private TrackedMember member(int number) {
+        TrackedMember member = members.find(identity(number));
         assertThat(member).isNotNull();
         return member;
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.lifecycle;
 
-import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.ReservedKeys;
@@ -13,7 +13,7 @@ import io.gossip.eventbus.ServiceTypes;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.Reconfiguration;
-import io.gossip.transport.internal.logging.Loggers;
+import io.gossip.transport.internal.logging.LoggerProvider;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.store.NotStoredException;
@@ -34,12 +34,12 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> changes are confined to the verticle's context. The options can be read from any thread.
  */
 public final class ReconfigurableMember {
-    private static final System.Logger LOGGER = Loggers.of(ReconfigurableMember.class);
+    private static final System.Logger LOGGER = LoggerProvider.of(ReconfigurableMember.class);
 
     private final GossipNode node;
     private final boolean ownsNode;
     private final ServiceTypes types;
-    private final DefaultServiceAddress host;
+    private final DefaultServiceAddressUpdater host;
     private final BiFunction<GossipOptions, GossipOptions, List<Option<?>>> differences;
     private final long startNanos = System.nanoTime();
     private volatile GossipOptions currentOptions; // replaced, never mutated
@@ -50,7 +50,7 @@ public final class ReconfigurableMember {
             GossipNode node,
             boolean ownsNode,
             ServiceTypes types,
-            DefaultServiceAddress host,
+            DefaultServiceAddressUpdater host,
             GossipOptions options,
             BiFunction<GossipOptions, GossipOptions, List<Option<?>>> differences) {
         this.node = node;
@@ -73,7 +73,7 @@ public final class ReconfigurableMember {
         return types;
     }
 
-    public DefaultServiceAddress host() {
+    public DefaultServiceAddressUpdater host() {
         return host;
     }
 
@@ -82,7 +82,7 @@ public final class ReconfigurableMember {
         Readiness ofNode = ReadinessCheck.of(node, currentOptions.getReadyTimeoutMillis(), startNanos)
                 .evaluate(stats, node.health(), System.nanoTime());
         return NodeInternals.of(node)
-                .extension(ClusterManagerMonitor.class)
+                .extension(ClusterManagerStatusSupplier.class)
                 .map(monitor -> ReadinessCheck.combine(ofNode, monitor.status()))
                 .orElse(ofNode);
     }
@@ -120,7 +120,7 @@ public final class ReconfigurableMember {
 
     /**
      * Applies new options after all earlier changes have completed. If the keys cannot be written, the node's options
-     * are {@linkplain Rollback rolled back}.
+     * are {@linkplain ReconfigurationRollback rolled back}.
      */
     public Future<Reconfiguration> change(GossipOptions newOptions) {
         Future<Reconfiguration> changed = pending.transform(before -> changeNow(applicable(newOptions)));
@@ -137,7 +137,7 @@ public final class ReconfigurableMember {
         }
         GossipNodeOptions previous = node.options();
         return node.reconfigure(newOptions.getNode())
-                .compose(ofNode -> Rollback.onFailure(
+                .compose(ofNode -> ReconfigurationRollback.onFailure(
                                 write(writes, newOptions.getService()), () -> node.reconfigure(previous), "the node")
                         .map(written -> {
                             GossipOptions now = new GossipOptions(currentOptions)

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.metrics;
 
-import io.gossip.common.internal.keys.RaftGroupKey;
+import io.gossip.common.internal.keys.RaftGroupAnnouncement;
 import io.gossip.common.internal.status.ClusterManagerMeters;
-import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.EngineStats.DatagramType;
@@ -16,9 +16,9 @@ import io.gossip.transport.Subscription;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.singleton.SingletonKey;
+import io.gossip.transport.internal.singleton.SingletonAnnouncement;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.VertxTimers;
+import io.gossip.transport.internal.vertx.CancellableVertxTimers;
 import io.gossip.transport.store.StoreHealth;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -71,16 +71,17 @@ public final class NodeMeters {
      * @param ready whether the node is ready
      * @param group the Raft roles that live members announce
      */
-    public record Sample(EngineStats stats, long publications, double[] phis, boolean ready, List<RaftGroupKey> group) {
+    public record Sample(
+            EngineStats stats, long publications, double[] phis, boolean ready, List<RaftGroupAnnouncement> group) {
         public static Sample of(ClusterAccess access, long publications, boolean ready) {
             double[] phis = access.vitals().stream()
                     .filter(member -> member.state() == MemberState.LIVE)
                     .flatMapToDouble(member -> member.phi().stream())
                     .sorted()
                     .toArray();
-            List<RaftGroupKey> group = access.liveNodes().stream()
+            List<RaftGroupAnnouncement> group = access.liveNodes().stream()
                     .flatMap(member -> access.getVersioned(member, ReservedKeys.GROUP).stream())
-                    .flatMap(entry -> RaftGroupKey.read(entry.value()).stream())
+                    .flatMap(entry -> RaftGroupAnnouncement.read(entry.value()).stream())
                     .toList();
             return new Sample(access.stats(), publications, phis, ready, group);
         }
@@ -111,10 +112,10 @@ public final class NodeMeters {
         return node.withState(sampler).map(first -> {
             NodeMeters meters = new NodeMeters(registry, node, first);
             meters.register();
-            TimerHandle timer = VertxTimers.setPeriodic(vertx, PERIOD_MILLIS, tick -> {
+            TimerHandle timer = CancellableVertxTimers.setPeriodic(vertx, PERIOD_MILLIS, tick -> {
                 node.withState(sampler).onSuccess(latest -> meters.sample = latest);
                 node.group().ifPresent(part -> part.status().onSuccess(meters::updateGroupStatus));
-                node.withState(SingletonKey::readAll).onSuccess(meters.singletonMeters::update);
+                node.withState(SingletonAnnouncement::readAll).onSuccess(meters.singletonMeters::update);
                 meters.sampleClusterManager();
             });
             return () -> {
@@ -191,7 +192,7 @@ public final class NodeMeters {
 
     private void sampleClusterManager() {
         NodeInternals.of(node)
-                .extension(ClusterManagerMonitor.class)
+                .extension(ClusterManagerStatusSupplier.class)
                 .ifPresent(monitor -> managerMeters.update(monitor.status()));
     }
 
@@ -215,12 +216,16 @@ public final class NodeMeters {
                 "gossip.consistent.voters",
                 "Live Raft voters",
                 null,
-                it -> it.sample.group().stream().filter(RaftGroupKey::votes).count());
+                it -> it.sample.group().stream()
+                        .filter(RaftGroupAnnouncement::votes)
+                        .count());
         gauge(
                 "gossip.consistent.leaders",
                 "Live Raft leaders, normally one",
                 null,
-                it -> it.sample.group().stream().filter(RaftGroupKey::leads).count());
+                it -> it.sample.group().stream()
+                        .filter(RaftGroupAnnouncement::leads)
+                        .count());
     }
 
     private void store() {

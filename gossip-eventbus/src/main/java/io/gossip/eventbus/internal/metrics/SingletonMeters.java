@@ -3,7 +3,7 @@ package io.gossip.eventbus.internal.metrics;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.group.SingletonStatus;
-import io.gossip.transport.internal.singleton.SingletonKey;
+import io.gossip.transport.internal.singleton.SingletonAnnouncement;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -41,15 +41,15 @@ final class SingletonMeters {
         this.self = self;
     }
 
-    void update(List<SingletonKey> announcements) {
+    void update(List<SingletonAnnouncement> announcements) {
         if (isClosed) {
             return;
         }
         runningHere = announcements.stream()
-                .filter(key -> key.member().equals(self) && key.state() == SingletonKey.State.RUNNING)
-                .map(SingletonKey::name)
+                .filter(key -> key.member().equals(self) && key.state() == SingletonAnnouncement.State.RUNNING)
+                .map(SingletonAnnouncement::name)
                 .collect(Collectors.toSet());
-        statuses = SingletonKey.statuses(announcements).stream()
+        statuses = SingletonAnnouncement.statuses(announcements).stream()
                 .limit(MAX_SINGLETONS)
                 .collect(Collectors.toMap(SingletonStatus::name, status -> status));
         for (String name : List.copyOf(meters.keySet())) {

@@ -14,9 +14,9 @@ import io.gossip.eventbus.MemberList;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.WriteCondition;
 import io.gossip.eventbus.WriteReply;
-import io.gossip.eventbus.internal.inprocess.LocalDelivery;
-import io.gossip.eventbus.internal.inprocess.LocalMember;
-import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
+import io.gossip.eventbus.internal.inprocess.LocalOnlyDeliveryOptions;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
 import io.vertx.core.Context;
@@ -169,7 +169,7 @@ public final class GossipServiceClient implements GossipService {
                 member -> member.setService(type, shard, host),
                 "setService",
                 json -> json.put("type", type)
-                        .put("shard", JsonFields.unsigned(shard))
+                        .put("shard", JsonFieldCodec.unsigned(shard))
                         .put("host", host));
     }
 
@@ -183,7 +183,7 @@ public final class GossipServiceClient implements GossipService {
         return call(
                 member -> member.awaitKnown(version, timeout),
                 "awaitKnown",
-                json -> json.put("version", JsonFields.unsigned(version)).put("timeout_ms", timeout.toMillis()));
+                json -> json.put("version", JsonFieldCodec.unsigned(version)).put("timeout_ms", timeout.toMillis()));
     }
 
     @Override
@@ -194,7 +194,9 @@ public final class GossipServiceClient implements GossipService {
     @Override
     public Future<Void> remove(NodeIdentity identity) {
         return call(
-                member -> member.remove(identity), "remove", json -> json.put("node", JsonFields.identity(identity)));
+                member -> member.remove(identity),
+                "remove",
+                json -> json.put("node", JsonFieldCodec.identity(identity)));
     }
 
     @Override
@@ -227,15 +229,15 @@ public final class GossipServiceClient implements GossipService {
     private <T> Future<T> call(
             Function<GossipService, Future<T>> localCall, String action, UnaryOperator<JsonObject> addFields) {
         Context caller = vertx.getOrCreateContext();
-        GossipService member = LocalMember.service(vertx, addresses).orElse(null);
+        GossipService member = InProcessMemberHandle.service(vertx, addresses).orElse(null);
         Future<T> result = member == null ? request(action, addFields) : localCall.apply(member.onlyIf(condition));
         long seconds = TIMEOUT_SECONDS + (action.equals("awaitKnown") ? MAX_AWAIT_TIMEOUT.toSeconds() : 0);
         return Future.fromCompletionStage(
                 result.timeout(seconds, TimeUnit.SECONDS)
                         .recover(failure -> Future.failedFuture(
                                 failure instanceof TimeoutException
-                                        ? ServiceErrors.unavailable("the node did not respond within " + seconds
-                                                + " s: check for a blocked event loop or a stalled disk")
+                                        ? ServiceExceptionFactory.unavailable("the node did not respond within "
+                                                + seconds + " s: check for a blocked event loop or a stalled disk")
                                         : failure))
                         .toCompletionStage(),
                 caller);
@@ -246,7 +248,10 @@ public final class GossipServiceClient implements GossipService {
         JsonObject request = addFields.apply(new JsonObject().put("action", action));
         request.getMap().values().removeIf(Objects::isNull);
         Future<?> result = vertx.eventBus()
-                .request(addresses.service(), request, LocalDelivery.options().addHeader("reply", "record"))
+                .request(
+                        addresses.service(),
+                        request,
+                        LocalOnlyDeliveryOptions.options().addHeader("reply", "record"))
                 .map(reply -> result(reply.body(), action.equals("get")))
                 .recover(failure -> Future.failedFuture(withCode(failure)));
         return (Future<T>) result;
@@ -257,8 +262,8 @@ public final class GossipServiceClient implements GossipService {
             return isSingleKey ? list.keys().get(0) : list.keys();
         }
         if (reply instanceof JsonObject json) {
-            return json.containsKey(JsonFields.UNCONFIRMED)
-                    ? Set.copyOf(JsonFields.array(json, JsonFields.UNCONFIRMED, JsonFields::identity))
+            return json.containsKey(JsonFieldCodec.UNCONFIRMED)
+                    ? Set.copyOf(JsonFieldCodec.array(json, JsonFieldCodec.UNCONFIRMED, JsonFieldCodec::identity))
                     : null; // only an acknowledgement
         }
         return reply;
@@ -267,7 +272,7 @@ public final class GossipServiceClient implements GossipService {
     /** Maps a missing handler and a reply timeout to 503. */
     private Throwable withCode(Throwable failure) {
         return failure instanceof ReplyException reply && reply.failureType() != ReplyFailure.RECIPIENT_FAILURE
-                ? ServiceErrors.unavailable("no node responds at the event bus address " + addresses.service()
+                ? ServiceExceptionFactory.unavailable("no node responds at the event bus address " + addresses.service()
                         + ": deploy a GossipVerticle with the address prefix '" + addresses.prefix() + "'")
                 : failure;
     }

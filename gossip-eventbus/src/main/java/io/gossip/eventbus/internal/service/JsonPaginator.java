@@ -7,9 +7,9 @@ import io.gossip.eventbus.KeyList;
 import io.gossip.eventbus.MemberList;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.MemberSummary;
-import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.eventbus.internal.json.SnapshotJson;
-import io.gossip.eventbus.internal.snapshot.KeyTable;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.eventbus.internal.json.SnapshotJsonWriter;
+import io.gossip.eventbus.internal.snapshot.ImmutableSortedKeyTable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -36,28 +36,28 @@ final class JsonPaginator {
     private static final int ENTRY_BYTES = 60;
 
     private final Supplier<Future<ClusterPicture>> snapshots;
-    private final PinnedSnapshots pinned;
+    private final PaginationSnapshotCache pinned;
 
     JsonPaginator(Vertx vertx, Supplier<Future<ClusterPicture>> snapshots) {
         this.snapshots = snapshots;
-        pinned = new PinnedSnapshots(vertx);
+        pinned = new PaginationSnapshotCache(vertx);
     }
 
-    Future<JsonObject> snapshot(JsonRequest request) {
+    Future<JsonObject> snapshot(JsonRequestBody request) {
         return page(request, JsonPaginator::snapshotPage);
     }
 
-    Future<JsonObject> members(JsonRequest request) {
+    Future<JsonObject> members(JsonRequestBody request) {
         return page(request, JsonPaginator::membersPage);
     }
 
-    Future<JsonObject> keys(JsonRequest request) {
+    Future<JsonObject> keys(JsonRequestBody request) {
         String prefix = request.has("prefix") ? request.text("prefix") : "";
         boolean reserved = request.boolOr("reserved", false);
         @Nullable String nodeId = request.textOrNull("node_id");
         return page(request, (picture, page) -> {
             MemberPicture member = (nodeId == null ? picture.member(picture.self()) : picture.member(nodeId))
-                    .orElseThrow(() -> ServiceErrors.notFound("no member has the node id '" + nodeId + "'"));
+                    .orElseThrow(() -> ServiceExceptionFactory.notFound("no member has the node id '" + nodeId + "'"));
             return keysPage(member, prefix, reserved, page);
         });
     }
@@ -66,14 +66,14 @@ final class JsonPaginator {
         pinned.close();
     }
 
-    private Future<JsonObject> page(JsonRequest request, PageRenderer renderer) {
+    private Future<JsonObject> page(JsonRequestBody request, PageRenderer renderer) {
         int bytes = pageBytes(request);
         if (!request.has("page")) {
             return snapshots.get().map(picture -> render(picture, null, new Page(0, 0, bytes), renderer));
         }
         PageCursor at = PageCursor.parse(request.text("page"));
         ClusterPicture picture = pinned.find(at.readerId())
-                .orElseThrow(() -> ServiceErrors.notFound(
+                .orElseThrow(() -> ServiceExceptionFactory.notFound(
                         "page '" + at + "' has expired or does not exist: start over with the first page"));
         return Future.succeededFuture(render(picture, at, new Page(at.member(), at.entry(), bytes), renderer));
     }
@@ -90,10 +90,10 @@ final class JsonPaginator {
         return json.put("next", new PageCursor(readerId, page.member, page.entry).toString());
     }
 
-    private static int pageBytes(JsonRequest request) {
+    private static int pageBytes(JsonRequestBody request) {
         long bytes = request.integerOr("page_bytes", DEFAULT_PAGE_BYTES);
         if (bytes < MIN_PAGE_BYTES || bytes > MAX_PAGE_BYTES) {
-            throw ServiceErrors.badRequest(
+            throw ServiceExceptionFactory.badRequest(
                     "\"page_bytes\" must be between " + MIN_PAGE_BYTES + " and " + MAX_PAGE_BYTES + ", was " + bytes);
         }
         return (int) bytes;
@@ -104,7 +104,7 @@ final class JsonPaginator {
         while (page.member < picture.members().size() && !page.isFull()) {
             MemberPicture member = picture.members().get(page.member);
             JsonArray entries = new JsonArray();
-            members.add(SnapshotJson.header(member).put("entries", entries));
+            members.add(SnapshotJsonWriter.header(member).put("entries", entries));
             page.take(MEMBER_BYTES);
             addEntries(member.entries(), page, entries);
             if (page.entry >= member.entries().size()) {
@@ -112,7 +112,7 @@ final class JsonPaginator {
             }
         }
         page.isLast = page.member >= picture.members().size();
-        return SnapshotJson.header(picture).put("members", members);
+        return SnapshotJsonWriter.header(picture).put("members", members);
     }
 
     private static JsonObject membersPage(ClusterPicture picture, Page page) {
@@ -130,7 +130,7 @@ final class JsonPaginator {
         List<KeyMutation> entries = member.entries(prefix);
         for (; page.entry < entries.size() && !page.isFull(); page.entry++) {
             KeyMutation entry = entries.get(page.entry);
-            if (KeyTable.isVisible(entry, reserved)) {
+            if (ImmutableSortedKeyTable.isVisible(entry, reserved)) {
                 keys.add(entry);
             }
             page.take(bytes(entry)); // skipped entries also take time
@@ -142,7 +142,7 @@ final class JsonPaginator {
     private static void addEntries(List<KeyMutation> entries, Page page, JsonArray target) {
         for (; page.entry < entries.size() && !page.isFull(); page.entry++) {
             KeyMutation entry = entries.get(page.entry);
-            target.add(JsonFields.entry(entry));
+            target.add(JsonFieldCodec.entry(entry));
             page.take(bytes(entry));
         }
     }

@@ -6,7 +6,7 @@ import io.gossip.eventbus.HttpAddress;
 import io.gossip.eventbus.KeyList;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.WriteReply;
-import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
@@ -58,9 +58,9 @@ public final class JsonRequestHandler {
     public void handle(Message<Object> message) {
         boolean asRecord = "record".equals(message.headers().get("reply"));
         Future.succeededFuture(message.body())
-                .compose(body -> answer(new JsonRequest(body), asRecord))
+                .compose(body -> answer(new JsonRequestBody(body), asRecord))
                 .onComplete(message::reply, failure -> {
-                    ReplyException error = ServiceErrors.of(failure);
+                    ReplyException error = ServiceExceptionFactory.of(failure);
                     message.fail(error.failureCode(), error.getMessage());
                 });
     }
@@ -70,7 +70,7 @@ public final class JsonRequestHandler {
         pages.close();
     }
 
-    private Future<?> answer(JsonRequest request, boolean asRecord) {
+    private Future<?> answer(JsonRequestBody request, boolean asRecord) {
         String action = request.text("action");
         if (asRecord) {
             return perform(action, request);
@@ -100,7 +100,7 @@ public final class JsonRequestHandler {
     }
 
     @SuppressWarnings("deprecation") // serveMessages
-    private Future<?> perform(String action, JsonRequest request) {
+    private Future<?> perform(String action, JsonRequestBody request) {
         return switch (action) {
             case "snapshot" -> member.snapshot();
             case "members" -> member.members();
@@ -118,7 +118,7 @@ public final class JsonRequestHandler {
                 member.awaitKnown(
                                 request.unsigned("version"),
                                 Duration.ofMillis(request.integerOr("timeout_ms", DEFAULT_AWAIT_TIMEOUT_MILLIS)))
-                        .map(JsonFields::unconfirmed);
+                        .map(JsonFieldCodec::unconfirmed);
             case "setService" ->
                 writer(request)
                         .setService(request.text("type"), request.integerOr("shard", 0), request.textOrNull("host"));
@@ -133,16 +133,17 @@ public final class JsonRequestHandler {
             case "serveMessages" -> done(member.serveMessages(request.textOrNull("advertisement")));
             case "leave" -> done(member.leave());
             default ->
-                throw ServiceErrors.badRequest("unknown action '" + action + "', known: " + String.join(", ", ACTIONS));
+                throw ServiceExceptionFactory.badRequest(
+                        "unknown action '" + action + "', known: " + String.join(", ", ACTIONS));
         };
     }
 
-    private GossipService writer(JsonRequest request) {
+    private GossipService writer(JsonRequestBody request) {
         return member.onlyIf(request.condition());
     }
 
     private static @Nullable HttpAddress httpAddress(@Nullable String text) {
-        return text == null ? null : ArgumentChecks.httpAddress(text);
+        return text == null ? null : ServiceArgumentChecks.httpAddress(text);
     }
 
     private static Future<JsonObject> done(Future<Void> work) {

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.service;
 
-import static io.gossip.eventbus.internal.service.ArgumentChecks.requireKey;
-import static io.gossip.eventbus.internal.service.ArgumentChecks.target;
-import static io.gossip.eventbus.internal.service.ArgumentChecks.text;
+import static io.gossip.eventbus.internal.service.ServiceArgumentChecks.requireKey;
+import static io.gossip.eventbus.internal.service.ServiceArgumentChecks.target;
+import static io.gossip.eventbus.internal.service.ServiceArgumentChecks.text;
 
-import io.gossip.common.internal.status.ClusterManagerMonitor;
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
@@ -26,18 +26,18 @@ import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.ServiceInfo;
 import io.gossip.eventbus.WriteCondition;
 import io.gossip.eventbus.WriteReply;
-import io.gossip.eventbus.internal.inprocess.LocalMember;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.eventbus.internal.lifecycle.ReconfigurableMember;
 import io.gossip.eventbus.internal.metrics.NodeMeters;
-import io.gossip.eventbus.internal.snapshot.KeyTable;
+import io.gossip.eventbus.internal.snapshot.ImmutableSortedKeyTable;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.singleton.SingletonKey;
+import io.gossip.transport.internal.singleton.SingletonAnnouncement;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -61,14 +61,15 @@ public final class LocalGossipService implements GossipService {
     private final Vertx vertx;
     private final ReconfigurableMember running;
     private final GossipNode node;
-    private final LocalMember local;
+    private final InProcessMemberHandle local;
     private final WriteCondition condition;
 
-    public LocalGossipService(Vertx vertx, ReconfigurableMember running, LocalMember local) {
+    public LocalGossipService(Vertx vertx, ReconfigurableMember running, InProcessMemberHandle local) {
         this(vertx, running, local, WriteCondition.NONE);
     }
 
-    private LocalGossipService(Vertx vertx, ReconfigurableMember running, LocalMember local, WriteCondition condition) {
+    private LocalGossipService(
+            Vertx vertx, ReconfigurableMember running, InProcessMemberHandle local, WriteCondition condition) {
         this.vertx = vertx;
         this.running = running;
         this.node = running.node();
@@ -122,13 +123,14 @@ public final class LocalGossipService implements GossipService {
 
     @Override
     public Future<Optional<ClusterManagerStatus>> clusterManagerStatus() {
-        return call(access ->
-                NodeInternals.of(node).extension(ClusterManagerMonitor.class).map(ClusterManagerMonitor::status));
+        return call(access -> NodeInternals.of(node)
+                .extension(ClusterManagerStatusSupplier.class)
+                .map(ClusterManagerStatusSupplier::status));
     }
 
     @Override
     public Future<List<SingletonStatus>> singletons() {
-        return call(access -> SingletonKey.statuses(SingletonKey.readAll(access)));
+        return call(access -> SingletonAnnouncement.statuses(SingletonAnnouncement.readAll(access)));
     }
 
     @Override
@@ -149,7 +151,8 @@ public final class LocalGossipService implements GossipService {
                 .orElseGet(
                         () -> Future.failedFuture(
                                 "this member does not use consistent data; send the request to a member that has expectedMembers set"))
-                .recover(failure -> Future.failedFuture(ServiceErrors.of(422, ServiceErrors.messageOf(failure))));
+                .recover(failure -> Future.failedFuture(
+                        ServiceExceptionFactory.of(422, ServiceExceptionFactory.messageOf(failure))));
     }
 
     /** Samples the values for the meters. This also works after the node has left. */
@@ -174,9 +177,9 @@ public final class LocalGossipService implements GossipService {
             requireKey(key);
             MemberPicture member = member(nodeId);
             KeyMutation entry = member.entry(key)
-                    .filter(found -> KeyTable.isVisible(found, true))
-                    .orElseThrow(
-                            () -> ServiceErrors.notFound("member " + member.identity() + " has no key '" + key + "'"));
+                    .filter(found -> ImmutableSortedKeyTable.isVisible(found, true))
+                    .orElseThrow(() -> ServiceExceptionFactory.notFound(
+                            "member " + member.identity() + " has no key '" + key + "'"));
             return new KeyList(member.identity(), List.of(entry));
         });
     }
@@ -196,7 +199,7 @@ public final class LocalGossipService implements GossipService {
         return call(access -> {
             MemberPicture member = member(nodeId);
             List<KeyMutation> visible = member.entries(prefix == null ? "" : prefix).stream()
-                    .filter(entry -> KeyTable.isVisible(entry, reserved))
+                    .filter(entry -> ImmutableSortedKeyTable.isVisible(entry, reserved))
                     .toList();
             return new KeyList(member.identity(), visible);
         });
@@ -244,13 +247,13 @@ public final class LocalGossipService implements GossipService {
     @Override
     public Future<Set<NodeIdentity>> awaitKnown(long version, Duration timeout) {
         if (timeout.compareTo(MIN_AWAIT_TIMEOUT) < 0 || timeout.compareTo(MAX_AWAIT_TIMEOUT) > 0) {
-            return failed(ServiceErrors.badRequest(
+            return failed(ServiceExceptionFactory.badRequest(
                     "the timeout must be between 1 ms and " + MAX_AWAIT_TIMEOUT.toSeconds() + " s, was " + timeout));
         }
         return call(access -> {
                     long latest = member(null).maxVersion();
                     if (Long.compareUnsigned(version, latest) > 0) {
-                        throw ServiceErrors.badRequest("version " + Long.toUnsignedString(version)
+                        throw ServiceExceptionFactory.badRequest("version " + Long.toUnsignedString(version)
                                 + " has not been written yet, the latest is " + Long.toUnsignedString(latest));
                     }
                     return version;
@@ -288,7 +291,7 @@ public final class LocalGossipService implements GossipService {
     public Future<Void> serveHttp(@Nullable HttpAddress address) {
         Optional<HttpAddress> advertised = Optional.ofNullable(address);
         return call(running.host().toPersist(advertised), access -> {
-            advertised.ifPresent(http -> ArgumentChecks.httpAddress(http.toString()));
+            advertised.ifPresent(http -> ServiceArgumentChecks.httpAddress(http.toString()));
             access.setReserved(ReservedKeys.HTTP, advertised.map(HttpAddress::toString));
             running.host().onHttpAddressChanged(access, advertised);
             return null;
@@ -312,7 +315,7 @@ public final class LocalGossipService implements GossipService {
         }
         if (!running.ownsNode()) {
             return failed(
-                    ServiceErrors.of(
+                    ServiceExceptionFactory.of(
                             422,
                             "cannot leave, because the verticle did not start this node: close the node, or the Vert.x instance of its cluster manager"));
         }
@@ -331,18 +334,18 @@ public final class LocalGossipService implements GossipService {
             return failed(leftError());
         }
         if (local.currentUpdate().isEmpty()) {
-            return failed(ServiceErrors.unavailable("the node is starting"));
+            return failed(ServiceExceptionFactory.unavailable("the node is starting"));
         }
         return (configured.isEmpty() ? node.<T>withState(function) : node.<T>configure(configured, function))
                 .recover(LocalGossipService::failed);
     }
 
     private static Throwable leftError() {
-        return ServiceErrors.unavailable("the node has left the cluster");
+        return ServiceExceptionFactory.unavailable("the node has left the cluster");
     }
 
     private static <T extends @Nullable Object> Future<T> failed(Throwable failure) {
-        return Future.failedFuture(ServiceErrors.of(failure));
+        return Future.failedFuture(ServiceExceptionFactory.of(failure));
     }
 
     /** Returns the shared snapshot, which matches the node's state between two protocol steps. */
@@ -354,7 +357,7 @@ public final class LocalGossipService implements GossipService {
     private MemberPicture member(@Nullable String nodeId) {
         ClusterPicture picture = latest();
         return (nodeId == null ? picture.member(picture.self()) : picture.member(nodeId))
-                .orElseThrow(() -> ServiceErrors.notFound("no member has the node id '" + nodeId + "'"));
+                .orElseThrow(() -> ServiceExceptionFactory.notFound("no member has the node id '" + nodeId + "'"));
     }
 
     private Future<WriteReply> write(String key, String value, Function<ClusterAccess, WriteResult> write) {
@@ -373,7 +376,7 @@ public final class LocalGossipService implements GossipService {
             }
             WriteResult result = change.apply(access);
             if (result.outcome() == WriteResult.Outcome.ABSENT) {
-                throw ServiceErrors.notFound("there is no key '" + key + "' to change");
+                throw ServiceExceptionFactory.notFound("there is no key '" + key + "' to change");
             }
             return reply(result);
         });
@@ -393,7 +396,7 @@ public final class LocalGossipService implements GossipService {
                     ? "there is no key '" + key + "'"
                     : "key '" + key + "' has version " + Long.toUnsignedString(version) + " of generation "
                             + Long.toUnsignedString(generation);
-            throw ServiceErrors.of(
+            throw ServiceExceptionFactory.of(
                     412, present + ", so the write condition does not hold: read the key again and retry");
         }
     }
@@ -410,7 +413,7 @@ public final class LocalGossipService implements GossipService {
         try {
             return running.types().service(type, shard, host);
         } catch (IllegalArgumentException invalid) {
-            throw ServiceErrors.badRequest(ServiceErrors.messageOf(invalid));
+            throw ServiceExceptionFactory.badRequest(ServiceExceptionFactory.messageOf(invalid));
         }
     }
 
@@ -423,10 +426,11 @@ public final class LocalGossipService implements GossipService {
 
     private static @Nullable Void remove(ClusterAccess access, NodeIdentity member) {
         if (access.node(member).isEmpty()) {
-            throw ServiceErrors.notFound("cannot remove " + member + ", because it is not in the member list");
+            throw ServiceExceptionFactory.notFound(
+                    "cannot remove " + member + ", because it is not in the member list");
         }
         if (!access.remove(member)) {
-            throw ServiceErrors.of(
+            throw ServiceExceptionFactory.of(
                     422, "only dead or left members can be removed, " + member + " is live: stop it first");
         }
         return null;

@@ -9,9 +9,9 @@ import io.gossip.eventbus.KeyEvent;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.Registration;
-import io.gossip.eventbus.internal.inprocess.LocalMember;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
-import io.gossip.eventbus.internal.vertx.DiscardedMessages;
+import io.gossip.eventbus.internal.vertx.ConsumerDiscardHandlerInstaller;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -42,10 +42,10 @@ public final class DefaultClusterView implements ClusterView {
     private final HandlerList<MembersPublication> members;
     private final HandlerList<KeysPublication> keys;
     private final HandlerList<ClusterPicture> changes;
-    private final AwaitedConditions conditions;
+    private final PendingAwaitTracker conditions;
     private final Promise<ClusterView> first = Promise.promise();
     private @Nullable MessageConsumer<SnapshotUpdate> updates;
-    private @Nullable ExternalMemberFollower externalFollower;
+    private @Nullable EventBusSnapshotFollower externalFollower;
     private volatile @Nullable SnapshotUpdate latest;
     private volatile boolean catchUpScheduled;
     private boolean closed;
@@ -60,7 +60,7 @@ public final class DefaultClusterView implements ClusterView {
         members = new HandlerList<>(invoker);
         keys = new HandlerList<>(invoker);
         changes = new HandlerList<>(invoker);
-        conditions = new AwaitedConditions(vertx, this::current);
+        conditions = new PendingAwaitTracker(vertx, this::current);
     }
 
     /** Creates a view on the current context. The future completes with the first snapshot. */
@@ -77,10 +77,10 @@ public final class DefaultClusterView implements ClusterView {
     }
 
     private void start() {
-        MessageConsumer<SnapshotUpdate> consumer = LocalMember.follow(vertx, addresses, this::onUpdate);
+        MessageConsumer<SnapshotUpdate> consumer = InProcessMemberHandle.follow(vertx, addresses, this::onUpdate);
         updates = consumer;
         consumer.endHandler(undeployed -> end());
-        DiscardedMessages.onDiscard(consumer, this::scheduleCatchUp);
+        ConsumerDiscardHandlerInstaller.onDiscard(consumer, this::scheduleCatchUp);
         consumer.completion().onComplete(registered -> begin(), first::tryFail);
     }
 
@@ -98,12 +98,12 @@ public final class DefaultClusterView implements ClusterView {
     private void begin() {
         catchUp();
         if (latest == null && !closed) {
-            externalFollower = new ExternalMemberFollower(vertx, addresses, this::onUpdate);
+            externalFollower = new EventBusSnapshotFollower(vertx, addresses, this::onUpdate);
         }
     }
 
     private void catchUp() {
-        LocalMember.latest(vertx, addresses).ifPresent(this::onUpdate);
+        InProcessMemberHandle.latest(vertx, addresses).ifPresent(this::onUpdate);
     }
 
     private void onUpdate(SnapshotUpdate next) {
@@ -140,17 +140,17 @@ public final class DefaultClusterView implements ClusterView {
     private void dispatchReset(ClusterPicture before, ClusterPicture after) {
         resets.call(after);
         if (!members.isEmpty()) {
-            SnapshotDiff.members(before, after).ifPresent(members::call);
+            SnapshotDiffCalculator.members(before, after).ifPresent(members::call);
         }
         if (!keys.isEmpty()) {
-            SnapshotDiff.keys(before, after).forEach(keys::call);
+            SnapshotDiffCalculator.keys(before, after).forEach(keys::call);
         }
     }
 
     // Key handlers have no reset event, so they receive an event for each key that the reset dropped or changed.
     private static KeysPublication withoutReset(ClusterPicture before, KeysPublication change, ClusterPicture after) {
         return after.member(change.node())
-                .map(member -> SnapshotDiff.keys(before, after, member))
+                .map(member -> SnapshotDiffCalculator.keys(before, after, member))
                 .orElse(change);
     }
 

@@ -9,7 +9,7 @@ import io.gossip.messaging.frame.FrameReader;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.transport.ByteStream;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.VertxTimers;
+import io.gossip.transport.internal.vertx.CancellableVertxTimers;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
@@ -46,8 +46,8 @@ public final class FrameConnection {
     private final ByteStream socket;
     private final FrameReader reader = new FrameReader();
     private final Listener listener;
-    private final Supplier<MessagingLimits> limits;
-    private final WriteBatch batch = new WriteBatch();
+    private final Supplier<MessagingLimitsSnapshot> limits;
+    private final FrameWriteBatch batch = new FrameWriteBatch();
     private TimerHandle aliveTimer = TimerHandle.NONE;
     private boolean isFlushDue;
     private long waitingBytes;
@@ -78,12 +78,13 @@ public final class FrameConnection {
     }
 
     /** Creates a connection on a TCP socket and starts reading. */
-    public FrameConnection(Vertx vertx, NetSocket socket, Supplier<MessagingLimits> limits, Listener listener) {
+    public FrameConnection(Vertx vertx, NetSocket socket, Supplier<MessagingLimitsSnapshot> limits, Listener listener) {
         this(vertx, new TcpStream(socket), limits, listener);
     }
 
     /** Creates a connection on a stream and starts reading. */
-    public FrameConnection(Vertx vertx, ByteStream socket, Supplier<MessagingLimits> limits, Listener listener) {
+    public FrameConnection(
+            Vertx vertx, ByteStream socket, Supplier<MessagingLimitsSnapshot> limits, Listener listener) {
         this.vertx = vertx;
         this.socket = socket;
         this.listener = listener;
@@ -96,7 +97,8 @@ public final class FrameConnection {
 
     // A one-shot timer, because the timeout can be reconfigured.
     private TimerHandle nextCheck() {
-        return VertxTimers.setTimer(vertx, limits.get().silenceMillis() / CHECKS_PER_TIMEOUT, this::checkAlive);
+        return CancellableVertxTimers.setTimer(
+                vertx, limits.get().silenceMillis() / CHECKS_PER_TIMEOUT, this::checkAlive);
     }
 
     /** Returns the underlying stream. */
@@ -258,7 +260,7 @@ public final class FrameConnection {
     // timeout would also disconnect slow readers and break large frames.
     private void closeSocket() {
         socket.close();
-        TimerHandle force = VertxTimers.setTimer(vertx, LINGER_MILLIS, socket::abort);
+        TimerHandle force = CancellableVertxTimers.setTimer(vertx, LINGER_MILLIS, socket::abort);
         socket.closeHandler(nothing -> force.cancel());
         socket.resume(); // discards any further input
     }

@@ -21,14 +21,14 @@ public final class ReconnectBackoff {
     // An attempt can take seconds to fail, and the failure count must survive until it has.
     private static final long MAX_ATTEMPT_NANOS = 15_000_000_000L;
 
-    private final Supplier<MessagingLimits> limits;
+    private final Supplier<MessagingLimitsSnapshot> limits;
     private final RandomGenerator random;
     private final Map<HostPort, Delay> delays = new HashMap<>();
 
     private record Delay(int failures, long endNanos) {}
 
     /** Creates a backoff with no recorded failures. */
-    public ReconnectBackoff(Supplier<MessagingLimits> limits, RandomGenerator random) {
+    public ReconnectBackoff(Supplier<MessagingLimitsSnapshot> limits, RandomGenerator random) {
         this.limits = limits;
         this.random = random;
     }

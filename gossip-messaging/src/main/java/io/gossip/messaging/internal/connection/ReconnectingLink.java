@@ -5,7 +5,7 @@ import io.gossip.messaging.frame.Frame;
 import io.gossip.transport.ByteStream;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.VertxTimers;
+import io.gossip.transport.internal.vertx.CancellableVertxTimers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +25,7 @@ public final class ReconnectingLink implements FrameConnection.Listener {
     private final HostPort address;
     private final Supplier<Future<ByteStream>> connector;
     private final Supplier<Frame.Hello> ownHello;
-    private final Supplier<MessagingLimits> limits;
+    private final Supplier<MessagingLimitsSnapshot> limits;
     private final ReconnectBackoff backoffs;
     private final Listener listener;
     private boolean enabled;
@@ -60,7 +60,7 @@ public final class ReconnectingLink implements FrameConnection.Listener {
             HostPort address,
             Supplier<Future<ByteStream>> connector,
             Supplier<Frame.Hello> ownHello,
-            Supplier<MessagingLimits> limits,
+            Supplier<MessagingLimitsSnapshot> limits,
             ReconnectBackoff backoffs,
             Listener listener) {
         this.vertx = vertx;
@@ -123,7 +123,7 @@ public final class ReconnectingLink implements FrameConnection.Listener {
         if (wait == 0) {
             connect();
         } else {
-            retryTimer = VertxTimers.setTimer(vertx, wait, () -> {
+            retryTimer = CancellableVertxTimers.setTimer(vertx, wait, () -> {
                 retryTimer = TimerHandle.NONE;
                 connect();
             });

@@ -15,7 +15,7 @@ import io.vertx.core.net.NetServerOptions;
 import org.jspecify.annotations.Nullable;
 
 /** Provides streams over TCP, optionally with TLS. */
-public final class TcpStreamProvider implements StreamProvider {
+public final class TcpStreamProvider implements ByteStreamProvider {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
     private final NetServer server;

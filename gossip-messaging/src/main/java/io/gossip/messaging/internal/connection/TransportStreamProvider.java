@@ -11,7 +11,7 @@ import io.vertx.core.Vertx;
 import org.jspecify.annotations.Nullable;
 
 /** Provides streams through the {@link StreamTransport} of a member. Confined to one event loop. */
-public final class TransportStreamProvider implements StreamProvider {
+public final class TransportStreamProvider implements ByteStreamProvider {
     private static final String NO_TLS =
             "tls is set, but messages use the streams of the transport, which have no TLS: call setTls(null)";
 

@@ -5,7 +5,7 @@ import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.FrameConnection;
-import io.gossip.messaging.internal.connection.MessagingLimits;
+import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
 import io.gossip.messaging.internal.metrics.CounterType;
 import io.gossip.messaging.internal.metrics.MessageCounters;
 import io.vertx.core.Context;
@@ -37,7 +37,7 @@ public final class ReliableReceiver<T> {
     private final Context context;
     private final MessageCounters counters;
     private final Consumer<Frame.Data> replies;
-    private final IncomingStream<T> stream;
+    private final ReceivedMessageStream<T> stream;
     private final Map<PeerId, Source> sources = new HashMap<>();
     private final Set<FrameConnection> pausedConnections = new HashSet<>();
     private final List<Source> pendingAcks = new ArrayList<>(); // the senders with acknowledgements to flush
@@ -84,7 +84,7 @@ public final class ReliableReceiver<T> {
     public ReliableReceiver(
             PeerId self,
             Context context,
-            Supplier<MessagingLimits> limits,
+            Supplier<MessagingLimitsSnapshot> limits,
             MessageCounters counters,
             Function<Frame.Data, T> converter,
             IntConsumer depthListener,
@@ -93,8 +93,8 @@ public final class ReliableReceiver<T> {
         this.context = context;
         this.counters = counters;
         this.replies = replies;
-        stream =
-                new IncomingStream<>(context, limits, converter, depthListener, this::onDelivered, this::resumeSenders);
+        stream = new ReceivedMessageStream<>(
+                context, limits, converter, depthListener, this::onDelivered, this::resumeSenders);
     }
 
     public ReadStream<T> stream() {

@@ -2,7 +2,7 @@
 package io.gossip.messaging.internal.outgoing;
 
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.internal.connection.MessagingLimits;
+import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -25,8 +25,8 @@ public final class PeerSendQueue {
     private static final int MAX_WINDOW = 1 << 16;
 
     private final PeerId peer;
-    private final Supplier<MessagingLimits> limits;
-    private final TreeMap<Long, OutgoingMessage> unconfirmed = new TreeMap<>();
+    private final Supplier<MessagingLimitsSnapshot> limits;
+    private final TreeMap<Long, InFlightMessage> unconfirmed = new TreeMap<>();
     private long bytes;
     private long lastAcknowledged;
     private long lastSent;
@@ -36,19 +36,19 @@ public final class PeerSendQueue {
     private int maxPayloadBytes = Integer.MAX_VALUE;
 
     /** Creates an empty queue for a peer. */
-    public PeerSendQueue(PeerId peer, Supplier<MessagingLimits> limits) {
+    public PeerSendQueue(PeerId peer, Supplier<MessagingLimitsSnapshot> limits) {
         this.peer = peer;
         this.limits = limits;
     }
 
     /** Sets the largest payload that can reach the peer. Removes and returns the messages that exceed it. */
-    public List<OutgoingMessage> setMaxPayloadBytes(int value) {
+    public List<InFlightMessage> setMaxPayloadBytes(int value) {
         boolean isLowered = value < maxPayloadBytes;
         maxPayloadBytes = value;
         if (!isLowered) {
             return List.of();
         }
-        List<OutgoingMessage> tooLarge = unconfirmed.values().stream()
+        List<InFlightMessage> tooLarge = unconfirmed.values().stream()
                 .filter(message -> !accepts(message))
                 .toList();
         tooLarge.forEach(message -> remove(message.sequence()));
@@ -60,19 +60,19 @@ public final class PeerSendQueue {
     }
 
     /** Returns whether a message is small enough to reach the peer. */
-    public boolean accepts(OutgoingMessage message) {
+    public boolean accepts(InFlightMessage message) {
         return message.payloadBytes() <= maxPayloadBytes;
     }
 
     /** Returns whether a message of this size fits. An empty queue accepts a message of any size. */
     public boolean hasCapacityFor(int messageBytes) {
-        MessagingLimits now = limits.get();
+        MessagingLimitsSnapshot now = limits.get();
         return unconfirmed.isEmpty()
                 || (unconfirmed.size() < now.maxUnconfirmedMessages()
                         && bytes + messageBytes <= now.maxUnconfirmedBytes());
     }
 
-    public void add(OutgoingMessage message) {
+    public void add(InFlightMessage message) {
         if (unconfirmed.isEmpty()) {
             ticksWithoutProgress = 0;
         }
@@ -81,10 +81,10 @@ public final class PeerSendQueue {
     }
 
     /** Removes and returns the oldest messages until a message of this size fits. */
-    public List<OutgoingMessage> evictFor(int messageBytes) {
-        List<OutgoingMessage> dropped = List.of();
+    public List<InFlightMessage> evictFor(int messageBytes) {
+        List<InFlightMessage> dropped = List.of();
         while (!hasCapacityFor(messageBytes)) {
-            OutgoingMessage oldest = unconfirmed.firstEntry().getValue();
+            InFlightMessage oldest = unconfirmed.firstEntry().getValue();
             remove(oldest.sequence());
             dropped = dropped.isEmpty() ? new ArrayList<>() : dropped;
             dropped.add(oldest);
@@ -95,7 +95,7 @@ public final class PeerSendQueue {
     /** Removes a message that the peer acknowledged. Returns whether it was in the queue. */
     public boolean acknowledge(long sequence) {
         boolean oldest = !unconfirmed.isEmpty() && unconfirmed.firstKey() == sequence;
-        OutgoingMessage message = remove(sequence);
+        InFlightMessage message = remove(sequence);
         if (message == null) {
             return false;
         }
@@ -125,11 +125,11 @@ public final class PeerSendQueue {
     }
 
     /** Returns the next message to transmit, or null if there is none or the send window is full. */
-    public @Nullable OutgoingMessage next() {
+    public @Nullable InFlightMessage next() {
         if (inFlight >= window) {
             return null;
         }
-        Map.Entry<Long, OutgoingMessage> next = unconfirmed.higherEntry(lastSent);
+        Map.Entry<Long, InFlightMessage> next = unconfirmed.higherEntry(lastSent);
         return next == null ? null : next.getValue();
     }
 
@@ -159,13 +159,13 @@ public final class PeerSendQueue {
         return lower != null ? lower : lastAcknowledged < sequence ? lastAcknowledged : 0;
     }
 
-    public boolean holds(OutgoingMessage message) {
+    public boolean holds(InFlightMessage message) {
         return unconfirmed.containsKey(message.sequence());
     }
 
     /** Removes and returns all messages. */
-    public List<OutgoingMessage> removeAll() {
-        List<OutgoingMessage> all = new ArrayList<>(unconfirmed.values());
+    public List<InFlightMessage> removeAll() {
+        List<InFlightMessage> all = new ArrayList<>(unconfirmed.values());
         unconfirmed.clear();
         rewind();
         bytes = 0;
@@ -173,7 +173,7 @@ public final class PeerSendQueue {
     }
 
     /** Returns a live view of the messages, in sequence order. */
-    public Collection<OutgoingMessage> messages() {
+    public Collection<InFlightMessage> messages() {
         return Collections.unmodifiableCollection(unconfirmed.values());
     }
 
@@ -185,8 +185,8 @@ public final class PeerSendQueue {
         return bytes;
     }
 
-    private @Nullable OutgoingMessage remove(long sequence) {
-        OutgoingMessage message = unconfirmed.remove(sequence);
+    private @Nullable InFlightMessage remove(long sequence) {
+        InFlightMessage message = unconfirmed.remove(sequence);
         if (message != null) {
             bytes -= message.bytes();
             if (sequence <= lastSent) {

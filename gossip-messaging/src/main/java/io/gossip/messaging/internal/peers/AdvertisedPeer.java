@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record AdvertisedPeer(
         NodeIdentity identity,
-        Advertisement advertisement,
+        MessagingAdvertisement advertisement,
         @Nullable HttpAddress http) {
     /** Returns the id of this peer in messages. */
     public PeerId id() {

@@ -29,7 +29,7 @@ public final class PeerDirectory {
     private final Map<String, PeerId> liveByNodeId = new HashMap<>();
     private Set<PeerId> receivers = Set.of();
     private final Set<HostPort> advertisedAddresses = new HashSet<>();
-    private int maxPayloadBytesOfProxies = Advertisement.UNLIMITED;
+    private int maxPayloadBytesOfProxies = MessagingAdvertisement.UNLIMITED;
 
     private PeerDirectory() {}
 
@@ -54,19 +54,22 @@ public final class PeerDirectory {
     private void add(MemberPicture member) {
         PeerId anyRun = PeerId.of(member.identity(), 0);
         known.put(anyRun, member.state());
-        member.value(Advertisement.KEY).flatMap(Advertisement::parse).ifPresent(advertisement -> {
-            runs.put(anyRun, advertisement.run());
-            if (member.isLive()) {
-                AdvertisedPeer peer = new AdvertisedPeer(member.identity(), advertisement, http(member));
-                live.put(peer.id(), peer);
-                liveByNodeId.put(peer.id().nodeId(), peer.id());
-                advertisedAddresses.add(advertisement.address());
-                advertisedAddresses.addAll(advertisement.proxies());
-                if (advertisement.isProxy()) {
-                    maxPayloadBytesOfProxies = Math.min(maxPayloadBytesOfProxies, advertisement.maxPayloadBytes());
-                }
-            }
-        });
+        member.value(MessagingAdvertisement.KEY)
+                .flatMap(MessagingAdvertisement::parse)
+                .ifPresent(advertisement -> {
+                    runs.put(anyRun, advertisement.run());
+                    if (member.isLive()) {
+                        AdvertisedPeer peer = new AdvertisedPeer(member.identity(), advertisement, http(member));
+                        live.put(peer.id(), peer);
+                        liveByNodeId.put(peer.id().nodeId(), peer.id());
+                        advertisedAddresses.add(advertisement.address());
+                        advertisedAddresses.addAll(advertisement.proxies());
+                        if (advertisement.isProxy()) {
+                            maxPayloadBytesOfProxies =
+                                    Math.min(maxPayloadBytesOfProxies, advertisement.maxPayloadBytes());
+                        }
+                    }
+                });
     }
 
     private static @Nullable HttpAddress http(MemberPicture member) {
@@ -109,7 +112,9 @@ public final class PeerDirectory {
     /** Returns the largest payload that a peer accepts, in bytes. */
     public int maxPayloadBytes(PeerId peer) {
         AdvertisedPeer known = live.get(peer);
-        return known == null ? Advertisement.UNLIMITED : known.advertisement().maxPayloadBytes();
+        return known == null
+                ? MessagingAdvertisement.UNLIMITED
+                : known.advertisement().maxPayloadBytes();
     }
 
     /** Returns the smallest payload limit of all proxies, in bytes. A proxied message may pass through any of them. */

@@ -13,7 +13,7 @@ class ReconnectBackoffTest {
     private static final long LONGEST_MILLIS = 5_000;
 
     private final ReconnectBackoff backoffs = new ReconnectBackoff(
-            () -> new MessagingLimits(1, 1, 1, false, 1, 1, 1, LONGEST_MILLIS, 1), new SplittableRandom(1));
+            () -> new MessagingLimitsSnapshot(1, 1, 1, false, 1, 1, 1, LONGEST_MILLIS, 1), new SplittableRandom(1));
 
     @Test
     void doublesDelayUpToMaximum() {

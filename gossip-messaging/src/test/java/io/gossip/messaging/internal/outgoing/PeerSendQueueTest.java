@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.internal.connection.MessagingLimits;
+import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,15 +19,15 @@ class PeerSendQueueTest {
     private static final int MAX_MESSAGES = 100;
     private static final int MAX_BYTES = 64 << 10;
 
-    private final PeerSendQueue ledger =
-            new PeerSendQueue(PEER, () -> new MessagingLimits(1_000, MAX_MESSAGES, MAX_BYTES, true, 1, 1, 1, 1, 1));
+    private final PeerSendQueue ledger = new PeerSendQueue(
+            PEER, () -> new MessagingLimitsSnapshot(1_000, MAX_MESSAGES, MAX_BYTES, true, 1, 1, 1, 1, 1));
 
     @Test
     void evictionKeepsQueueWithinLimits() {
-        List<OutgoingMessage> all = new ArrayList<>();
-        List<OutgoingMessage> dropped = new ArrayList<>();
+        List<InFlightMessage> all = new ArrayList<>();
+        List<InFlightMessage> dropped = new ArrayList<>();
         for (int i = 1; i <= 10_000; i++) {
-            OutgoingMessage message = message(i, i % 3 == 0 ? 5_000 : 10);
+            InFlightMessage message = message(i, i % 3 == 0 ? 5_000 : 10);
             all.add(message);
             dropped.addAll(ledger.evictFor(message.bytes()));
             ledger.add(message);
@@ -42,7 +42,7 @@ class PeerSendQueueTest {
 
     @Test
     void emptyQueueAcceptsOversizedMessage() {
-        OutgoingMessage large = message(1, 2 * MAX_BYTES);
+        InFlightMessage large = message(1, 2 * MAX_BYTES);
 
         assertThat(ledger.hasCapacityFor(large.bytes())).isTrue();
         ledger.add(large);
@@ -68,9 +68,9 @@ class PeerSendQueueTest {
         assertThat(ledger.accepts(message(5, 1_000))).isTrue();
     }
 
-    private static OutgoingMessage message(long sequence, int bytes) {
+    private static InFlightMessage message(long sequence, int bytes) {
         Frame.Data data = new Frame.Data(
                 SELF, PEER, false, sequence, 0, Frame.Kind.PLAIN, 0, 0, false, Buffer.buffer(new byte[bytes]));
-        return new OutgoingMessage(data, Set.of(PEER));
+        return new InFlightMessage(data, Set.of(PEER));
     }
 }

@@ -2,7 +2,7 @@
 package io.gossip.transport.internal.dns;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.internal.vertx.NodeContext;
+import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.vertx.core.Future;
 import java.net.UnknownHostException;
 import java.util.Comparator;
@@ -43,8 +43,8 @@ public interface HostResolver {
      * Returns the JDK's resolver, which honours {@code /etc/hosts} and the search list. It blocks, so it runs on a
      * worker thread.
      */
-    static HostResolver system(NodeContext context) {
-        SystemResolver resolver = new SystemResolver(System.getProperty(SystemResolver.HOSTS_FILE));
+    static HostResolver system(NodeEventLoopContext context) {
+        JdkHostResolver resolver = new JdkHostResolver(System.getProperty(JdkHostResolver.HOSTS_FILE));
         return host -> context.callBlocking(() -> resolver.resolve(host, System.nanoTime()));
     }
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Resolution of host names for seeds and advertised addresses. */
+/** Lookups of single host names. Seed discovery, which uses them, is in {@code io.gossip.transport.internal.seeds}. */
 @NullMarked
 package io.gossip.transport.internal.dns;
 

@@ -6,7 +6,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.peer.GreetingFrame;
 import io.gossip.transport.internal.peer.PeerPortConnection;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.timer.Timers;
+import io.gossip.transport.internal.timer.TimerScheduler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,9 +59,9 @@ final class CrashVerifier {
     }
 
     private final PeerPortConnection.Network network;
-    private final Timers timers;
+    private final TimerScheduler timers;
     private final LongSupplier nanoTime;
-    private final LivenessRing ring;
+    private final LivenessNeighbourRing ring;
     private final Consumer<GossipAddress> synSender;
     private final Predicate<NodeIdentity> isConnected;
     private final CrashListener listener;
@@ -73,9 +73,9 @@ final class CrashVerifier {
      */
     CrashVerifier(
             PeerPortConnection.Network network,
-            Timers timers,
+            TimerScheduler timers,
             LongSupplier nanoTime,
-            LivenessRing ring,
+            LivenessNeighbourRing ring,
             Consumer<GossipAddress> synSender,
             Predicate<NodeIdentity> isConnected,
             CrashListener listener) {

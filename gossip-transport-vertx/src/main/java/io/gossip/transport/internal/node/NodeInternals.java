@@ -4,10 +4,10 @@ package io.gossip.transport.internal.node;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupPart;
-import io.gossip.transport.internal.address.HostEnvironment;
-import io.gossip.transport.internal.peer.PeerChannel;
-import io.gossip.transport.internal.peer.PeerStreams;
-import io.gossip.transport.internal.vertx.CallbackDispatcher;
+import io.gossip.transport.internal.address.AddressSelectionContext;
+import io.gossip.transport.internal.peer.BestEffortPeerChannel;
+import io.gossip.transport.internal.peer.PeerStreamConnector;
+import io.gossip.transport.internal.vertx.CallbackThreadDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.invoke.MethodHandles;
@@ -32,7 +32,7 @@ public abstract class NodeInternals {
     public interface Provider {
         NodeInternals of(GossipNode node);
 
-        Future<GossipNode> startEmbedded(Vertx vertx, GossipNodeOptions options, HostEnvironment environment);
+        Future<GossipNode> startEmbedded(Vertx vertx, GossipNodeOptions options, AddressSelectionContext environment);
 
         long maxStateBytes(GossipNodeOptions options);
     }
@@ -55,7 +55,7 @@ public abstract class NodeInternals {
 
     /** Starts a node over UDP, without initial keys, in an environment that affects the choice of its address. */
     public static Future<GossipNode> startEmbedded(
-            Vertx vertx, GossipNodeOptions options, HostEnvironment environment) {
+            Vertx vertx, GossipNodeOptions options, AddressSelectionContext environment) {
         return initializedProvider().startEmbedded(vertx, options, environment);
     }
 
@@ -74,19 +74,19 @@ public abstract class NodeInternals {
     }
 
     /** Returns the source of promises and executors that keep the caller's code off a dedicated event loop. */
-    public abstract CallbackDispatcher callbacks();
+    public abstract CallbackThreadDispatcher callbacks();
 
     /**
      * Opens the message channel of the peer port, which is used on the node's context. Fails if the node has no peer
      * port or is closed.
      */
-    public abstract Future<PeerChannel> openChannel(PeerChannel.Receiver receiver);
+    public abstract Future<BestEffortPeerChannel> openChannel(BestEffortPeerChannel.Receiver receiver);
 
     /**
      * Starts to accept streams on the peer port. They are used on the node's context. The result is empty if the node
      * has no peer port.
      */
-    public abstract Future<Optional<PeerStreams>> openStreams(PeerStreams.Acceptor acceptor);
+    public abstract Future<Optional<PeerStreamConnector>> openStreams(PeerStreamConnector.Acceptor acceptor);
 
     /**
      * Starts another lookup of the seeds if one of their names has never resolved, without waiting for the refresh

@@ -33,9 +33,9 @@ public record GreetingFrame(int tag, NodeIdentity sender) {
         LIVENESS("life"),
         /** A request for the peer's identity, which also serves as a keep-alive. */
         IDENTIFY("who?"),
-        /** Messages follow in one direction, see {@link PeerChannel}. */
+        /** Messages follow in one direction, see {@link BestEffortPeerChannel}. */
         CHANNEL("mail"),
-        /** Messages follow in both directions, see {@link PeerStream}. */
+        /** Messages follow in both directions, see {@link ReliablePeerStream}. */
         STREAM("data"),
         /**
          * The last frame of a member that closes a liveness connection while it keeps running, or after a graceful

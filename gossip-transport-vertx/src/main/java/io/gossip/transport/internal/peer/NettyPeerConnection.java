@@ -2,7 +2,7 @@
 package io.gossip.transport.internal.peer;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.vertx.NettyContext;
+import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -35,7 +35,7 @@ final class NettyPeerConnection extends SimpleChannelInboundHandler<ByteBuf> imp
     /** Longer than any round trip. */
     private static final long KEEP_ALIVE_ECHO_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final NettyContext context;
+    private final NettyChannelContextBridge context;
     private final NodeIdentity self;
     private final @Nullable Function<PeerPortConnection, Listener> acceptor;
     private final Upgrade upgrade;
@@ -46,7 +46,7 @@ final class NettyPeerConnection extends SimpleChannelInboundHandler<ByteBuf> imp
     private long answeredKeepAliveNanos = System.nanoTime() - KEEP_ALIVE_ECHO_NANOS;
 
     private NettyPeerConnection(
-            NettyContext context,
+            NettyChannelContextBridge context,
             NodeIdentity self,
             @Nullable Function<PeerPortConnection, Listener> acceptor,
             Upgrade upgrade,
@@ -59,7 +59,8 @@ final class NettyPeerConnection extends SimpleChannelInboundHandler<ByteBuf> imp
     }
 
     /** Creates an outgoing connection. */
-    static NettyPeerConnection outgoing(NettyContext context, NodeIdentity self, Listener listener, Upgrade upgrade) {
+    static NettyPeerConnection outgoing(
+            NettyChannelContextBridge context, NodeIdentity self, Listener listener, Upgrade upgrade) {
         return new NettyPeerConnection(context, self, null, upgrade, listener);
     }
 
@@ -68,7 +69,10 @@ final class NettyPeerConnection extends SimpleChannelInboundHandler<ByteBuf> imp
      * {@code upgrade} takes it over if messages follow.
      */
     static NettyPeerConnection incoming(
-            NettyContext context, NodeIdentity self, Function<PeerPortConnection, Listener> acceptor, Upgrade upgrade) {
+            NettyChannelContextBridge context,
+            NodeIdentity self,
+            Function<PeerPortConnection, Listener> acceptor,
+            Upgrade upgrade) {
 
         return new NettyPeerConnection(context, self, acceptor, upgrade, null);
     }
@@ -116,7 +120,7 @@ final class NettyPeerConnection extends SimpleChannelInboundHandler<ByteBuf> imp
     }
 
     // The message is localized, so only the type can be used. The JDK also uses this type for the system's connect
-    // timeout, but the timeout of PeerPort expires first.
+    // timeout, but the timeout of PeerTcpEndpoint expires first.
     private static boolean isConnectionRefused(@Nullable Throwable failure) {
         return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
     }

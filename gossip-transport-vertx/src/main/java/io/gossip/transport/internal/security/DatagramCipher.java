@@ -29,7 +29,7 @@ final class DatagramCipher {
     private final byte[] purpose;
     private final Random128 self;
     private final Cipher scratchCipher = SessionCipher.newCipher();
-    private final Deque<PeerSession> cachedSessions = new ArrayDeque<>();
+    private final Deque<PeerEncryptionSession> cachedSessions = new ArrayDeque<>();
     private List<SharedSecret> secrets;
     private SessionCipher encryptor;
     private long counter;
@@ -84,7 +84,7 @@ final class DatagramCipher {
      * @param sender the session that the header names, or null if it is not verified. Nothing is cached for those,
      *     because a forged or replayed datagram can name any session
      */
-    byte @Nullable [] decrypt(EncryptionHeader header, byte[] encrypted, @Nullable PeerSession sender) {
+    byte @Nullable [] decrypt(EncryptionHeader header, byte[] encrypted, @Nullable PeerEncryptionSession sender) {
         SessionCipher kept = sender == null ? null : sender.cipher;
         if (kept != null && kept.secret() == header.secret()) {
             return decryptWith(
@@ -115,7 +115,7 @@ final class DatagramCipher {
         }
     }
 
-    private void cache(PeerSession sender, SessionCipher cipher) {
+    private void cache(PeerEncryptionSession sender, SessionCipher cipher) {
         if (sender.cipher == null) {
             cachedSessions.addLast(sender);
         }

@@ -27,13 +27,14 @@ public final class EncryptedTransport implements Transport {
     private static final long LOG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final Transport delegate;
-    private final DatagramEncryption encryption;
+    private final ReplayProtectedDatagramEncryption encryption;
     private final RateLimitedLog log;
-    private final Map<DatagramRejection, LongAdder> rejections = Stream.of(DatagramRejection.values())
+    private final Map<DatagramRejectionReason, LongAdder> rejections = Stream.of(DatagramRejectionReason.values())
             .collect(Collectors.toUnmodifiableMap(reason -> reason, reason -> new LongAdder()));
     private PlainDatagrams plain;
 
-    public EncryptedTransport(Transport delegate, DatagramEncryption encryption, PlainDatagrams plain, Logger logger) {
+    public EncryptedTransport(
+            Transport delegate, ReplayProtectedDatagramEncryption encryption, PlainDatagrams plain, Logger logger) {
         this.delegate = delegate;
         this.encryption = encryption;
         this.plain = plain;
@@ -64,25 +65,26 @@ public final class EncryptedTransport implements Transport {
 
     @Override
     public int payloadBytes(int datagramBytes) {
-        return delegate.payloadBytes(datagramBytes) - DatagramEncryption.BYTES;
+        return delegate.payloadBytes(datagramBytes) - ReplayProtectedDatagramEncryption.BYTES;
     }
 
-    private void reject(DatagramRejection reason, Datagram datagram) {
+    private void reject(DatagramRejectionReason reason, Datagram datagram) {
         Objects.requireNonNull(rejections.get(reason)).increment();
         // Networks duplicate datagrams, so a replay does not deserve a warning.
         log.log(
-                reason == DatagramRejection.REPLAYED ? Level.DEBUG : Level.WARNING,
+                reason == DatagramRejectionReason.REPLAYED ? Level.DEBUG : Level.WARNING,
                 reason,
                 () -> text(reason, datagram));
     }
 
-    private static String text(DatagramRejection reason, Datagram datagram) {
+    private static String text(DatagramRejectionReason reason, Datagram datagram) {
         return "rejected a datagram of " + datagram.bytes().length + " bytes from " + datagram.source() + ": "
                 + switch (reason) {
                     case PLAIN ->
                         "it is not encrypted; give the sender the secret file, or set plain=accept during a rollout";
                     case UNKNOWN_SECRET ->
-                        "it is encrypted with the secret " + DatagramEncryption.secretOf(datagram.bytes())
+                        "it is encrypted with the secret "
+                                + ReplayProtectedDatagramEncryption.secretOf(datagram.bytes())
                                 + ", which this member does not have; compare the secret files";
                     case NOT_OPENED ->
                         "authentication failed; it is corrupt or forged, or from another cluster with the same secret";
@@ -109,17 +111,17 @@ public final class EncryptedTransport implements Transport {
         }
 
         private void received(Datagram datagram) {
-            if (DatagramEncryption.isEncrypted(datagram.bytes())) {
+            if (ReplayProtectedDatagramEncryption.isEncrypted(datagram.bytes())) {
                 encryption.decrypt(datagram.bytes(), datagram.source(), new DecryptionResult(datagram));
             } else if (plain == PlainDatagrams.REFUSE) {
-                reject(DatagramRejection.PLAIN, datagram);
+                reject(DatagramRejectionReason.PLAIN, datagram);
             } else {
                 receiver.handle(datagram);
             }
         }
 
         /** Receives the result of decrypting one datagram. */
-        private final class DecryptionResult implements DatagramEncryption.Sink {
+        private final class DecryptionResult implements ReplayProtectedDatagramEncryption.Sink {
             private final Datagram datagram;
 
             DecryptionResult(Datagram datagram) {
@@ -138,7 +140,7 @@ public final class EncryptedTransport implements Transport {
             }
 
             @Override
-            public void rejected(DatagramRejection reason) {
+            public void rejected(DatagramRejectionReason reason) {
                 reject(reason, datagram);
             }
         }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
-import io.gossip.config.internal.file.CredentialChange;
+import io.gossip.config.internal.file.CredentialFileDamageCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ public record SecretFile(List<SharedSecret> secrets, boolean endsWithNewline, Op
      *     file and never quotes its content
      */
     public static SecretFile read(Path file) throws IOException {
-        PrivateFile content = PrivateFile.read(file, "the secrets");
+        PermissionCheckedFile content = PermissionCheckedFile.read(file, "the secrets");
         String text = content.text();
         List<SharedSecret> secrets =
                 secrets(file, text.lines().map(String::strip).toList());
@@ -62,7 +62,7 @@ public record SecretFile(List<SharedSecret> secrets, boolean endsWithNewline, Op
                 .filter(secret -> !(content.endsWithNewline && mayBeJoined(secret)))
                 .map(SharedSecret::text)
                 .toList();
-        CredentialChange change = new CredentialChange(
+        CredentialFileDamageCheck change = new CredentialFileDamageCheck(
                 before, content.secrets.stream().map(SharedSecret::text).toList(), SharedSecret.MIN_LENGTH);
         if (change.joinsTwoLines()) {
             throw new IllegalArgumentException("two secrets in " + file

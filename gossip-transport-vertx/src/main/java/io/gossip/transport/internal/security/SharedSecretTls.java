@@ -38,7 +38,7 @@ public final class SharedSecretTls implements ConnectionSecurity {
      */
     private static final Executor HANDSHAKES = handshakes();
 
-    private final Set<TlsGate> gates = ConcurrentHashMap.newKeySet();
+    private final Set<TlsAuthorizationGate> gates = ConcurrentHashMap.newKeySet();
     private final RateLimitedLog log;
     private volatile TlsCredentials credentials;
     private volatile boolean acceptsPlaintext;
@@ -73,7 +73,7 @@ public final class SharedSecretTls implements ConnectionSecurity {
     }
 
     private void guard(Channel channel, boolean isOutgoing) {
-        TlsGate gate = new TlsGate(this, channel, isOutgoing);
+        TlsAuthorizationGate gate = new TlsAuthorizationGate(this, channel, isOutgoing);
         gates.add(gate);
         channel.closeFuture().addListener(closed -> gates.remove(gate));
         channel.pipeline().addFirst(gate);
@@ -86,7 +86,7 @@ public final class SharedSecretTls implements ConnectionSecurity {
     public void setPlaintextPolicy(boolean accepts, boolean sends) {
         sendsPlaintext = sends;
         acceptsPlaintext = accepts;
-        gates.forEach(TlsGate::recheckPlaintext);
+        gates.forEach(TlsAuthorizationGate::recheckPlaintext);
     }
 
     /** {@return the credentials for new connections} */

@@ -32,20 +32,20 @@ public final class TlsCredentials {
 
     private final String clusterId;
     private final KeyPair keys;
-    private final List<CertificateAuthority> authorities;
+    private final List<SecretDerivedCertificateAuthority> authorities;
     private final X509Certificate certificate;
     private final SSLContext context;
 
     /** Creates credentials with a new key. There must be at least one secret. */
     public TlsCredentials(String clusterId, List<SharedSecret> secrets) {
-        this(clusterId, secrets, CertificateAuthority.keyPair(new SecureRandom()));
+        this(clusterId, secrets, SecretDerivedCertificateAuthority.keyPair(new SecureRandom()));
     }
 
     private TlsCredentials(String clusterId, List<SharedSecret> secrets, KeyPair keys) {
         this.clusterId = clusterId;
         this.keys = keys;
         this.authorities = secrets.stream()
-                .map(secret -> new CertificateAuthority(secret, clusterId))
+                .map(secret -> new SecretDerivedCertificateAuthority(secret, clusterId))
                 .toList();
         this.certificate = authorities.get(0).issue(keys.getPublic());
         try {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
+import io.gossip.config.internal.text.CredentialRedactor;
 import io.gossip.config.internal.text.ErrorText;
-import io.gossip.config.internal.text.Redaction;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;
@@ -83,7 +83,7 @@ public record TlsKeyPair(Buffer certificate, Buffer key) {
             return Buffer.buffer(Files.readAllBytes(Path.of(path)));
         } catch (IOException unreadable) {
             // The cause is omitted, because its message repeats the file name, which may be the key itself.
-            throw new IllegalStateException(Redaction.ofFile(
+            throw new IllegalStateException(CredentialRedactor.ofFile(
                     Path.of(path),
                     "cannot read the TLS " + what + " file " + path + ": " + ErrorText.ofFile(unreadable)));
         }

@@ -6,17 +6,17 @@
  * from a secret and the cluster id with HKDF-SHA-256. Anyone who has a secret is a full member: the scheme
  * authenticates membership, not individual nodes. The protocol is this project's own, and has had no outside review.
  *
- * <p><b>Datagrams.</b> {@code EncryptedTransport} wraps the UDP transport in {@code DatagramEncryption}. Each run of a
+ * <p><b>Datagrams.</b> {@code EncryptedTransport} wraps the UDP transport in {@code ReplayProtectedDatagramEncryption}. Each run of a
  * member is a <em>session</em> with a random 128-bit id and its own AES-256-GCM key, so a counter serves as the nonce
  * ({@code DatagramCipher}, {@code EncryptionHeader}). A receiver verifies a new session with a stateless challenge
- * ({@code PeerSessions}), and then rejects replays with a {@code ReplayWindow}. All tables that a sender can fill are
+ * ({@code PeerEncryptionSessionTable}), and then rejects replays with a {@code ReplayWindow}. All tables that a sender can fill are
  * bounded. There is no forward secrecy: a leaked secret decrypts recorded datagrams.
  *
  * <p><b>TCP.</b> {@code SharedSecretTls} gives every connection mutual TLS 1.3. Each secret defines an Ed25519
- * {@code CertificateAuthority}, with which a member certifies its own key ({@code TlsCredentials}). A {@code TlsGate}
+ * {@code SecretDerivedCertificateAuthority}, with which a member certifies its own key ({@code TlsCredentials}). A {@code TlsAuthorizationGate}
  * in each pipeline passes data only while the peer is authorized.
  *
- * <p><b>Key rotation.</b> {@code KeyRotationWatcher} polls the secret file, and {@code KeyringManager} applies a change
+ * <p><b>Key rotation.</b> {@code SecretFileWatcher} polls the secret file, and {@code SharedSecretManager} applies a change
  * to both layers. The first secret encrypts and all decrypt, so a secret is added everywhere, then moved first, and
  * only then is the old one removed.
  *

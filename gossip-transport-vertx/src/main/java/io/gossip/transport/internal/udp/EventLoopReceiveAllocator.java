@@ -9,7 +9,7 @@ import io.netty.util.UncheckedBooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Makes a channel receive into the {@link EventLoopBuffers}, and decides when it yields the event loop to other
+ * Makes a channel receive into the {@link SharedEventLoopUdpBuffers}, and decides when it yields the event loop to other
  * channels.
  *
  * <p>A seed node that a hundred members contact at once must drain its queue. Otherwise they retry, and it responds to
@@ -60,12 +60,12 @@ public final class EventLoopReceiveAllocator extends DefaultMaxMessagesRecvByteB
 
             @Override
             public int guess() {
-                return EventLoopBuffers.MAX_DATAGRAM_BYTES;
+                return SharedEventLoopUdpBuffers.MAX_DATAGRAM_BYTES;
             }
 
             @Override
             public ByteBuf allocate(ByteBufAllocator allocator) {
-                return EventLoopBuffers.toReceive(allocator);
+                return SharedEventLoopUdpBuffers.toReceive(allocator);
             }
         };
     }

@@ -9,7 +9,7 @@ import io.gossip.core.state.KeyChange;
 import io.gossip.transport.internal.peer.GreetingFrame;
 import io.gossip.transport.internal.peer.PeerPortConnection;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.timer.Timers;
+import io.gossip.transport.internal.timer.TimerScheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** A liveness monitor with fake connections, virtual time and a recording node. */
-final class LivenessFixture implements PeerPortConnection.Network, Timers, LivenessMonitor.Node {
+final class LivenessFixture implements PeerPortConnection.Network, TimerScheduler, TcpConnectionCrashDetector.Node {
     /** One connection attempt. */
     record Attempt(
             GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnection.Listener listener, End end) {}
@@ -58,8 +58,8 @@ final class LivenessFixture implements PeerPortConnection.Network, Timers, Liven
     int openProbes;
     private long lastTimer;
     private long nowMillis;
-    final LivenessMonitor monitor =
-            new LivenessMonitor(self, this, this, () -> TimeUnit.MILLISECONDS.toNanos(nowMillis), new Random(5), this);
+    final TcpConnectionCrashDetector monitor = new TcpConnectionCrashDetector(
+            self, this, this, () -> TimeUnit.MILLISECONDS.toNanos(nowMillis), new Random(5), this);
 
     /** Returns a member whose address is derived from its node id. */
     static NodeIdentity member(String nodeId, long generation) {

@@ -133,7 +133,7 @@ class SecretFileTest {
     @ParameterizedTest
     @CsvSource({"rwxrwxrwx, true, true", "rwxrwxrwx, false, false", "r--r--rw-, false, true", "rw-rw-r--, true, false"})
     void theModeOfAReadOnlyMountDoesNotCount(String mode, boolean isWritable, boolean isRejected) {
-        assertThat(PrivateFile.isWorldWritable(PosixFilePermissions.fromString(mode), isWritable))
+        assertThat(PermissionCheckedFile.isWorldWritable(PosixFilePermissions.fromString(mode), isWritable))
                 .isEqualTo(isRejected);
     }
 

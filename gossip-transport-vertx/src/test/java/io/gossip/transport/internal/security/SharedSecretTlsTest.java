@@ -88,16 +88,16 @@ class SharedSecretTlsTest {
 
     @Test
     void deliversLargeWriteMadeBeforeTheHandshakeCompletes() throws InterruptedException {
-        String much = "x".repeat(100 * HandshakeReadLimit.MAX_BYTES);
+        String much = "x".repeat(100 * TlsHandshakeReadLimiter.MAX_BYTES);
         assertThat(call(member(CLUSTER, OLD), serve(server)).echo(much)).hasSameSizeAs(much);
     }
 
     @Test
     void readingPausesWhileTooMuchWaitsForAHandshake() {
         EmbeddedChannel channel = new EmbeddedChannel();
-        HandshakeReadLimit limit = new HandshakeReadLimit(channel);
+        TlsHandshakeReadLimiter limit = new TlsHandshakeReadLimiter(channel);
         channel.pipeline().addFirst(limit);
-        channel.writeInbound(Unpooled.wrappedBuffer(new byte[HandshakeReadLimit.MAX_BYTES + 1]));
+        channel.writeInbound(Unpooled.wrappedBuffer(new byte[TlsHandshakeReadLimiter.MAX_BYTES + 1]));
         assertThat(channel.config().isAutoRead()).isFalse();
         limit.lift();
         assertThat(channel.config().isAutoRead()).isTrue();
@@ -192,7 +192,7 @@ class SharedSecretTlsTest {
     /** Every JDK must derive the same authority. The values were computed with OpenSSL. */
     @Test
     void certificatesAreAsDocumented() throws Exception {
-        CertificateAuthority authority = new CertificateAuthority(
+        SecretDerivedCertificateAuthority authority = new SecretDerivedCertificateAuthority(
                 SharedSecret.of("000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f"), "cluster-a");
         PublicKey key = KeyFactory.getInstance("Ed25519")
                 .generatePublic(

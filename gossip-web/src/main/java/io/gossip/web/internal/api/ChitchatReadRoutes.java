@@ -6,18 +6,18 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.ServiceInfo;
-import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.web.internal.cluster.CachedQuery;
-import io.gossip.web.internal.cluster.ConditionalReads;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.web.internal.cluster.CachedNodeQuery;
+import io.gossip.web.internal.cluster.ConditionalReadHandler;
 import io.gossip.web.internal.cluster.HeartbeatSnapshot;
 import io.gossip.web.internal.cluster.SnapshotTracker;
 import io.gossip.web.internal.dashboard.DashboardPage;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.CoalescingRenderer;
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.rendering.FragmentCache;
-import io.gossip.web.internal.rendering.JsonDocument;
 import io.gossip.web.internal.rendering.JsonEncoder;
+import io.gossip.web.internal.rendering.MemberFragmentCache;
+import io.gossip.web.internal.rendering.RenderedJsonDocument;
 import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
@@ -33,16 +33,20 @@ import java.util.List;
  */
 public final class ChitchatReadRoutes {
     private final SnapshotTracker cluster;
-    private final ConditionalReads reads;
-    private final CachedQuery<HeartbeatSnapshot> heartbeats;
-    private final ClusterStateRenderer stateRenderer = new ClusterStateRenderer();
-    private final FragmentCache<byte[]> fragments = new FragmentCache<>(member -> JsonEncoder.bytes(json(member)));
-    private final CoalescingRenderer<ClusterStateRenderer.Source, ClusterStateRenderer.Documents> states;
-    private final CoalescingRenderer<ClusterPicture, JsonDocument> liveMembers;
-    private final CoalescingRenderer<ClusterPicture, JsonDocument> allMembers;
+    private final ConditionalReadHandler reads;
+    private final CachedNodeQuery<HeartbeatSnapshot> heartbeats;
+    private final ChitchatStateRenderer stateRenderer = new ChitchatStateRenderer();
+    private final MemberFragmentCache<byte[]> fragments =
+            new MemberFragmentCache<>(member -> JsonEncoder.bytes(json(member)));
+    private final CoalescingRenderer<ChitchatStateRenderer.Source, ChitchatStateRenderer.Documents> states;
+    private final CoalescingRenderer<ClusterPicture, RenderedJsonDocument> liveMembers;
+    private final CoalescingRenderer<ClusterPicture, RenderedJsonDocument> allMembers;
 
     public ChitchatReadRoutes(
-            Vertx vertx, SnapshotTracker cluster, ConditionalReads reads, CachedQuery<HeartbeatSnapshot> heartbeats) {
+            Vertx vertx,
+            SnapshotTracker cluster,
+            ConditionalReadHandler reads,
+            CachedNodeQuery<HeartbeatSnapshot> heartbeats) {
         this.cluster = cluster;
         this.reads = reads;
         this.heartbeats = heartbeats;
@@ -69,15 +73,15 @@ public final class ChitchatReadRoutes {
         boolean shortIds = parameters.oneOf("ids", List.of("full", "short")).equals("short");
         reads.respondWithSettings(context, parameters.waitMillis(), picture -> {
             List<GossipAddress> seedNodes = cluster.seedAddresses();
-            return new ConditionalReads.Selected(
-                    ClusterStateRenderer.tag(picture, seedNodes, shortIds),
+            return new ConditionalReadHandler.Selected(
+                    ChitchatStateRenderer.tag(picture, seedNodes, shortIds),
                     () -> heartbeats
                             .get()
-                            .compose(fresh -> states.of(new ClusterStateRenderer.Source(picture, seedNodes, fresh)))
+                            .compose(fresh -> states.of(new ChitchatStateRenderer.Source(picture, seedNodes, fresh)))
                             .map(
                                     shortIds
-                                            ? ClusterStateRenderer.Documents::shortIds
-                                            : ClusterStateRenderer.Documents::fullIds));
+                                            ? ChitchatStateRenderer.Documents::shortIds
+                                            : ChitchatStateRenderer.Documents::fullIds));
         });
     }
 
@@ -87,7 +91,7 @@ public final class ChitchatReadRoutes {
         reads.respond(
                 context,
                 parameters.waitMillis(),
-                picture -> new ConditionalReads.Selected(
+                picture -> new ConditionalReadHandler.Selected(
                         tag(picture, all), () -> (all ? allMembers : liveMembers).of(picture)));
     }
 
@@ -95,20 +99,20 @@ public final class ChitchatReadRoutes {
         return EntityTag.of(picture, all ? "members-all" : "members");
     }
 
-    private JsonDocument document(ClusterPicture picture, boolean all) {
+    private RenderedJsonDocument document(ClusterPicture picture, boolean all) {
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append("{\"members\":");
         target.appendArray(
                 fragments.of(picture), i -> all || picture.members().get(i).isLive());
         target.append("}");
-        return new JsonDocument(tag(picture, all), target.finish());
+        return new RenderedJsonDocument(tag(picture, all), target.finish());
     }
 
     private static JsonObject json(MemberPicture member) {
         NodeIdentity identity = member.identity();
         return new JsonObject()
                 .put("node_id", identity.nodeId())
-                .put("generation_id", JsonFields.unsigned(identity.generation()))
+                .put("generation_id", JsonFieldCodec.unsigned(identity.generation()))
                 .put("gossip_addr", identity.gossipAddress().toString())
                 .put("alive", member.isLive())
                 .put("service", member.service().map(ServiceInfo::toJson).orElse(null));

@@ -2,11 +2,11 @@
 package io.gossip.web.internal.api;
 
 import io.gossip.eventbus.WriteReply;
-import io.gossip.web.internal.cluster.ConditionalWrites;
-import io.gossip.web.internal.rendering.JsonResponse;
+import io.gossip.web.internal.cluster.WritePreconditionHandler;
+import io.gossip.web.internal.rendering.UncachedJsonResponder;
+import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
-import io.gossip.web.internal.routing.ProblemException;
-import io.gossip.web.internal.routing.RequestBody;
+import io.gossip.web.internal.routing.RequestBodyParser;
 import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
@@ -17,10 +17,10 @@ import java.util.Optional;
 
 /** Serves the chitchat-compatible writes {@code /set_kv} and {@code /update_service}, which change this member only. */
 public final class ChitchatWriteRoutes {
-    private final ConditionalWrites writes;
+    private final WritePreconditionHandler writes;
     private final boolean setKeyByGet;
 
-    public ChitchatWriteRoutes(ConditionalWrites writes, boolean setKeyByGet) {
+    public ChitchatWriteRoutes(WritePreconditionHandler writes, boolean setKeyByGet) {
         this.writes = writes;
         this.setKeyByGet = setKeyByGet;
     }
@@ -44,28 +44,30 @@ public final class ChitchatWriteRoutes {
     private void setKeyFromForm(RoutingContext context) {
         setKey(
                 context,
-                RequestParameters.ignoringUnknown(context, "key", "value").add(RequestBody.form(context)));
+                RequestParameters.ignoringUnknown(context, "key", "value").add(RequestBodyParser.form(context)));
     }
 
     private void setKey(RoutingContext context, RequestParameters parameters) {
         String key = parameters
                 .get("key")
                 .filter(given -> !given.isEmpty())
-                .orElseThrow(() -> new ProblemException(400, "parameter 'key' is missing or empty"));
+                .orElseThrow(() -> new HttpProblemException(400, "parameter 'key' is missing or empty"));
         String value = parameters
                 .get("value")
-                .orElseThrow(() -> new ProblemException(400, "parameter 'value' is missing; it may be empty"));
+                .orElseThrow(() -> new HttpProblemException(400, "parameter 'value' is missing; it may be empty"));
         writes.on(context)
                 .set(key, value)
                 .map(reply -> writes.addEntityTag(context, reply))
-                .onComplete(reply -> JsonResponse.send(context, new JsonObject().put("status", true)), context::fail);
+                .onComplete(
+                        reply -> UncachedJsonResponder.send(context, new JsonObject().put("status", true)),
+                        context::fail);
     }
 
     private void updateService(RoutingContext context) {
         offer(context)
                 .map(reply -> writes.addEntityTag(context, reply))
                 .onComplete(
-                        reply -> JsonResponse.send(context, status(true, "Service updated successfully")),
+                        reply -> UncachedJsonResponder.send(context, status(true, "Service updated successfully")),
                         failure -> reject(context, failure));
     }
 
@@ -75,7 +77,7 @@ public final class ChitchatWriteRoutes {
             String type = parameters.get("service_type").orElse(""); // the node's error lists the allowed types
             String host = parameters.get("host").orElse(null);
             return writes.on(context).setService(type, shard(parameters.get("shard")), host);
-        } catch (ProblemException malformed) {
+        } catch (HttpProblemException malformed) {
             return Future.failedFuture(malformed);
         }
     }
@@ -84,15 +86,15 @@ public final class ChitchatWriteRoutes {
         try {
             return text.isEmpty() ? 0 : Long.parseLong(text.get());
         } catch (NumberFormatException notANumber) {
-            throw new ProblemException(400, "Invalid shard '" + text.get() + "', allowed: 0 and above");
+            throw new HttpProblemException(400, "Invalid shard '" + text.get() + "', allowed: 0 and above");
         }
     }
 
     private static void reject(RoutingContext context, Throwable failure) {
-        ProblemException problem = ProblemException.of(failure, 500);
+        HttpProblemException problem = HttpProblemException.of(failure, 500);
         if (problem.status() == 400) {
             context.response().setStatusCode(400);
-            JsonResponse.send(context, status(false, problem.detail()));
+            UncachedJsonResponder.send(context, status(false, problem.detail()));
         } else {
             context.fail(failure);
         }

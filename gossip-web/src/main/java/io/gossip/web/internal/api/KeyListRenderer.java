@@ -4,12 +4,12 @@ package io.gossip.web.internal.api;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.StatusName;
-import io.gossip.eventbus.internal.json.JsonFields;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.rendering.ChunkedBody;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.rendering.JsonDocument;
 import io.gossip.web.internal.rendering.JsonEncoder;
+import io.gossip.web.internal.rendering.RenderedJsonDocument;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> calls must be sequential.
  */
-final class KeyListRenderer implements Function<KeyListRenderer.Source, JsonDocument> {
+final class KeyListRenderer implements Function<KeyListRenderer.Source, RenderedJsonDocument> {
     static final String REPRESENTATION = "keys";
 
     private final KeyQuery query;
@@ -33,8 +33,8 @@ final class KeyListRenderer implements Function<KeyListRenderer.Source, JsonDocu
     record Source(EntityTag tag, MemberPicture member) {}
 
     @Override
-    public JsonDocument apply(Source source) {
-        return new JsonDocument(source.tag(), body(source.member()));
+    public RenderedJsonDocument apply(Source source) {
+        return new RenderedJsonDocument(source.tag(), body(source.member()));
     }
 
     @SuppressWarnings("ReferenceEquality") // a member's snapshot is the same object until it changes
@@ -54,7 +54,7 @@ final class KeyListRenderer implements Function<KeyListRenderer.Source, JsonDocu
         JsonEncoder.write(target, json -> {
             json.writeStartObject();
             json.writeFieldName("node");
-            json.writeRawValue(JsonFields.identity(member.identity()).encode());
+            json.writeRawValue(JsonFieldCodec.identity(member.identity()).encode());
             json.writeArrayFieldStart("keys");
             for (KeyMutation entry : found.entries()) {
                 JsonEncoder.entry(json, entry.key(), entry.value(), entry.version(), StatusName.of(entry.status()));

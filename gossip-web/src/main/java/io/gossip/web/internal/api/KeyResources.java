@@ -7,17 +7,17 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.WriteReply;
-import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.eventbus.internal.snapshot.KeyTable;
-import io.gossip.web.internal.cluster.ConditionalReads;
-import io.gossip.web.internal.cluster.ConditionalWrites;
-import io.gossip.web.internal.rendering.DocumentCache;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.eventbus.internal.snapshot.ImmutableSortedKeyTable;
+import io.gossip.web.internal.cluster.ConditionalReadHandler;
+import io.gossip.web.internal.cluster.WritePreconditionHandler;
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.rendering.JsonDocument;
-import io.gossip.web.internal.rendering.JsonResponse;
+import io.gossip.web.internal.rendering.QueryDocumentCache;
+import io.gossip.web.internal.rendering.RenderedJsonDocument;
+import io.gossip.web.internal.rendering.UncachedJsonResponder;
+import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
-import io.gossip.web.internal.routing.ProblemException;
-import io.gossip.web.internal.routing.RequestBody;
+import io.gossip.web.internal.routing.RequestBodyParser;
 import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
@@ -37,14 +37,14 @@ import java.util.Optional;
 public final class KeyResources {
     private static final int MAX_LIMIT = 10_000;
 
-    private final ConditionalReads reads;
-    private final ConditionalWrites writes;
-    private final DocumentCache<MemberQuery, KeyListRenderer.Source> lists;
+    private final ConditionalReadHandler reads;
+    private final WritePreconditionHandler writes;
+    private final QueryDocumentCache<MemberQuery, KeyListRenderer.Source> lists;
 
-    public KeyResources(Vertx vertx, ConditionalReads reads, ConditionalWrites writes) {
+    public KeyResources(Vertx vertx, ConditionalReadHandler reads, WritePreconditionHandler writes) {
         this.reads = reads;
         this.writes = writes;
-        lists = new DocumentCache<>(
+        lists = new QueryDocumentCache<>(
                 vertx, KeyListRenderer.Source::tag, memberQuery -> new KeyListRenderer(memberQuery.query()));
     }
 
@@ -68,7 +68,7 @@ public final class KeyResources {
     private static String key(RequestParameters parameters) {
         String key = parameters.required("key");
         if (key.isEmpty()) {
-            throw new ProblemException(400, "the key must not be empty");
+            throw new HttpProblemException(400, "the key must not be empty");
         }
         return key;
     }
@@ -91,7 +91,7 @@ public final class KeyResources {
             MemberPicture member = member(picture, nodeId);
             MemberQuery memberQuery = new MemberQuery(member.identity().nodeId(), query);
             EntityTag tag = EntityTag.of(picture, KeyListRenderer.REPRESENTATION);
-            return new ConditionalReads.Selected(
+            return new ConditionalReadHandler.Selected(
                     tag, () -> lists.of(memberQuery, new KeyListRenderer.Source(tag, member)));
         });
     }
@@ -105,14 +105,14 @@ public final class KeyResources {
         reads.respond(context, parameters.waitMillis(), picture -> entry(picture, parameters.get("node_id"), key));
     }
 
-    private static ConditionalReads.Selected entry(ClusterPicture picture, Optional<String> nodeId, String key) {
+    private static ConditionalReadHandler.Selected entry(ClusterPicture picture, Optional<String> nodeId, String key) {
         MemberPicture member = member(picture, nodeId);
         KeyMutation entry = member.entry(key)
-                .filter(found -> KeyTable.isVisible(found, true))
-                .orElseThrow(() -> new ProblemException(404, missingKeyDetail(picture, member)));
+                .filter(found -> ImmutableSortedKeyTable.isVisible(found, true))
+                .orElseThrow(() -> new HttpProblemException(404, missingKeyDetail(picture, member)));
         EntityTag tag = EntityTag.ofEntry(member.identity().generation(), entry.version());
-        return new ConditionalReads.Selected(
-                tag, () -> Future.succeededFuture(JsonDocument.of(tag, JsonFields.entry(entry))));
+        return new ConditionalReadHandler.Selected(
+                tag, () -> Future.succeededFuture(RenderedJsonDocument.of(tag, JsonFieldCodec.entry(entry))));
     }
 
     private static String missingKeyDetail(ClusterPicture picture, MemberPicture member) {
@@ -126,7 +126,7 @@ public final class KeyResources {
         return nodeId.isPresent()
                 ? MemberResources.find(picture, nodeId.get())
                 : picture.member(picture.self())
-                        .orElseThrow(() -> new ProblemException(404, "this member is not listed"));
+                        .orElseThrow(() -> new HttpProblemException(404, "this member is not listed"));
     }
 
     private void put(RoutingContext context) {
@@ -135,7 +135,7 @@ public final class KeyResources {
         boolean ttl = parameters.flag("ttl");
         long wait = parameters.waitMillis();
         GossipService service = writes.on(context);
-        String value = RequestBody.value(context);
+        String value = RequestBodyParser.value(context);
         respond(
                 context,
                 wait,
@@ -165,8 +165,8 @@ public final class KeyResources {
         write.compose(reply -> waitMillis == 0
                         ? Future.succeededFuture(respond(context, reply))
                         : writes.awaitAcknowledgements(reply, Duration.ofMillis(waitMillis))
-                                .map(missing -> respond(context, reply).mergeIn(JsonFields.unconfirmed(missing))))
-                .onComplete(body -> JsonResponse.send(context, body), context::fail);
+                                .map(missing -> respond(context, reply).mergeIn(JsonFieldCodec.unconfirmed(missing))))
+                .onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
     }
 
     private static JsonObject respond(RoutingContext context, WriteReply reply) {

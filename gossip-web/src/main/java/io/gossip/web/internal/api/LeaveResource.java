@@ -3,10 +3,10 @@ package io.gossip.web.internal.api;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.GossipService;
-import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.web.internal.rendering.JsonResponse;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.web.internal.rendering.UncachedJsonResponder;
+import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
-import io.gossip.web.internal.routing.ProblemException;
 import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
@@ -48,7 +48,7 @@ public final class LeaveResource {
     // Requiring the node id keeps a wrong address, or a tool that tries every route, from stopping a process.
     private Future<NodeIdentity> leave(NodeIdentity self, String requestedNodeId) {
         if (!self.nodeId().equals(requestedNodeId)) {
-            throw new ProblemException(
+            throw new HttpProblemException(
                     409,
                     "this member is " + self.nodeId()
                             + ", which does not match 'node_id'; send the request to the member"
@@ -61,6 +61,6 @@ public final class LeaveResource {
         if (context.response().closed()) {
             return; // the member has left, but the client has disconnected
         }
-        JsonResponse.send(context, new JsonObject().put("left", JsonFields.identity(self)));
+        UncachedJsonResponder.send(context, new JsonObject().put("left", JsonFieldCodec.identity(self)));
     }
 }

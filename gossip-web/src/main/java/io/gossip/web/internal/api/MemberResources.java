@@ -5,15 +5,15 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
-import io.gossip.eventbus.internal.json.JsonFields;
-import io.gossip.web.internal.cluster.ConditionalReads;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.web.internal.cluster.ConditionalReadHandler;
 import io.gossip.web.internal.cluster.SnapshotTracker;
 import io.gossip.web.internal.rendering.CoalescingRenderer;
-import io.gossip.web.internal.rendering.DocumentCache;
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.rendering.JsonDocument;
+import io.gossip.web.internal.rendering.QueryDocumentCache;
+import io.gossip.web.internal.rendering.RenderedJsonDocument;
+import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
-import io.gossip.web.internal.routing.ProblemException;
 import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
@@ -39,10 +39,10 @@ public final class MemberResources {
     private static final List<String> STATES = List.of("all", "live", "dead", "left");
 
     private final SnapshotTracker cluster;
-    private final ConditionalReads reads;
+    private final ConditionalReadHandler reads;
     private final MemberSummaryRenderer summaries = new MemberSummaryRenderer();
-    private final CoalescingRenderer<Source, JsonDocument> clusterSummary;
-    private final DocumentCache<MemberSummaryRenderer.Filter, ClusterPicture> lists;
+    private final CoalescingRenderer<Source, RenderedJsonDocument> clusterSummary;
+    private final QueryDocumentCache<MemberSummaryRenderer.Filter, ClusterPicture> lists;
 
     /** The input from which {@code /api/v1/cluster} is rendered. */
     private record Source(ClusterPicture picture, ProtocolVersion protocolVersion) {
@@ -51,21 +51,21 @@ public final class MemberResources {
                     picture,
                     protocolVersion == ProtocolVersion.V0
                             ? "cluster"
-                            : "cluster-" + JsonFields.enumName(protocolVersion));
+                            : "cluster-" + JsonFieldCodec.enumName(protocolVersion));
         }
     }
 
-    public MemberResources(Vertx vertx, SnapshotTracker cluster, ConditionalReads reads) {
+    public MemberResources(Vertx vertx, SnapshotTracker cluster, ConditionalReadHandler reads) {
         this.cluster = cluster;
         this.reads = reads;
         clusterSummary = new CoalescingRenderer<>(vertx, MemberResources::summary);
-        lists = new DocumentCache<>(
+        lists = new QueryDocumentCache<>(
                 vertx,
                 picture -> EntityTag.of(picture, MemberSummaryRenderer.LIST),
                 filter -> picture -> summaries.list(filter, picture));
     }
 
-    public void addTo(ResourceRouter resources, MemberRemoval removal) {
+    public void addTo(ResourceRouter resources, MemberRemovalResource removal) {
         resources.add(HttpResource.json("/api/v1/cluster").read(this::cluster));
         resources.add(
                 HttpResource.json("/api/v1/members").read(this::members).write(HttpMethod.DELETE, removal::remove));
@@ -82,18 +82,18 @@ public final class MemberResources {
     /** Returns the member with a node id. Among several generations, it prefers the live one and then the highest. */
     static MemberPicture find(ClusterPicture picture, String nodeId) {
         return picture.member(nodeId)
-                .orElseThrow(() -> new ProblemException(404, "no member has this node id; see /api/v1/members"));
+                .orElseThrow(() -> new HttpProblemException(404, "no member has this node id; see /api/v1/members"));
     }
 
     private void cluster(RoutingContext context) {
         RequestParameters parameters = RequestParameters.of(context, RequestParameters.WAIT);
         reads.respondWithSettings(context, parameters.waitMillis(), picture -> {
             Source source = new Source(picture, cluster.protocolVersion());
-            return new ConditionalReads.Selected(source.tag(), () -> clusterSummary.of(source));
+            return new ConditionalReadHandler.Selected(source.tag(), () -> clusterSummary.of(source));
         });
     }
 
-    private static JsonDocument summary(Source source) {
+    private static RenderedJsonDocument summary(Source source) {
         ClusterPicture picture = source.picture();
         Map<MemberState, Integer> counts = new EnumMap<>(MemberState.class);
         long keys = 0;
@@ -103,21 +103,21 @@ public final class MemberResources {
         }
         JsonObject members = new JsonObject();
         for (MemberState state : MemberState.values()) {
-            members.put(JsonFields.enumName(state), counts.getOrDefault(state, 0));
+            members.put(JsonFieldCodec.enumName(state), counts.getOrDefault(state, 0));
         }
         JsonObject json = new JsonObject()
-                .put("sequence", JsonFields.unsigned(picture.sequence()))
+                .put("sequence", JsonFieldCodec.unsigned(picture.sequence()))
                 .put("cluster_id", picture.clusterId())
-                .put("self", JsonFields.identity(picture.self()))
-                .put("protocol_version", JsonFields.enumName(source.protocolVersion()))
+                .put("self", JsonFieldCodec.identity(picture.self()))
+                .put("protocol_version", JsonFieldCodec.enumName(source.protocolVersion()))
                 .put(
                         "protocol_versions",
                         new JsonArray(Arrays.stream(ProtocolVersion.values())
-                                .map(JsonFields::enumName)
+                                .map(JsonFieldCodec::enumName)
                                 .toList()))
                 .put("members", members)
                 .put("keys", keys);
-        return JsonDocument.of(source.tag(), json);
+        return RenderedJsonDocument.of(source.tag(), json);
     }
 
     private void members(RoutingContext context) {
@@ -128,7 +128,7 @@ public final class MemberResources {
         reads.respond(
                 context,
                 parameters.waitMillis(),
-                picture -> new ConditionalReads.Selected(
+                picture -> new ConditionalReadHandler.Selected(
                         EntityTag.of(picture, MemberSummaryRenderer.LIST), () -> lists.of(filter, picture)));
     }
 
@@ -137,7 +137,7 @@ public final class MemberResources {
         String nodeId = parameters.required("node_id");
         reads.respond(context, parameters.waitMillis(), picture -> {
             MemberPicture member = find(picture, nodeId);
-            return new ConditionalReads.Selected(
+            return new ConditionalReadHandler.Selected(
                     EntityTag.of(picture, MemberSummaryRenderer.ONE),
                     () -> Future.succeededFuture(MemberSummaryRenderer.one(picture, member)));
         });

@@ -8,9 +8,9 @@ import io.gossip.eventbus.HttpAddress;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.rendering.FragmentCache;
-import io.gossip.web.internal.rendering.JsonDocument;
 import io.gossip.web.internal.rendering.JsonEncoder;
+import io.gossip.web.internal.rendering.MemberFragmentCache;
+import io.gossip.web.internal.rendering.RenderedJsonDocument;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
@@ -28,7 +28,8 @@ final class MemberSummaryRenderer {
     static final String LIST = "members-v1";
     static final String ONE = "member";
 
-    private final FragmentCache<byte[]> fragments = new FragmentCache<>(member -> JsonEncoder.bytes(json(member)));
+    private final MemberFragmentCache<byte[]> fragments =
+            new MemberFragmentCache<>(member -> JsonEncoder.bytes(json(member)));
 
     /**
      * A filter over members. An empty component matches all members.
@@ -50,7 +51,7 @@ final class MemberSummaryRenderer {
     }
 
     /** Renders the members that match a filter. */
-    JsonDocument list(Filter filter, ClusterPicture picture) {
+    RenderedJsonDocument list(Filter filter, ClusterPicture picture) {
         List<byte[]> members = fragments.of(picture);
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append("{\"sequence\":" + Long.toUnsignedString(picture.sequence()) + ",\"cluster_id\":");
@@ -58,12 +59,12 @@ final class MemberSummaryRenderer {
         target.append(",\"members\":");
         target.appendArray(members, i -> filter.matches(picture.members().get(i)));
         target.append("}");
-        return new JsonDocument(EntityTag.of(picture, LIST), target.finish());
+        return new RenderedJsonDocument(EntityTag.of(picture, LIST), target.finish());
     }
 
     /** Renders one member. */
-    static JsonDocument one(ClusterPicture picture, MemberPicture member) {
-        return JsonDocument.of(EntityTag.of(picture, ONE), json(member));
+    static RenderedJsonDocument one(ClusterPicture picture, MemberPicture member) {
+        return RenderedJsonDocument.of(EntityTag.of(picture, ONE), json(member));
     }
 
     /** Returns the number of member fragments rendered so far. */

@@ -2,8 +2,8 @@
 package io.gossip.web.internal.api;
 
 import io.gossip.transport.group.SingletonStatus;
-import io.gossip.web.internal.cluster.CachedQuery;
-import io.gossip.web.internal.rendering.JsonResponse;
+import io.gossip.web.internal.cluster.CachedNodeQuery;
+import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
@@ -18,9 +18,9 @@ import java.util.List;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class SingletonsResource {
-    private final CachedQuery<List<SingletonStatus>> statuses;
+    private final CachedNodeQuery<List<SingletonStatus>> statuses;
 
-    public SingletonsResource(CachedQuery<List<SingletonStatus>> statuses) {
+    public SingletonsResource(CachedNodeQuery<List<SingletonStatus>> statuses) {
         this.statuses = statuses;
     }
 
@@ -34,7 +34,7 @@ public final class SingletonsResource {
                 .map(all -> JsonObject.of(
                         "singletons",
                         new JsonArray(all.stream().map(SingletonsResource::json).toList())))
-                .onComplete(body -> JsonResponse.send(context, body), context::fail);
+                .onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
     }
 
     private static JsonObject json(SingletonStatus status) {

@@ -8,9 +8,9 @@ import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.NodeStatus;
-import io.gossip.eventbus.internal.inprocess.LocalMember;
-import io.gossip.transport.internal.logging.Loggers;
-import io.gossip.web.internal.routing.ProblemException;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
+import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class SnapshotTracker {
-    private static final System.Logger LOGGER = Loggers.of(SnapshotTracker.class);
+    private static final System.Logger LOGGER = LoggerProvider.of(SnapshotTracker.class);
 
     private final Vertx vertx;
     private final GossipAddresses addresses;
-    private final CachedQuery<NodeStatus> statuses;
+    private final CachedNodeQuery<NodeStatus> statuses;
     private final List<SnapshotListener> listeners = new ArrayList<>();
     private @Nullable ClusterView view;
     private ProtocolVersion protocolVersion = ProtocolVersion.V0;
@@ -45,7 +45,7 @@ public final class SnapshotTracker {
             Vertx vertx, String addressPrefix, GossipService service, Duration interval, LongSupplier nanoTime) {
         this.vertx = vertx;
         addresses = new GossipAddresses(addressPrefix);
-        statuses = new CachedQuery<>(() -> service.status().onSuccess(this::updateSettings), interval, nanoTime);
+        statuses = new CachedNodeQuery<>(() -> service.status().onSuccess(this::updateSettings), interval, nanoTime);
     }
 
     /** Adds a listener. Must be called before {@link #start()}. */
@@ -62,7 +62,7 @@ public final class SnapshotTracker {
     /** Starts tracking the current or a future node. If a node is running, completes when its snapshot is available. */
     public Future<Void> start() {
         Future<Void> following = follow();
-        if (LocalMember.latest(vertx, addresses).isPresent()) {
+        if (InProcessMemberHandle.latest(vertx, addresses).isPresent()) {
             return following;
         }
         LOGGER.log(
@@ -75,16 +75,16 @@ public final class SnapshotTracker {
     /**
      * Returns the latest snapshot.
      *
-     * @throws ProblemException 503 if no node is running
+     * @throws HttpProblemException 503 if no node is running
      */
     public ClusterPicture current() {
         ClusterView tracked = view;
-        if (tracked != null && LocalMember.latest(vertx, addresses).isEmpty()) {
+        if (tracked != null && InProcessMemberHandle.latest(vertx, addresses).isEmpty()) {
             onNodeStopped(tracked);
             tracked = null;
         }
         if (tracked == null) {
-            throw new ProblemException(503, unavailableReason);
+            throw new HttpProblemException(503, unavailableReason);
         }
         return tracked.current();
     }
@@ -96,7 +96,7 @@ public final class SnapshotTracker {
     public Future<ClusterPicture> refreshSettings() {
         try {
             current();
-        } catch (ProblemException absent) {
+        } catch (HttpProblemException absent) {
             return Future.failedFuture(absent);
         }
         return statuses.get().transform(result -> {

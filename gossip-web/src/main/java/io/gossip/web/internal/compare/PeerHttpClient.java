@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.compare;
 
-import io.gossip.web.internal.routing.ProblemException;
+import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -52,10 +52,10 @@ public final class PeerHttpClient {
      *
      * @param uri the path and query
      * @param maxBytes the maximum size of the body
-     * @return the JSON object in the body. The future fails with a {@link ProblemException}: 404 if the peer responds
+     * @return the JSON object in the body. The future fails with a {@link HttpProblemException}: 404 if the peer responds
      *     with 404, 409 if it denies access, 504 after a timeout, and otherwise 502
      */
-    public Future<JsonObject> get(PeerHttpAddress peer, String uri, int maxBytes) {
+    public Future<JsonObject> get(ValidatedPeerHttpAddress peer, String uri, int maxBytes) {
         Promise<Buffer> body = Promise.promise();
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.GET)
@@ -87,7 +87,8 @@ public final class PeerHttpClient {
         Buffer collected = Buffer.buffer();
         response.handler(chunk -> {
             if (collected.length() + chunk.length() > maxBytes) {
-                body.tryFail(new ProblemException(502, "the member's response has more than " + maxBytes + " bytes"));
+                body.tryFail(
+                        new HttpProblemException(502, "the member's response has more than " + maxBytes + " bytes"));
             } else {
                 collected.appendBuffer(chunk);
             }
@@ -95,40 +96,40 @@ public final class PeerHttpClient {
         response.endHandler(end -> body.tryComplete(collected));
     }
 
-    private static ProblemException problemForStatus(int status) {
+    private static HttpProblemException problemForStatus(int status) {
         return switch (status) {
             case 401, 403 ->
-                new ProblemException(
+                new HttpProblemException(
                         409,
                         "the member responded with " + status + ": it denies access, and comparisons send no token");
-            case 404 -> new ProblemException(404, "the member responded with 404: it does not know this node id");
-            default -> new ProblemException(502, "the member responded with " + status + "; see its log");
+            case 404 -> new HttpProblemException(404, "the member responded with 404: it does not know this node id");
+            default -> new HttpProblemException(502, "the member responded with " + status + "; see its log");
         };
     }
 
     /** Parses bodies one at a time, because a parsed object takes many times the memory of its text. */
     private Future<JsonObject> parse(Buffer body) {
         return vertx.executeBlocking(() -> new JsonObject(body), true)
-                .recover(failure ->
-                        Future.failedFuture(new ProblemException(502, "the member's response is not a JSON object")));
+                .recover(failure -> Future.failedFuture(
+                        new HttpProblemException(502, "the member's response is not a JSON object")));
     }
 
-    private static ProblemException problem(Throwable failure) {
-        if (failure instanceof ProblemException known) {
+    private static HttpProblemException problem(Throwable failure) {
+        if (failure instanceof HttpProblemException known) {
             return known;
         }
         if (failure instanceof java.util.concurrent.TimeoutException) {
-            return new ProblemException(
+            return new HttpProblemException(
                     504,
                     "the request to the member timed out; check that this node can reach its HTTP port, and retry");
         }
         if (failure instanceof SSLException) {
-            return new ProblemException(
+            return new HttpProblemException(
                     502,
                     "the member's TLS certificate is not trusted: it must include the member's IP address and be"
                             + " issued by a CA in this JVM's trust store (-Djavax.net.ssl.trustStore)");
         }
-        return new ProblemException(
+        return new HttpProblemException(
                 502,
                 "the member cannot be reached at its advertised HTTP address; check firewalls and its --http-advertise-addr");
     }

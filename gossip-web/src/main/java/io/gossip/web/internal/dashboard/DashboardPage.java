@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.dashboard;
 
-import io.gossip.web.internal.routing.ContentNegotiation;
+import io.gossip.web.internal.routing.AcceptHeaderCheck;
+import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
-import io.gossip.web.internal.routing.ProblemException;
 import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.ext.web.RoutingContext;
@@ -58,14 +58,15 @@ public final class DashboardPage {
             "virtual-table.js");
 
     public void addTo(ResourceRouter resources) {
-        StaticContent page = new StaticContent(
-                StaticContent.load("dashboard/index.html"),
+        ETaggedStaticResponse page = new ETaggedStaticResponse(
+                ETaggedStaticResponse.load("dashboard/index.html"),
                 Map.of(
                         "Content-Type", "text/html; charset=utf-8",
                         "Content-Security-Policy", CONTENT_POLICY,
                         "Cross-Origin-Opener-Policy", "same-origin",
                         "Referrer-Policy", "no-referrer"));
-        Map<String, StaticContent> files = FILES.stream().collect(Collectors.toMap(name -> name, DashboardPage::file));
+        Map<String, ETaggedStaticResponse> files =
+                FILES.stream().collect(Collectors.toMap(name -> name, DashboardPage::file));
         resources.add(HttpResource.at(PATH).readByAnyone(page::respondAsPage));
         resources.add(HttpResource.at(PATH + "/{file}").readByAnyone(context -> sendFile(context, files)));
     }
@@ -78,8 +79,8 @@ public final class DashboardPage {
     public static boolean isBrowserNavigation(RoutingContext context) {
         return context.parsedHeaders().accept().stream()
                         .anyMatch(range -> range.mediaType().equalsIgnoreCase(NAVIGATION))
-                || (ContentNegotiation.accepts(context, HTML)
-                        && !ContentNegotiation.accepts(context, ContentNegotiation.JSON));
+                || (AcceptHeaderCheck.accepts(context, HTML)
+                        && !AcceptHeaderCheck.accepts(context, AcceptHeaderCheck.JSON));
     }
 
     /**
@@ -90,20 +91,21 @@ public final class DashboardPage {
     public static void redirect(RoutingContext context) {
         String forwardedPrefix = Objects.requireNonNullElse(context.request().getHeader("X-Forwarded-Prefix"), "");
         Matcher prefix = PREFIX.matcher(forwardedPrefix);
-        StaticContent.redirect(context, prefix.matches() ? prefix.group(1) + PATH : PATH.substring(1));
+        ETaggedStaticResponse.redirect(context, prefix.matches() ? prefix.group(1) + PATH : PATH.substring(1));
     }
 
-    private static void sendFile(RoutingContext context, Map<String, StaticContent> files) {
+    private static void sendFile(RoutingContext context, Map<String, ETaggedStaticResponse> files) {
         String name = RequestParameters.ignoringUnknown(context).required("file");
-        StaticContent file = files.get(name);
+        ETaggedStaticResponse file = files.get(name);
         if (file == null) {
-            throw new ProblemException(404, "the dashboard has no such file");
+            throw new HttpProblemException(404, "the dashboard has no such file");
         }
         file.respond(context);
     }
 
-    private static StaticContent file(String name) {
-        return new StaticContent(StaticContent.load("dashboard/" + name), Map.of("Content-Type", contentType(name)));
+    private static ETaggedStaticResponse file(String name) {
+        return new ETaggedStaticResponse(
+                ETaggedStaticResponse.load("dashboard/" + name), Map.of("Content-Type", contentType(name)));
     }
 
     private static String contentType(String name) {

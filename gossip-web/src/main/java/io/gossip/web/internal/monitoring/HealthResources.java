@@ -4,8 +4,8 @@ package io.gossip.web.internal.monitoring;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
 import io.gossip.transport.group.GroupStatus;
-import io.gossip.web.internal.cluster.CachedQuery;
-import io.gossip.web.internal.rendering.JsonResponse;
+import io.gossip.web.internal.cluster.CachedNodeQuery;
+import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.AccessLevel;
 import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.ResourceRouter;
@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
  * have stopped. A node that is not deployed, has left or is reopening its socket is not ready, but that is no reason to
  * restart its process.
  *
- * <p>A {@link CachedQuery} bounds the load that probes put on the node.
+ * <p>A {@link CachedNodeQuery} bounds the load that probes put on the node.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -39,7 +39,7 @@ public final class HealthResources {
     private static final long MIN_STALL_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int STALLED_INTERVALS = 10;
 
-    private final CachedQuery<NodeStatus> statuses;
+    private final CachedNodeQuery<NodeStatus> statuses;
     private long stallNanos;
     private final LongSupplier nanoTime;
     private final AccessLevel requiredAccess;
@@ -47,7 +47,10 @@ public final class HealthResources {
     private long roundsNanos;
 
     public HealthResources(
-            CachedQuery<NodeStatus> statuses, Duration interval, LongSupplier nanoTime, AccessLevel requiredAccess) {
+            CachedNodeQuery<NodeStatus> statuses,
+            Duration interval,
+            LongSupplier nanoTime,
+            AccessLevel requiredAccess) {
         this.statuses = statuses;
         interval(interval);
         this.nanoTime = nanoTime;
@@ -68,7 +71,7 @@ public final class HealthResources {
      * Adds {@code GET /health/group}. It is separate from readiness, because members that wait for each other to become
      * ready would never bootstrap a Raft group.
      */
-    public void addGroupTo(ResourceRouter resources, CachedQuery<Optional<GroupStatus>> groups) {
+    public void addGroupTo(ResourceRouter resources, CachedNodeQuery<Optional<GroupStatus>> groups) {
         resources.add(HttpResource.at("/health/group")
                 .readBy(
                         requiredAccess,
@@ -126,7 +129,7 @@ public final class HealthResources {
             return;
         }
         context.response().setStatusCode(health.ready() ? 200 : 503);
-        JsonResponse.send(context, body(health));
+        UncachedJsonResponder.send(context, body(health));
     }
 
     private static JsonObject body(Readiness health) {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.openapi;
 
-import io.gossip.web.internal.dashboard.StaticContent;
-import io.gossip.web.internal.routing.ContentNegotiation;
+import io.gossip.web.internal.dashboard.ETaggedStaticResponse;
+import io.gossip.web.internal.routing.AcceptHeaderCheck;
 import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.json.JsonObject;
@@ -14,23 +14,25 @@ public final class OpenApiResources {
     private static final String CONTENT_POLICY = "default-src 'none'; style-src 'unsafe-inline';"
             + " script-src 'unsafe-inline'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    private final StaticContent document;
-    private final StaticContent page = new StaticContent(
-            StaticContent.load("docs.html"),
+    private final ETaggedStaticResponse document;
+    private final ETaggedStaticResponse page = new ETaggedStaticResponse(
+            ETaggedStaticResponse.load("docs.html"),
             Map.of("Content-Type", "text/html; charset=utf-8", "Content-Security-Policy", CONTENT_POLICY));
 
-    private OpenApiResources(ResourceRouter resources, NodeConstraints constraints, SecurityRequirements access) {
+    private OpenApiResources(
+            ResourceRouter resources, WriteSchemaConstraints constraints, OpenApiSecurityCustomizer access) {
         resources.add(HttpResource.at("/openapi.json").readByAnyone(this::sendDocument));
         resources.add(HttpResource.at("/docs").readByAnyone(page::respondAsPage));
-        JsonObject template = new JsonObject(StaticContent.load("openapi.json"));
-        JsonObject described = new OpenApiDocument(template, constraints, access).limitedTo(resources);
-        document = new StaticContent(described.toBuffer(), Map.of("Content-Type", ContentNegotiation.JSON));
+        JsonObject template = new JsonObject(ETaggedStaticResponse.load("openapi.json"));
+        JsonObject described = new OpenApiDocumentBuilder(template, constraints, access).limitedTo(resources);
+        document = new ETaggedStaticResponse(described.toBuffer(), Map.of("Content-Type", AcceptHeaderCheck.JSON));
     }
 
     /**
      * Adds both resources. Must be called last, because the document describes the resources that exist at that time.
      */
-    public static void addTo(ResourceRouter resources, NodeConstraints constraints, SecurityRequirements access) {
+    public static void addTo(
+            ResourceRouter resources, WriteSchemaConstraints constraints, OpenApiSecurityCustomizer access) {
         new OpenApiResources(resources, constraints, access);
     }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.rendering;
 
-import io.gossip.web.internal.routing.ProblemException;
+import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,13 +43,14 @@ public record EntityTagCondition(List<String> tags) {
     /**
      * Parses a header strictly, because a misread condition could allow an unintended write.
      *
-     * @throws ProblemException 400 if the header is neither {@code *} nor a list of tags
+     * @throws HttpProblemException 400 if the header is neither {@code *} nor a list of tags
      */
     public static EntityTagCondition parseStrictly(RoutingContext context, String header) {
         EntityTagCondition condition = parse(context, header);
         if (!condition.tags.equals(List.of(ANY))
                 && !condition.tags.stream().allMatch(element -> element.matches(TAG))) {
-            throw new ProblemException(400, header + " must be * or a list of entity tags in quotes, such as \"1-2\"");
+            throw new HttpProblemException(
+                    400, header + " must be * or a list of entity tags in quotes, such as \"1-2\"");
         }
         return condition;
     }
@@ -68,13 +69,14 @@ public record EntityTagCondition(List<String> tags) {
     /**
      * Checks {@code If-Match}.
      *
-     * @throws ProblemException 412 if no tag matches under strong comparison, or 400 if the header is malformed
+     * @throws HttpProblemException 412 if no tag matches under strong comparison, or 400 if the header is malformed
      */
     public static void requireMatch(RoutingContext context, EntityTag current) {
         if (context.request().headers().contains(IF_MATCH)) {
             EntityTagCondition ifMatch = parseStrictly(context, IF_MATCH);
             if (!ifMatch.hasWildcard() && !ifMatch.matchesStrongly(current)) {
-                throw new ProblemException(412, "If-Match does not match the current ETag; read the resource again");
+                throw new HttpProblemException(
+                        412, "If-Match does not match the current ETag; read the resource again");
             }
         }
     }
@@ -82,13 +84,13 @@ public record EntityTagCondition(List<String> tags) {
     /**
      * Checks {@code If-Match} and {@code If-None-Match} for a write.
      *
-     * @throws ProblemException 412 if a condition fails, or 400 if one is malformed
+     * @throws HttpProblemException 412 if a condition fails, or 400 if one is malformed
      */
     public static void requireForChange(RoutingContext context, EntityTag current) {
         requireMatch(context, current);
         EntityTagCondition ifNoneMatch = parseStrictly(context, IF_NONE_MATCH);
         if (ifNoneMatch.hasWildcard() || ifNoneMatch.matchesWeakly(current)) {
-            throw new ProblemException(
+            throw new HttpProblemException(
                     412,
                     "If-None-Match matches the current ETag, so nothing was changed; omit the header to write unconditionally");
         }
@@ -100,10 +102,10 @@ public record EntityTagCondition(List<String> tags) {
      *
      * @param problem any problem; other statuses are returned unchanged
      */
-    public static ProblemException withWeakTagHint(RoutingContext context, ProblemException problem) {
+    public static HttpProblemException withWeakTagHint(RoutingContext context, HttpProblemException problem) {
         boolean unmet = problem.status() == 412;
         return unmet && parse(context, IF_MATCH).tags.stream().anyMatch(element -> !new EntityTag(element).isStrong())
-                ? new ProblemException(412, problem.detail() + WEAK_TAG_HINT)
+                ? new HttpProblemException(412, problem.detail() + WEAK_TAG_HINT)
                 : problem;
     }
 

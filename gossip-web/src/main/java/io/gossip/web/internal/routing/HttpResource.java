@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A path with a handler for each supported method. A {@link ProblemException} from a handler becomes the response.
+ * A path with a handler for each supported method. A {@link HttpProblemException} from a handler becomes the response.
  * OPTIONS lists the supported methods, and other methods get status 405.
  */
 public final class HttpResource {
@@ -130,14 +130,14 @@ public final class HttpResource {
             MethodHandler allowed = shouldRedirect(context) ? new MethodHandler(AccessLevel.ANYONE, redirect) : handler;
             accessCheck.accept(context, allowed.requiredAccess());
             if (isJson) {
-                ContentNegotiation.require(context, ContentNegotiation.JSON);
+                AcceptHeaderCheck.require(context, AcceptHeaderCheck.JSON);
             }
             context.put(ACTION, allowed.action()).next();
             return;
         }
         context.response().putHeader("Allow", allowed());
         if (!method.equals(HttpMethod.OPTIONS)) {
-            throw new ProblemException(405, method.name() + " is not allowed for this path; see the Allow header");
+            throw new HttpProblemException(405, method.name() + " is not allowed for this path; see the Allow header");
         }
         context.response().setStatusCode(204).end();
     }

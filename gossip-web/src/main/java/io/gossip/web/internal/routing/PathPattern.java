@@ -52,7 +52,7 @@ public final class PathPattern {
      *
      * @param rawPath the percent-encoded path, which starts with a slash
      * @return the decoded variables by name, or empty if the path does not match
-     * @throws ProblemException 400 if the path matches but a variable is malformed
+     * @throws HttpProblemException 400 if the path matches but a variable is malformed
      */
     Optional<Map<String, String>> match(String rawPath) {
         Matcher parts = regex.matcher(rawPath);

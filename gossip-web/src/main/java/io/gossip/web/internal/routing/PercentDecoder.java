@@ -16,7 +16,7 @@ final class PercentDecoder {
      * Decodes part of a path.
      *
      * @param encoded the text, with one char per byte
-     * @throws ProblemException 400 if the text is malformed
+     * @throws HttpProblemException 400 if the text is malformed
      */
     static String ofPath(String encoded) {
         return decode(encoded, false, "the path");
@@ -26,7 +26,7 @@ final class PercentDecoder {
      * Decodes a name or value of a query or form, in which a plus sign is a space.
      *
      * @param encoded the text, with one char per byte
-     * @throws ProblemException 400 if the text is malformed
+     * @throws HttpProblemException 400 if the text is malformed
      */
     static String ofForm(String encoded) {
         return decode(encoded, true, "a parameter");
@@ -41,7 +41,7 @@ final class PercentDecoder {
                 bytes[length++] = escaped(encoded, i, where);
                 i += 2;
             } else if (c > 0xff) {
-                throw new ProblemException(400, where + " contains a character that must be percent-encoded");
+                throw new HttpProblemException(400, where + " contains a character that must be percent-encoded");
             } else {
                 bytes[length++] = (byte) (c == '+' && plusIsSpace ? ' ' : c);
             }
@@ -52,7 +52,7 @@ final class PercentDecoder {
                     .decode(ByteBuffer.wrap(bytes, 0, length))
                     .toString();
         } catch (CharacterCodingException notText) {
-            throw new ProblemException(400, where + " is not valid UTF-8");
+            throw new HttpProblemException(400, where + " is not valid UTF-8");
         }
     }
 
@@ -60,7 +60,8 @@ final class PercentDecoder {
         int high = at + 2 < encoded.length() ? Character.digit(encoded.charAt(at + 1), 16) : -1;
         int low = at + 2 < encoded.length() ? Character.digit(encoded.charAt(at + 2), 16) : -1;
         if (high < 0 || low < 0) {
-            throw new ProblemException(400, where + " contains a '%' that is not followed by two hexadecimal digits");
+            throw new HttpProblemException(
+                    400, where + " contains a '%' that is not followed by two hexadecimal digits");
         }
         return (byte) (high << 4 | low);
     }

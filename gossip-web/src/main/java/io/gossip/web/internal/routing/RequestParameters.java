@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.routing;
 
-import io.gossip.config.internal.text.DurationText;
+import io.gossip.config.internal.text.DurationFormat;
 import io.gossip.core.identity.Utf8;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
@@ -36,7 +36,7 @@ public final class RequestParameters {
      * Parses the path variables and the query. The path variable {@code nodeId} becomes {@code node_id}.
      *
      * @param names the only names that the query may contain
-     * @throws ProblemException 400 if the query is malformed, contains another name, or repeats a name or path variable
+     * @throws HttpProblemException 400 if the query is malformed, contains another name, or repeats a name or path variable
      */
     public static RequestParameters of(RoutingContext context, String... names) {
         return read(context, new RequestParameters(false, names));
@@ -57,7 +57,7 @@ public final class RequestParameters {
      * Adds parameters in the format {@code application/x-www-form-urlencoded}.
      *
      * @param encoded the parameters, with one char per byte, or null for none
-     * @throws ProblemException 400 if they are malformed or repeat a name
+     * @throws HttpProblemException 400 if they are malformed or repeat a name
      */
     public RequestParameters add(@Nullable String encoded) {
         if (encoded == null) {
@@ -81,24 +81,24 @@ public final class RequestParameters {
 
     /** Returns a required parameter, or throws a problem with status 400. */
     public String required(String name) {
-        return get(name).orElseThrow(() -> new ProblemException(400, "parameter '" + name + "' is missing"));
+        return get(name).orElseThrow(() -> new HttpProblemException(400, "parameter '" + name + "' is missing"));
     }
 
     /**
      * Returns the parameter {@value #WAIT}, a duration such as {@code 30s}, {@code 500ms} or {@code 1m}.
      *
      * @return 0 to 60,000 milliseconds; 0 if the parameter is absent
-     * @throws ProblemException 400 if the duration is malformed or too long
+     * @throws HttpProblemException 400 if the duration is malformed or too long
      */
     public long waitMillis() {
         Duration wait;
         try {
-            wait = DurationText.parse(get(WAIT).orElse("0s"));
+            wait = DurationFormat.parse(get(WAIT).orElse("0s"));
         } catch (IllegalArgumentException malformed) {
-            throw new ProblemException(400, "parameter '" + WAIT + "': " + malformed.getMessage());
+            throw new HttpProblemException(400, "parameter '" + WAIT + "': " + malformed.getMessage());
         }
         if (wait.compareTo(MAX_WAIT) > 0) {
-            throw new ProblemException(
+            throw new HttpProblemException(
                     400, "parameter '" + WAIT + "' must be a duration of at most 60s, such as 30s or 500ms");
         }
         return wait.toMillis();
@@ -109,14 +109,14 @@ public final class RequestParameters {
      *
      * @param max the largest allowed value
      * @return 1 to {@code max}, or empty if the parameter is absent
-     * @throws ProblemException 400 if the value is malformed or out of range
+     * @throws HttpProblemException 400 if the value is malformed or out of range
      */
     public Optional<Integer> limit(int max) {
         return get("limit").map(text -> {
             if (text.matches("[1-9][0-9]{0,8}") && Integer.parseInt(text) <= max) {
                 return Integer.valueOf(text);
             }
-            throw new ProblemException(400, "parameter 'limit' must be between 1 and " + max);
+            throw new HttpProblemException(400, "parameter 'limit' must be between 1 and " + max);
         });
     }
 
@@ -129,14 +129,15 @@ public final class RequestParameters {
     public String oneOf(String name, List<String> allowed) {
         String value = get(name).orElse(allowed.get(0));
         if (!allowed.contains(value)) {
-            throw new ProblemException(400, "parameter '" + name + "' must be one of " + String.join(", ", allowed));
+            throw new HttpProblemException(
+                    400, "parameter '" + name + "' must be one of " + String.join(", ", allowed));
         }
         return value;
     }
 
     private void rejectUnknown(String name) {
         if (!ignoreUnknown) {
-            throw new ProblemException(
+            throw new HttpProblemException(
                     400,
                     "parameter '" + abbreviate(name) + "' is unknown"
                             + (names.isEmpty() ? "" : "; allowed: " + String.join(", ", new TreeSet<>(names))));
@@ -156,7 +157,7 @@ public final class RequestParameters {
         }
         String value = equals < 0 ? "" : PercentDecoder.ofForm(pair.substring(equals + 1));
         if (values.put(name, value) != null) {
-            throw new ProblemException(400, "parameter '" + name + "' is given more than once");
+            throw new HttpProblemException(400, "parameter '" + name + "' is given more than once");
         }
     }
 }

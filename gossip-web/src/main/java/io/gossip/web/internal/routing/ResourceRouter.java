@@ -26,7 +26,7 @@ public final class ResourceRouter {
     /**
      * Creates a router without resources.
      *
-     * @param accessCheck throws a {@link ProblemException} if a request lacks the required access; it may add headers
+     * @param accessCheck throws a {@link HttpProblemException} if a request lacks the required access; it may add headers
      */
     public ResourceRouter(BiConsumer<RoutingContext, AccessLevel> accessCheck) {
         this.accessCheck = accessCheck;
@@ -52,7 +52,7 @@ public final class ResourceRouter {
     public void addTo(Router router) {
         router.route()
                 .handler(context -> find(context, context.request().path()).authorize(context, accessCheck));
-        router.route().handler(BodyHandler.create(false).setBodyLimit(RequestBody.MAX_BYTES));
+        router.route().handler(BodyHandler.create(false).setBodyLimit(RequestBodyParser.MAX_BYTES));
         router.route().handler(HttpResource::dispatch);
     }
 
@@ -71,6 +71,6 @@ public final class ResourceRouter {
             return normalized;
         }
         PercentDecoder.ofPath(rawPath); // a malformed path gets 400 rather than 404
-        throw new ProblemException(404, "no resource at this path; see /docs for the available routes");
+        throw new HttpProblemException(404, "no resource at this path; see /docs for the available routes");
     }
 }

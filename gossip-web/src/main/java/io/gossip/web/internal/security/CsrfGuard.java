@@ -2,7 +2,7 @@
 package io.gossip.web.internal.security;
 
 import io.gossip.web.internal.routing.AccessLevel;
-import io.gossip.web.internal.routing.ProblemException;
+import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
@@ -24,11 +24,11 @@ public final class CsrfGuard {
     private static final Set<String> SAME_ORIGIN_SITES =
             Set.of("same-origin", "none"); // "none" means typed by the user
 
-    private final AllowedHosts hosts;
+    private final HostHeaderCheck hosts;
     private final Set<WebOrigin> allowedOrigins;
 
     /** Creates a guard that also accepts writes from pages of {@code allowedOrigins}. */
-    public CsrfGuard(AllowedHosts hosts, Set<WebOrigin> allowedOrigins) {
+    public CsrfGuard(HostHeaderCheck hosts, Set<WebOrigin> allowedOrigins) {
         this.hosts = hosts;
         this.allowedOrigins = allowedOrigins;
     }
@@ -56,7 +56,7 @@ public final class CsrfGuard {
                 throw forbidden("Sec-Fetch-Site is " + site);
             }
         }
-        ProxiedRequest original = new ProxiedRequest(request);
+        ForwardedRequestHeaders original = new ForwardedRequestHeaders(request);
         if (!origins.stream()
                 .allMatch(page ->
                         isSameOrigin(page, original) || (!sites.isEmpty() && isHostRewritten(page, original)))) {
@@ -66,14 +66,14 @@ public final class CsrfGuard {
         }
         if (!(sites.isEmpty() && origins.isEmpty())
                 && !(hosts.allowsHostOf(request) && origins.stream().allMatch(page -> hosts.contains(page.host())))) {
-            throw new ProblemException(
+            throw new HttpProblemException(
                     403,
                     "writes from a browser must use an IP address, localhost or an allowed name: allow the name in the"
                             + " URL or in Host with --allowed-host NAME (allowedHosts)");
         }
     }
 
-    private static boolean isSameOrigin(WebOrigin page, ProxiedRequest original) {
+    private static boolean isSameOrigin(WebOrigin page, ForwardedRequestHeaders original) {
         return !(original.isSecure() && page.scheme().equals("http"))
                 && original.authorities().stream().anyMatch(page::hasAuthority);
     }
@@ -82,12 +82,12 @@ public final class CsrfGuard {
      * Returns whether a proxy has rewritten {@code Host} without forwarding the original. In that case the only
      * evidence of a same-origin request is {@code Sec-Fetch-Site}, which pages cannot set.
      */
-    private boolean isHostRewritten(WebOrigin page, ProxiedRequest original) {
+    private boolean isHostRewritten(WebOrigin page, ForwardedRequestHeaders original) {
         List<String> authorities = original.authorities();
         return authorities.size() == 1 && !page.hasHostOf(authorities.get(0)) && hosts.contains(page.host());
     }
 
-    private static ProblemException forbidden(String reason) {
-        return new ProblemException(403, "cross-origin write rejected: " + reason);
+    private static HttpProblemException forbidden(String reason) {
+        return new HttpProblemException(403, "cross-origin write rejected: " + reason);
     }
 }

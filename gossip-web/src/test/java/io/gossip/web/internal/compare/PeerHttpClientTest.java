@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.web.WebFixture;
-import io.gossip.web.internal.routing.ProblemException;
+import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -36,12 +36,13 @@ class PeerHttpClientTest {
                     request.response().setChunked(true).write("{");
                 })
                 .listen(0, "127.0.0.1"));
-        PeerHttpAddress address = new PeerHttpAddress(GossipAddress.parse("127.0.0.1:" + slow.actualPort()), false);
+        ValidatedPeerHttpAddress address =
+                new ValidatedPeerHttpAddress(GossipAddress.parse("127.0.0.1:" + slow.actualPort()), false);
 
         while (!asked.get()) { // on a busy machine, the timeout can expire before the request arrives
             assertThatThrownBy(() -> WebFixture.await(client.get(address, "/", 1_000)))
                     .isInstanceOfSatisfying(
-                            ProblemException.class,
+                            HttpProblemException.class,
                             problem -> assertThat(problem.status()).isEqualTo(504));
         }
         WebFixture.await(gone.future());

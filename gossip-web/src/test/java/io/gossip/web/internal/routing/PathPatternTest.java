@@ -40,7 +40,7 @@ class PathPatternTest {
 
     @Test
     void rejectsMalformedEscapesOnlyInAMatchingPath() {
-        assertThatThrownBy(() -> keys.match("/members/%f/keys")).isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> keys.match("/members/%f/keys")).isInstanceOf(HttpProblemException.class);
         assertThat(keys.match("/others/%f/keys")).isEmpty();
     }
 }

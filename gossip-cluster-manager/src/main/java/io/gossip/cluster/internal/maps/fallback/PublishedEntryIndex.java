@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.fallback;
 
-import io.gossip.cluster.internal.maps.replication.MapMember;
+import io.gossip.cluster.internal.maps.replication.MemberReplicationRole;
 import io.gossip.cluster.internal.maps.store.EntryStore;
 import io.gossip.cluster.internal.maps.store.MapKey;
 import io.gossip.core.identity.Utf8;
@@ -18,12 +18,12 @@ final class PublishedEntryIndex {
     /** The overhead that the gossip state counts for an entry, plus the fixed part of its key. */
     private static final int OVERHEAD_BYTES = 128 + 16;
 
-    record Copy(MapMember publisher, FallbackEntry entry) {}
+    record Copy(MemberReplicationRole publisher, MapEntryGossipKey entry) {}
 
     private final Map<Integer, Map<MapKey, List<Copy>>> buckets = new HashMap<>();
-    private final Map<MapMember, Long> bytesByPublisher = new HashMap<>();
+    private final Map<MemberReplicationRole, Long> bytesByPublisher = new HashMap<>();
 
-    static long bytesOf(MapKey key, FallbackEntry entry) {
+    static long bytesOf(MapKey key, MapEntryGossipKey entry) {
         return (long) OVERHEAD_BYTES + Utf8.length(key.map()) + Utf8.length(key.key()) + Utf8.length(entry.text());
     }
 
@@ -33,7 +33,7 @@ final class PublishedEntryIndex {
     }
 
     @Nullable
-    FallbackEntry of(MapKey key, MapMember publisher) {
+    MapEntryGossipKey of(MapKey key, MemberReplicationRole publisher) {
         for (Copy copy : of(key)) {
             if (copy.publisher().equals(publisher)) {
                 return copy.entry();
@@ -48,7 +48,7 @@ final class PublishedEntryIndex {
     }
 
     /** Sets what a member publishes for a key; null for nothing. */
-    void set(MapKey key, MapMember publisher, @Nullable FallbackEntry entry) {
+    void set(MapKey key, MemberReplicationRole publisher, @Nullable MapEntryGossipKey entry) {
         List<Copy> copies = new ArrayList<>();
         long change = 0;
         for (Copy copy : of(key)) {
@@ -74,15 +74,15 @@ final class PublishedEntryIndex {
         }
     }
 
-    boolean isPublisher(MapMember member) {
+    boolean isPublisher(MemberReplicationRole member) {
         return bytesByPublisher.containsKey(member);
     }
 
     /** Visits what a member publishes. The action may modify this index. */
-    void forEach(MapMember publisher, BiConsumer<MapKey, FallbackEntry> action) {
+    void forEach(MemberReplicationRole publisher, BiConsumer<MapKey, MapEntryGossipKey> action) {
         for (int bucket = 0; bucket < EntryStore.BUCKETS && isPublisher(publisher); bucket++) {
             for (MapKey key : keys(bucket)) {
-                FallbackEntry entry = of(key, publisher);
+                MapEntryGossipKey entry = of(key, publisher);
                 if (entry != null) {
                     action.accept(key, entry);
                 }
@@ -93,7 +93,7 @@ final class PublishedEntryIndex {
     /** {@return the size of what live members publish; the gossip state evicts the rest when it needs the capacity} */
     long liveBytes() {
         long bytes = 0;
-        for (Map.Entry<MapMember, Long> publisher : bytesByPublisher.entrySet()) {
+        for (Map.Entry<MemberReplicationRole, Long> publisher : bytesByPublisher.entrySet()) {
             bytes += publisher.getKey().isLive() ? publisher.getValue() : 0;
         }
         return bytes;

@@ -2,9 +2,9 @@
 package io.gossip.cluster.internal.maps.replication;
 
 import io.gossip.cluster.internal.maps.store.EntryStore;
-import io.gossip.cluster.internal.maps.store.MapEntry;
 import io.gossip.cluster.internal.maps.store.MapKey;
 import io.gossip.cluster.internal.maps.store.VersionVector;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -58,16 +58,16 @@ final class AntiEntropySync {
         return new ReplicationMessage.SyncPlan(differing, store.seen().toMap());
     }
 
-    static void respond(EntryStore store, ReplicationMessage.Fetch fetch, SendQueue queue) {
-        ProtocolViolation.unless(
+    static void respond(EntryStore store, ReplicationMessage.Fetch fetch, EntrySendQueue queue) {
+        ReplicationProtocolException.unless(
                 queue.pendingResponses() < MAX_FETCHES && fetch.buckets().cardinality() <= MAX_BUCKETS_PER_FETCH,
                 "it requested too much at once");
         long[] fingerprints = fetch.fingerprints();
         BitSet unknown = new BitSet();
         unknown.set(0, fingerprints.length);
-        Queue<MapEntry> missing = new ArrayDeque<>();
+        Queue<VersionedMapEntry> missing = new ArrayDeque<>();
         for (int bucket : fetch.buckets().stream().toArray()) {
-            for (MapEntry entry : store.bucket(bucket)) {
+            for (VersionedMapEntry entry : store.bucket(bucket)) {
                 int index = fingerprints.length == 0 ? -1 : Arrays.binarySearch(fingerprints, entry.fingerprint());
                 if (index < 0) {
                     missing.add(entry);
@@ -83,18 +83,18 @@ final class AntiEntropySync {
     }
 
     void received(ReplicationMessage.SyncPlan plan) {
-        ProtocolViolation.unless(!hasPlan, "it sent a second plan");
+        ReplicationProtocolException.unless(!hasPlan, "it sent a second plan");
         hasPlan = true;
         peerSeen.advance(plan.seen());
         remaining.or(plan.buckets());
         proceed();
     }
 
-    void received(List<MapEntry> repairs) {
-        for (MapEntry entry : repairs) {
+    void received(List<VersionedMapEntry> repairs) {
+        for (VersionedMapEntry entry : repairs) {
             EntryStore.Merge merge = store.merge(entry);
             hasRejected |= merge == EntryStore.Merge.REJECTED;
-            MapEntry current = merge == EntryStore.Merge.OBSOLETE ? store.get(entry.key()) : null;
+            VersionedMapEntry current = merge == EntryStore.Merge.OBSOLETE ? store.get(entry.key()) : null;
             if (current != null && peerSeen.covers(current)) {
                 olderAtPeer.add(current.key());
             }
@@ -102,7 +102,7 @@ final class AntiEntropySync {
     }
 
     void received(ReplicationMessage.FetchDone done) {
-        ProtocolViolation.unless(!fetches.isEmpty(), "it sent a response without a request");
+        ReplicationProtocolException.unless(!fetches.isEmpty(), "it sent a response without a request");
         BitSet buckets = fetches.remove();
         if (done.unknown().length > 0) {
             buckets.stream().forEach(bucket -> purgeRemoved(bucket, done.unknown()));
@@ -112,7 +112,7 @@ final class AntiEntropySync {
     }
 
     private void purgeRemoved(int bucket, long[] unknown) {
-        for (MapEntry entry : store.bucket(bucket)) {
+        for (VersionedMapEntry entry : store.bucket(bucket)) {
             if (peerSeen.covers(entry)
                     && Arrays.binarySearch(unknown, entry.fingerprint()) >= 0
                     && !olderAtPeer.contains(entry.key())) {
@@ -139,7 +139,7 @@ final class AntiEntropySync {
             cursor = next >= 0 ? next : remaining.nextSetBit(0);
             remaining.clear(cursor);
             buckets.set(cursor);
-            for (MapEntry entry : store.bucket(cursor)) {
+            for (VersionedMapEntry entry : store.bucket(cursor)) {
                 fingerprints.add(entry.fingerprint());
                 count++;
             }

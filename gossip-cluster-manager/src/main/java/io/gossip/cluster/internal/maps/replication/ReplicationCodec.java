@@ -2,9 +2,9 @@
 package io.gossip.cluster.internal.maps.replication;
 
 import io.gossip.cluster.internal.maps.store.EntryStore;
-import io.gossip.cluster.internal.maps.store.MapEntry;
 import io.gossip.cluster.internal.maps.store.MapKey;
 import io.gossip.cluster.internal.maps.store.VersionVector;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -126,16 +126,16 @@ public final class ReplicationCodec {
         return out;
     }
 
-    private static ByteBuffer entries(byte type, List<MapEntry> entries, long nowMillis) {
+    private static ByteBuffer entries(byte type, List<VersionedMapEntry> entries, long nowMillis) {
         int bytes = Integer.BYTES;
-        for (MapEntry entry : entries) {
+        for (VersionedMapEntry entry : entries) {
             byte[] value = entry.value();
             int maxTextBytes =
                     3 * (entry.key().map().length() + entry.key().key().length());
             bytes += ENTRY_HEADER_BYTES + maxTextBytes + (value == null ? 0 : value.length);
         }
         ByteBuffer out = start(type, bytes).putInt(entries.size());
-        for (MapEntry entry : entries) {
+        for (VersionedMapEntry entry : entries) {
             putBytes(out, entry.key().map().getBytes(StandardCharsets.UTF_8));
             putBytes(out, entry.key().key().getBytes(StandardCharsets.UTF_8));
             byte[] value = entry.value();
@@ -192,18 +192,18 @@ public final class ReplicationCodec {
         };
     }
 
-    private static List<MapEntry> readEntries(ByteBuffer in, long nowMillis) {
+    private static List<VersionedMapEntry> readEntries(ByteBuffer in, long nowMillis) {
         int count = checkedLength(in, in.getInt(), ENTRY_HEADER_BYTES);
-        List<MapEntry> entries = new ArrayList<>(count);
+        List<VersionedMapEntry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             MapKey key = new MapKey(readText(in), readText(in));
             int length = in.getInt();
-            entries.add(new MapEntry(
+            entries.add(new VersionedMapEntry(
                     key,
                     length == NO_VALUE ? null : readBytes(in, length),
                     in.getLong(),
                     in.getInt(),
-                    MapEntry.expiry(nowMillis, in.getLong()),
+                    VersionedMapEntry.expiry(nowMillis, in.getLong()),
                     in.getLong(),
                     in.getLong()));
         }

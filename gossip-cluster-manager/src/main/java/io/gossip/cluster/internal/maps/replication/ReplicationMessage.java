@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.replication;
 
-import io.gossip.cluster.internal.maps.store.MapEntry;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +32,10 @@ public sealed interface ReplicationMessage {
     record Heartbeat(boolean isReady, long wallMillis, long receiverAheadMillis) implements ReplicationMessage {}
 
     /** A batch of the sender's own writes, in order and without gaps. */
-    record Writes(List<MapEntry> entries) implements ReplicationMessage {}
+    record Writes(List<VersionedMapEntry> entries) implements ReplicationMessage {}
 
     /** A batch of entries in response to a {@link Fetch}. */
-    record Repairs(List<MapEntry> entries) implements ReplicationMessage {}
+    record Repairs(List<VersionedMapEntry> entries) implements ReplicationMessage {}
 
     /**
      * Acknowledges batches of writes and repairs.

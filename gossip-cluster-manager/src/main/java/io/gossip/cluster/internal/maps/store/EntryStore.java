@@ -47,7 +47,7 @@ public final class EntryStore {
      */
     public record Usage(String name, long entries, long bytes) {}
 
-    private final List<Map<MapKey, MapEntry>> buckets = new ArrayList<>(BUCKETS);
+    private final List<Map<MapKey, VersionedMapEntry>> buckets = new ArrayList<>(BUCKETS);
     private final long[] hashes = new long[BUCKETS];
     private final long[] nextSweepMillis = new long[BUCKETS];
     private final Map<String, Usage> usageByMap = new HashMap<>();
@@ -69,16 +69,16 @@ public final class EntryStore {
         for (int i = 0; i < BUCKETS; i++) {
             buckets.add(new ConcurrentHashMap<>());
         }
-        Arrays.fill(nextSweepMillis, MapEntry.NEVER);
+        Arrays.fill(nextSweepMillis, VersionedMapEntry.NEVER);
     }
 
     /** {@return the entry of a key, which may be a tombstone or expired; null if there is none} */
-    public @Nullable MapEntry get(MapKey key) {
+    public @Nullable VersionedMapEntry get(MapKey key) {
         return buckets.get(key.bucket()).get(key);
     }
 
     /** {@return a live view of one bucket, including tombstones} */
-    public Collection<MapEntry> bucket(int index) {
+    public Collection<VersionedMapEntry> bucket(int index) {
         return Collections.unmodifiableCollection(buckets.get(index).values());
     }
 
@@ -113,13 +113,13 @@ public final class EntryStore {
     }
 
     /** {@return by how much storing an entry would change {@link #bytes}} */
-    public long growth(MapEntry entry) {
+    public long growth(VersionedMapEntry entry) {
         return valueBytesOf(entry) - valueBytesOf(get(entry.key()));
     }
 
     /** Stores an entry unless it is obsolete or does not fit. Merging is commutative and idempotent. */
-    public Merge merge(MapEntry entry) {
-        MapEntry current = get(entry.key());
+    public Merge merge(VersionedMapEntry entry) {
+        VersionedMapEntry current = get(entry.key());
         if (current == null ? seen.covers(entry) : !entry.supersedes(current)) {
             return Merge.OBSOLETE;
         }
@@ -133,7 +133,7 @@ public final class EntryStore {
     }
 
     /** Deletes the current entry of a key without leaving a tombstone. */
-    public void purge(MapEntry current) {
+    public void purge(VersionedMapEntry current) {
         buckets.get(current.key().bucket()).remove(current.key());
         account(current, -1);
     }
@@ -151,8 +151,8 @@ public final class EntryStore {
     }
 
     private void sweepBucket(int index, long nowMillis) {
-        nextSweepMillis[index] = MapEntry.NEVER;
-        for (MapEntry entry : buckets.get(index).values()) {
+        nextSweepMillis[index] = VersionedMapEntry.NEVER;
+        for (VersionedMapEntry entry : buckets.get(index).values()) {
             if (sweepTime(entry) > nowMillis) {
                 nextSweepMillis[index] = Math.min(nextSweepMillis[index], sweepTime(entry));
             } else if (entry.value() == null) {
@@ -164,16 +164,16 @@ public final class EntryStore {
         evictTombstones();
     }
 
-    private static long sweepTime(MapEntry entry) {
+    private static long sweepTime(VersionedMapEntry entry) {
         return entry.value() == null
-                ? MapEntry.expiry(TOMBSTONE_MILLIS, entry.expiresAtMillis())
+                ? VersionedMapEntry.expiry(TOMBSTONE_MILLIS, entry.expiresAtMillis())
                 : entry.expiresAtMillis();
     }
 
     private void evictTombstones() {
         while (tombstoneBytes > limitBytes / 4) {
             evictionCursor = (evictionCursor + 1) % BUCKETS;
-            for (MapEntry entry : buckets.get(evictionCursor).values()) {
+            for (VersionedMapEntry entry : buckets.get(evictionCursor).values()) {
                 if (entry.value() == null) {
                     purge(entry);
                 }
@@ -181,7 +181,7 @@ public final class EntryStore {
         }
     }
 
-    private void replace(@Nullable MapEntry current, MapEntry entry) {
+    private void replace(@Nullable VersionedMapEntry current, VersionedMapEntry entry) {
         int index = entry.key().bucket();
         buckets.get(index).put(entry.key(), entry);
         nextSweepMillis[index] = Math.min(nextSweepMillis[index], sweepTime(entry));
@@ -191,7 +191,7 @@ public final class EntryStore {
         }
     }
 
-    private void account(MapEntry entry, int sign) {
+    private void account(VersionedMapEntry entry, int sign) {
         hashes[entry.key().bucket()] ^= entry.fingerprint();
         long bytes = sign * entry.bytes();
         if (entry.value() == null) {
@@ -213,7 +213,7 @@ public final class EntryStore {
         return usage == null ? key : new MapKey(usage.name(), key.key());
     }
 
-    private static long valueBytesOf(@Nullable MapEntry entry) {
+    private static long valueBytesOf(@Nullable VersionedMapEntry entry) {
         return entry == null || entry.value() == null ? 0 : entry.bytes();
     }
 }

@@ -20,7 +20,7 @@ public final class VersionVector {
     private final Map<Long, Long> sequences = new HashMap<>();
 
     /** {@return whether the write that made this entry has been seen} */
-    public boolean covers(MapEntry entry) {
+    public boolean covers(VersionedMapEntry entry) {
         Long seen = sequences.get(entry.origin());
         return seen != null && entry.sequence() <= seen;
     }

@@ -4,7 +4,7 @@ package io.gossip.cluster.internal.maps.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.internal.maps.replication.SimulatedCluster.Member;
-import io.gossip.cluster.internal.maps.store.MapEntry;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,12 +29,12 @@ class ReplicaSimulationTest {
     /** One write. It is uncertain if a killed member had the only copy, which may or may not have been in flight. */
     private static final class Write {
         final Member writer;
-        final MapEntry entry;
+        final VersionedMapEntry entry;
         final @Nullable String finalValue;
         boolean isCompleted;
         boolean isUncertain;
 
-        Write(Member writer, MapEntry entry, @Nullable String finalValue) {
+        Write(Member writer, VersionedMapEntry entry, @Nullable String finalValue) {
             this.writer = writer;
             this.entry = entry;
             this.finalValue = finalValue;
@@ -103,9 +103,9 @@ class ReplicaSimulationTest {
 
     private void write(SimulatedCluster cluster, Member writer, SplittableRandom random) {
         String value = random.nextInt(5) == 0 ? null : "value " + writes.size();
-        long ttlMillis =
-                List.of(SHORT_TTL_MILLIS, LONG_TTL_MILLIS, MapEntry.NEVER).get(random.nextInt(3));
-        MapEntry entry = writer.prepare("key " + random.nextInt(KEYS), value, ttlMillis);
+        long ttlMillis = List.of(SHORT_TTL_MILLIS, LONG_TTL_MILLIS, VersionedMapEntry.NEVER)
+                .get(random.nextInt(3));
+        VersionedMapEntry entry = writer.prepare("key " + random.nextInt(KEYS), value, ttlMillis);
         Write write = new Write(writer, entry, ttlMillis == SHORT_TTL_MILLIS ? null : value);
         writes.add(write);
         writer.replica.write(entry, outcome -> {
@@ -155,7 +155,7 @@ class ReplicaSimulationTest {
     }
 
     private static boolean has(Member member, Write write) {
-        MapEntry stored = member.store.get(write.entry.key());
+        VersionedMapEntry stored = member.store.get(write.entry.key());
         return stored != null && !write.entry.supersedes(stored);
     }
 }

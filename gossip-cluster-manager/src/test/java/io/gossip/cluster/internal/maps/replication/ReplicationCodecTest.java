@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossip.cluster.internal.maps.store.EntryStore;
-import io.gossip.cluster.internal.maps.store.MapEntry;
 import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -20,7 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ReplicationCodecTest {
-    private static final MapEntry VALUE = new MapEntry(new MapKey("m", "sé"), new byte[] {1, 2}, 3, 4, 1_005, 6, 7);
+    private static final VersionedMapEntry VALUE =
+            new VersionedMapEntry(new MapKey("m", "sé"), new byte[] {1, 2}, 3, 4, 1_005, 6, 7);
 
     static Stream<ReplicationMessage> messages() {
         long[] hashes = new long[EntryStore.BUCKETS];
@@ -29,9 +30,10 @@ class ReplicationCodecTest {
         return Stream.of(
                 new ReplicationMessage.Hello(true, 1 << 20, Map.of(1L, 2L)),
                 new ReplicationMessage.Heartbeat(true, 17, 3),
-                new ReplicationMessage.Writes(List.of(VALUE, new MapEntry(new MapKey("", ""), null, 1, -1, 0, 2, 3))),
-                new ReplicationMessage.Repairs(
-                        List.of(new MapEntry(new MapKey("m", "😀"), new byte[0], 1, 0, MapEntry.NEVER, 2, 3))),
+                new ReplicationMessage.Writes(
+                        List.of(VALUE, new VersionedMapEntry(new MapKey("", ""), null, 1, -1, 0, 2, 3))),
+                new ReplicationMessage.Repairs(List.of(new VersionedMapEntry(
+                        new MapKey("m", "😀"), new byte[0], 1, 0, VersionedMapEntry.NEVER, 2, 3))),
                 new ReplicationMessage.Ack(2, true),
                 new ReplicationMessage.SyncRequest(hashes),
                 new ReplicationMessage.SyncPlan(buckets, Map.of(-1L, 2L, 3L, 4L)),

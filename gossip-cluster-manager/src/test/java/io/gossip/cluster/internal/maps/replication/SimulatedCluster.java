@@ -2,8 +2,8 @@
 package io.gossip.cluster.internal.maps.replication;
 
 import io.gossip.cluster.internal.maps.store.EntryStore;
-import io.gossip.cluster.internal.maps.store.MapEntry;
 import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import java.nio.ByteBuffer;
@@ -115,10 +115,10 @@ final class SimulatedCluster {
         return !other.isKilled && !partitions.contains(Set.of(one, other));
     }
 
-    final class Member implements ReplicaEnvironment {
+    final class Member implements ReplicaClockAndNetwork {
         final NodeIdentity identity;
         final EntryStore store;
-        final Replica replica;
+        final MapReplica replica;
         final List<NodeIdentity> timedOutPeers = new ArrayList<>();
         long clockErrorMillis;
         long receivedBytes;
@@ -134,7 +134,7 @@ final class SimulatedCluster {
         private Member(int number, long limitBytes) {
             identity = new NodeIdentity("m" + number, 1, GossipAddress.of(new byte[] {127, 0, 0, 1}, 1_000 + number));
             store = new EntryStore(limitBytes);
-            replica = new Replica(identity, store, this, random.split());
+            replica = new MapReplica(identity, store, this, random.split());
         }
 
         boolean isReady() {
@@ -176,20 +176,20 @@ final class SimulatedCluster {
             return outcome;
         }
 
-        MapEntry prepare(String key, @Nullable String value, long ttlMillis) {
+        VersionedMapEntry prepare(String key, @Nullable String value, long ttlMillis) {
             return replica.prepare(key(key), value == null ? null : value.getBytes(StandardCharsets.UTF_8), ttlMillis);
         }
 
         /** Writes without an expiry, and runs until the write completes. */
         WriteOutcome write(String key, @Nullable String value) {
-            CompletableFuture<WriteOutcome> outcome = put(key, value, MapEntry.NEVER);
+            CompletableFuture<WriteOutcome> outcome = put(key, value, VersionedMapEntry.NEVER);
             runUntil(outcome::isDone);
             return outcome.join();
         }
 
         @Nullable
         String get(String key) {
-            MapEntry entry = store.get(key(key));
+            VersionedMapEntry entry = store.get(key(key));
             byte[] value = entry == null ? null : entry.valueAt(nowMillis());
             return value == null ? null : new String(value, StandardCharsets.UTF_8);
         }
@@ -229,7 +229,7 @@ final class SimulatedCluster {
                 isReady = true;
                 replica.markReady();
             }
-            later(Replica.TICK_MILLIS, this::tick);
+            later(MapReplica.TICK_MILLIS, this::tick);
         }
 
         @Override

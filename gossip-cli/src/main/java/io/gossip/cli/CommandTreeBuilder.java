@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli;
+
+import io.gossip.cli.config.ConfigCommand;
+import io.gossip.cli.config.LenientArgumentParser;
+import io.gossip.cli.console.CommandException;
+import io.gossip.cli.console.CommandStreams;
+import io.gossip.cli.console.FailureMessageFormatter;
+import io.gossip.cli.decode.DecodeCommand;
+import io.gossip.cli.node.DemoCommand;
+import io.gossip.cli.node.NodeCommand;
+import io.gossip.cli.operator.DeleteKeyCommand;
+import io.gossip.cli.operator.DoctorCommand;
+import io.gossip.cli.operator.EventsCommand;
+import io.gossip.cli.operator.GetKeyCommand;
+import io.gossip.cli.operator.IdentityKeyCommand;
+import io.gossip.cli.operator.LeaveCommand;
+import io.gossip.cli.operator.ListKeysCommand;
+import io.gossip.cli.operator.MembersCommand;
+import io.gossip.cli.operator.RaftGroupCommand;
+import io.gossip.cli.operator.ReloadCommand;
+import io.gossip.cli.operator.RemoveMemberCommand;
+import io.gossip.cli.operator.SecretCommand;
+import io.gossip.cli.operator.SecretStatusCommand;
+import io.gossip.cli.operator.SetKeyCommand;
+import io.gossip.cli.operator.SingletonsCommand;
+import io.gossip.cli.simulate.SimulateCommand;
+import io.gossip.cli.value.OptionValueConverters;
+import io.gossip.config.internal.source.ConfigException;
+import io.gossip.config.internal.text.NameSuggester;
+import java.io.OutputStreamWriter;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.AutoComplete.GenerateCompletion;
+import picocli.CommandLine;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/**
+ * Builds the tree of commands, with their shared argument parsing and error handling. Every failure is reported as one
+ * line on standard error and an exit status.
+ */
+public final class CommandTreeBuilder {
+    private CommandTreeBuilder() {}
+
+    /** {@return the root command, ready to execute} */
+    public static CommandLine create(CommandStreams streams) {
+        CommandLine root = new CommandLine(new GossipCommand(streams));
+        Stream.of(
+                        new NodeCommand(streams),
+                        new ConfigCommand(streams),
+                        new DemoCommand(streams),
+                        new DecodeCommand(streams),
+                        new SimulateCommand(streams),
+                        new MembersCommand(streams),
+                        new ListKeysCommand(streams),
+                        new GetKeyCommand(streams),
+                        new SetKeyCommand(streams),
+                        new DeleteKeyCommand(streams),
+                        new EventsCommand(streams),
+                        new LeaveCommand(streams),
+                        new RemoveMemberCommand(streams),
+                        new ReloadCommand(streams),
+                        new CommandLine(new SecretCommand(streams)).addSubcommand(new SecretStatusCommand(streams)),
+                        RaftGroupCommand.create(streams),
+                        new SingletonsCommand(streams),
+                        new IdentityKeyCommand(streams),
+                        new DoctorCommand(streams),
+                        new GenerateCompletion(),
+                        new HelpCommand())
+                .forEach(root::addSubcommand);
+        return OptionValueConverters.register(root)
+                // A value may start with @, so argument files are disabled.
+                .setExpandAtFiles(false)
+                .setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF))
+                .setOut(writer(streams.out()))
+                .setErr(writer(streams.err()))
+                .setExecutionStrategy(CommandTreeBuilder::runLast)
+                .setParameterExceptionHandler((e, args) -> reportUsageError(streams, e, List.of(args)))
+                .setExecutionExceptionHandler((e, line, result) -> reportFailure(streams, e));
+    }
+
+    private static int runLast(ParseResult result) {
+        if (result.hasSubcommand() && !result.matchedOptions().isEmpty()) {
+            String command = result.subcommand().commandSpec().name();
+            throw new ParameterException(
+                    result.commandSpec().commandLine(),
+                    "options must follow the command, as in 'gossip " + command + " [OPTIONS]'");
+        }
+        return new CommandLine.RunLast().execute(result);
+    }
+
+    private static int reportUsageError(CommandStreams streams, ParameterException e, List<String> arguments) {
+        CommandSpec command = e.getCommandLine().getCommandSpec();
+        List<String> mistakes = LenientArgumentParser.errors(e, arguments, typed -> option(typed, command));
+        if (command.userObject() instanceof ConfigCommand && !mistakes.isEmpty()) {
+            mistakes.forEach(streams::printError);
+            return ExitCode.USAGE;
+        }
+        String problem = mistakes.isEmpty()
+                ? FailureMessageFormatter.oneLine(e.getMessage()).replaceFirst("\\.$", "") + suggestion(e, command)
+                : String.valueOf(new ConfigException(mistakes).getMessage());
+        return report(streams, ExitCode.USAGE, problem + " (see " + command.qualifiedName() + " --help)");
+    }
+
+    /** Returns a suggestion for a mistyped option or command, or an empty string. */
+    private static String suggestion(ParameterException e, CommandSpec command) {
+        if (e instanceof UnmatchedArgumentException unmatched) {
+            String typed = unmatched.getUnmatched().get(0);
+            return unmatched.isUnknownOption() ? option(typed, command) : command(typed, command);
+        }
+        boolean isHelpForUnknownCommand = e.getArgSpec() == null && e.getValue() != null;
+        return isHelpForUnknownCommand ? command(e.getValue(), command) : "";
+    }
+
+    private static String option(String typed, CommandSpec command) {
+        List<String> names = command.options().stream()
+                .filter(option -> !option.hidden())
+                .map(OptionSpec::longestName)
+                .toList();
+        return nearest(typed.replaceFirst("=.*", ""), names).orElse("");
+    }
+
+    private static String command(String typed, CommandSpec command) {
+        Set<String> names = command.subcommands().keySet();
+        return nearest(typed, names).orElse(names.isEmpty() ? "" : "; commands: " + String.join(", ", names));
+    }
+
+    private static Optional<String> nearest(String typed, Collection<String> names) {
+        return NameSuggester.of(typed, names).map(name -> ", did you mean '" + name + "'?");
+    }
+
+    private static int reportFailure(CommandStreams streams, Exception e) {
+        if (e instanceof CommandException) {
+            return report(streams, ExitCode.SOFTWARE, FailureMessageFormatter.reason(e));
+        }
+        System.getLogger(CommandTreeBuilder.class.getName()).log(System.Logger.Level.DEBUG, "unexpected failure", e);
+        return report(
+                streams,
+                ExitCode.SOFTWARE,
+                "unexpected " + e.getClass().getSimpleName() + ": " + FailureMessageFormatter.reason(e));
+    }
+
+    private static int report(CommandStreams streams, int status, String line) {
+        streams.printError(line);
+        return status;
+    }
+
+    private static PrintWriter writer(PrintStream stream) {
+        return new PrintWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8), true);
+    }
+}

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.client;
+
+import io.gossip.core.engine.ReservedKeys;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The secrets that a member announces in {@code gossip:secrets}.
+ *
+ * @param names the names of its secrets, first the one that encrypts; empty if it has none
+ * @param plain its {@code plain} setting: {@code refuse}, {@code accept} or {@code send}
+ */
+public record MemberSecretsAnnouncement(List<String> names, String plain) {
+    private static final String PLAIN = "plain=";
+
+    /** Parses the value of the key, which is empty for a member without secrets. */
+    public static MemberSecretsAnnouncement parse(String value) {
+        List<String> words =
+                Stream.of(value.split(",")).filter(word -> !word.isEmpty()).toList();
+        List<String> names =
+                words.stream().filter(word -> !word.startsWith(PLAIN)).toList();
+        String plain = words.stream()
+                .filter(word -> word.startsWith(PLAIN))
+                .map(word -> word.substring(PLAIN.length()))
+                .findFirst()
+                .orElse(names.isEmpty() ? "send" : "refuse");
+        return new MemberSecretsAnnouncement(names, plain);
+    }
+
+    /** Fetches the secrets that a member announces for itself. */
+    public static MemberSecretsAnnouncement of(NodeHttpClient member) {
+        return parse(member.get("/api/v1/keys", Map.of("prefix", ReservedKeys.SECRETS, "reserved", "true"))
+                .path("keys")
+                .path(0)
+                .path("value")
+                .asText());
+    }
+
+    /** {@return the name of the secret that encrypts the member's datagrams; empty if it sends them unencrypted} */
+    public Optional<String> encrypting() {
+        return plain.equals("send") ? Optional.empty() : names.stream().findFirst();
+    }
+
+    /** {@return whether this member accepts the datagrams of another} */
+    public boolean accepts(MemberSecretsAnnouncement sender) {
+        return sender.encrypting().map(names::contains).orElse(!plain.equals("refuse"));
+    }
+}

@@ -1,0 +1,210 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.client;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gossip.cli.console.CommandException;
+import io.gossip.transport.HostPort;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/**
+ * A blocking client for the HTTP API of one member. Every failure is thrown as a {@link CommandException} that says what to
+ * change. It uses the JDK's HTTP client, because starting Vert.x would take longer than the request.
+ *
+ * <p>Redirects are not followed, so that the token reaches no other server.
+ */
+public final class NodeHttpClient {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final NodeUrl url;
+    private final Duration timeout;
+    private final Optional<String> token;
+    private final HttpClient http;
+    private final ConnectionErrorTranslator errors;
+
+    NodeHttpClient(NodeUrl url, Duration timeout, Optional<String> token, Optional<SSLContext> tls) {
+        this(url, timeout, token, http(timeout, tls));
+    }
+
+    private NodeHttpClient(NodeUrl url, Duration timeout, Optional<String> token, HttpClient http) {
+        this.url = url;
+        this.timeout = timeout;
+        this.token = token;
+        this.http = http;
+        errors = new ConnectionErrorTranslator(url, timeout);
+    }
+
+    /**
+     * Returns a client for another member with the same TLS trust. The token is passed on only if {@code withToken} is
+     * set.
+     */
+    public NodeHttpClient of(NodeUrl other, boolean withToken) {
+        return new NodeHttpClient(other, timeout, withToken ? token : Optional.empty(), http);
+    }
+
+    /** {@return this client with another timeout for responses} */
+    public NodeHttpClient withTimeout(Duration other) {
+        return new NodeHttpClient(url, other, token, http);
+    }
+
+    public NodeUrl url() {
+        return url;
+    }
+
+    /** Sends a GET request and returns the parsed response. */
+    public JsonNode get(String path, Map<String, String> parameters) {
+        return send("GET", path, parameters).json();
+    }
+
+    /** Sends a request without a body. */
+    public Response send(String method, String path, Map<String, String> parameters) {
+        return send(method, path, parameters, BodyPublishers.noBody());
+    }
+
+    /** Sends a request with a body. */
+    public Response send(String method, String path, Map<String, String> parameters, HttpRequest.BodyPublisher body) {
+        HttpRequest.Builder request = request(path, parameters, timeout)
+                .header("Accept", "application/json")
+                .method(method, body);
+        if (method.equals("PUT")) {
+            request.header("Content-Type", "text/plain;charset=UTF-8");
+        }
+        return requireSuccess(exchange(request.build(), BodyHandlers.ofString()));
+    }
+
+    /**
+     * Long-polls a resource until it changes.
+     *
+     * @param tag the ETag of the previous response, or an empty string
+     * @return the response, or empty if the resource has not changed
+     */
+    public Optional<Response> await(String path, Map<String, String> parameters, String tag, Duration wait) {
+        HttpRequest.Builder request = request(path, parameters, timeout.plus(wait))
+                .header("Accept", "application/json")
+                .GET();
+        if (!tag.isEmpty()) {
+            request.header("If-None-Match", tag);
+        }
+        HttpResponse<String> response = exchange(request.build(), BodyHandlers.ofString());
+        return response.statusCode() == 304 ? Optional.empty() : Optional.of(requireSuccess(response));
+    }
+
+    /** Opens an event stream, which has no read timeout. The caller must close it. */
+    public InputStream open(String path, Map<String, String> headers) {
+        HttpRequest.Builder request = request(path, Map.of(), timeout)
+                .header("Accept", "text/event-stream")
+                .GET();
+        headers.forEach(request::header);
+        HttpResponse<InputStream> response = exchange(request.build(), BodyHandlers.ofInputStream());
+        boolean isOk = response.statusCode() == 200;
+        if (isOk && isEventStream(response)) {
+            return response.body();
+        }
+        try (InputStream body = response.body()) {
+            throw isOk
+                    ? errors.notANode()
+                    : errors.httpError(
+                            response.statusCode(),
+                            detail(new String(body.readNBytes(100_000), StandardCharsets.UTF_8)),
+                            token.isPresent());
+        } catch (IOException broken) {
+            throw errors.of(broken);
+        }
+    }
+
+    private static boolean isEventStream(HttpResponse<?> response) {
+        return response.headers().firstValue("Content-Type").orElse("").startsWith("text/event-stream");
+    }
+
+    private HttpRequest.Builder request(String path, Map<String, String> parameters, Duration limit) {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(resolvedUrl().at(path, parameters)).timeout(limit);
+        token.ifPresent(bearer -> request.header("Authorization", "Bearer " + bearer));
+        return request;
+    }
+
+    /**
+     * Resolves host names that {@link java.net.URI} rejects, such as {@code my_node} and {@code node.1}. Containers
+     * often have such names.
+     */
+    private NodeUrl resolvedUrl() {
+        if (url.at("", Map.of()).getHost() != null) {
+            return url;
+        }
+        try {
+            String ip = InetAddress.getByName(url.address().host()).getHostAddress();
+            return new NodeUrl(url.isSecure(), new HostPort(ip, url.address().port()), url.path());
+        } catch (UnknownHostException unknown) {
+            throw errors.of(unknown);
+        }
+    }
+
+    private <T> HttpResponse<T> exchange(HttpRequest request, HttpResponse.BodyHandler<T> handler) {
+        try {
+            return http.send(request, handler);
+        } catch (IOException failure) {
+            throw errors.of(failure);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new CommandException("interrupted while waiting for a response from " + url);
+        }
+    }
+
+    private Response requireSuccess(HttpResponse<String> response) {
+        if (response.statusCode() / 100 != 2) {
+            throw errors.httpError(response.statusCode(), detail(response.body()), token.isPresent());
+        }
+        try {
+            JsonNode json = JSON.readTree(response.body());
+            if (json != null && json.isObject()) {
+                return new Response(response.headers().firstValue("ETag").orElse(""), response.body(), json);
+            }
+        } catch (JsonProcessingException notJson) {
+            // Reported below.
+        }
+        throw errors.notANode();
+    }
+
+    private static Optional<String> detail(String body) {
+        try {
+            JsonNode problem = JSON.readTree(body);
+            return Optional.ofNullable(problem)
+                    .map(json -> json.path("detail").asText())
+                    .filter(text -> !text.isBlank());
+        } catch (JsonProcessingException notJson) {
+            return Optional.empty();
+        }
+    }
+
+    private static HttpClient http(Duration timeout, Optional<SSLContext> tls) {
+        HttpClient.Builder builder = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .connectTimeout(timeout);
+        tls.ifPresent(builder::sslContext);
+        return builder.build();
+    }
+
+    /**
+     * A successful response.
+     *
+     * @param tag the ETag, or an empty string
+     * @param text the body
+     * @param json the parsed body
+     */
+    public record Response(String tag, String text, JsonNode json) {}
+}

@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.client;
+
+import io.gossip.cli.console.CommandException;
+import io.gossip.cli.console.FailureMessageFormatter;
+import io.gossip.config.internal.file.BomAwareTextDecoder;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.util.Collection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/** Builds a TLS context that trusts the certificates in a PEM file instead of the JVM's trust store. */
+final class PemTrustContextFactory {
+    private PemTrustContextFactory() {}
+
+    /**
+     * Loads the certificates of a file.
+     *
+     * @throws CommandException if the file cannot be read or contains no certificate
+     */
+    static SSLContext in(Path file) {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            Collection<? extends Certificate> certificates =
+                    CertificateFactory.getInstance("X.509").generateCertificates(withoutBom(in));
+            if (certificates.isEmpty()) {
+                throw new CommandException("--tls-trust: " + file
+                        + " contains no certificate. Pass a PEM file with the member's certificate or that of its"
+                        + " issuer");
+            }
+            return trusting(certificates);
+        } catch (IOException unreadable) {
+            throw new CommandException(
+                    "--tls-trust: cannot read " + file + ": " + FailureMessageFormatter.reason(unreadable), unreadable);
+        } catch (GeneralSecurityException malformed) {
+            throw new CommandException(
+                    "--tls-trust: " + file + " is not a PEM certificate file: " + malformed.getMessage());
+        }
+    }
+
+    /** Strips a byte order mark, after which the JDK would not recognize a certificate. */
+    private static InputStream withoutBom(InputStream in) throws IOException {
+        Charset charset = BomAwareTextDecoder.charset(in);
+        return charset.equals(StandardCharsets.UTF_8)
+                ? in
+                : new ByteArrayInputStream(new String(in.readAllBytes(), charset).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static SSLContext trusting(Collection<? extends Certificate> certificates)
+            throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        int number = 0;
+        for (Certificate certificate : certificates) {
+            store.setCertificateEntry("trusted-" + number++, certificate);
+        }
+        TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        managers.init(store);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, managers.getTrustManagers(), null);
+        return context;
+    }
+}

@@ -1,0 +1,183 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.config;
+
+import static io.gossip.cli.config.ProgramOptionTable.DATA_DIR;
+import static io.gossip.cli.config.ProgramOptionTable.INITIAL_KEYS;
+import static io.gossip.cli.config.ProgramOptionTable.INTERVAL_MILLIS;
+import static io.gossip.cli.config.ProgramOptionTable.LISTEN_ADDRESS;
+import static io.gossip.cli.config.ProgramOptionTable.READY_TIMEOUT;
+import static io.gossip.cli.config.ProgramOptionTable.SERVICE;
+import static io.gossip.cli.config.ProgramOptionTable.SERVICE_HOST;
+import static io.gossip.cli.config.ProgramOptionTable.SERVICE_TYPES;
+import static io.gossip.cli.config.ProgramOptionTable.SHARD;
+
+import io.gossip.config.internal.source.LayeredConfiguration;
+import io.gossip.config.internal.value.OptionValues;
+import io.gossip.core.engine.GossipConfig;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.signature.SignatureRules;
+import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.ServiceOffer;
+import io.gossip.eventbus.ServiceTypes;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.HostPort;
+import io.gossip.transport.NodeOptionTable;
+import io.gossip.transport.internal.security.IdentityKeyFile;
+import io.gossip.transport.internal.security.SecretFile;
+import io.gossip.web.GossipServerOptions;
+import io.gossip.web.GossipWebOptions;
+import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The library options with which the program runs one member.
+ *
+ * @param gossip the options of the member
+ * @param web the options of its HTTP API
+ * @param dataDir the directory for its persisted state, or null to persist nothing
+ */
+public record MemberLibraryOptions(
+        GossipOptions gossip,
+        GossipWebOptions web,
+        @Nullable Path dataDir) {
+    private static final String NO_SERVICE = "none";
+
+    /**
+     * Translates a configuration into library options, and checks the combinations of its keys and the files that it names. Blocks.
+     *
+     * @param configuration a configuration whose settings are each valid by themselves
+     * @param errors receives the errors; if there are any, the result must not be used
+     */
+    static MemberLibraryOptions of(LayeredConfiguration configuration, ValidationErrorCollector errors) {
+        OptionValues program = new OptionValues(ProgramOptionTable.OPTIONS);
+        program.read(configuration.toJson(ProgramOptionTable.OPTIONS));
+        HostPort httpAddress = address(program.get(LISTEN_ADDRESS));
+
+        GossipNodeOptions node =
+                nodeOptions(configuration.toJson(NodeOptionTable.OPTIONS), program, httpAddress, errors);
+        checkInitialKeys(program.get(INITIAL_KEYS), node, errors);
+        GossipOptions gossip = new GossipOptions()
+                .setNode(node)
+                .setInitialKeyValues(program.get(INITIAL_KEYS))
+                .setServiceTypes(program.get(SERVICE_TYPES))
+                .setService(service(program, errors));
+        Long readyTimeoutMillis = program.find(READY_TIMEOUT);
+        if (readyTimeoutMillis != null) {
+            gossip.setReadyTimeoutMillis(readyTimeoutMillis);
+        }
+        String dataDir = program.find(DATA_DIR);
+        return new MemberLibraryOptions(
+                gossip,
+                WebOptionsTranslator.webOptions(configuration, program, httpAddress, errors),
+                dataDir == null ? null : Path.of(dataDir));
+    }
+
+    /** {@return the options of the member together with its HTTP API} */
+    public GossipServerOptions server() {
+        return new GossipServerOptions(gossip, web);
+    }
+
+    /** {@return the options of an HTTP API at the given address, with defaults for everything else} */
+    public static GossipWebOptions web(HostPort address) {
+        return new GossipWebOptions().setHost(address.host()).setPort(address.port());
+    }
+
+    /** {@return a valid address in its canonical spelling, or null for null} */
+    static @Nullable String canonical(@Nullable String address) {
+        return address == null ? null : address(address).toString();
+    }
+
+    private static HostPort address(String text) {
+        return HostPort.parse("address", text);
+    }
+
+    private static GossipNodeOptions nodeOptions(
+            JsonObject json, OptionValues program, HostPort httpAddress, ValidationErrorCollector errors) {
+        GossipNodeOptions node = new GossipNodeOptions(json);
+        String advertise = canonical(json.getString("advertiseAddress"));
+        if (advertise != null && isWildcard(address(advertise))) {
+            errors.add(
+                    "--advertise-addr",
+                    "other members cannot reach the wildcard address " + advertise
+                            + "; set an address of this machine, or omit the setting");
+        }
+        checkCredentials(json, errors);
+
+        List<HostPort> seeds =
+                node.getSeedNodes().stream().map(MemberLibraryOptions::address).toList();
+        node.setAdvertiseAddress(advertise)
+                .setSeedNodes(seeds.stream().map(HostPort::toString).toList());
+        // Members that share a remote seed have to listen on its port, which is rarely the HTTP port.
+        boolean addressIsOnlyForHttp = advertise == null
+                && isWildcard(httpAddress)
+                && seeds.stream().anyMatch(seed -> !HttpAddressAdvertiser.isLoopback(seed.host()));
+        String gossipAddress = canonical(json.getString("listenAddress"));
+        if (gossipAddress != null) {
+            node.setListenAddress(gossipAddress);
+        } else if (program.isSet(LISTEN_ADDRESS) && !addressIsOnlyForHttp) {
+            node.setListenAddress(httpAddress.toString());
+        }
+        Integer intervalMillis = program.find(INTERVAL_MILLIS);
+        return intervalMillis == null ? node : node.setGossipIntervalMillis(intervalMillis);
+    }
+
+    private static boolean isWildcard(HostPort address) {
+        return address.literal().filter(GossipAddress::isWildcard).isPresent();
+    }
+
+    private static void checkCredentials(JsonObject node, ValidationErrorCollector errors) {
+        String secretFile = node.getString("secretFile");
+        if (secretFile == null && node.containsKey("plain")) {
+            errors.add("--plain", "needs --secret-file, because without a secret all datagrams are unencrypted");
+        }
+        checkFile("--secret-file", secretFile, SecretFile::read, errors);
+        checkFile("--identity-key", node.getString("identityKey"), IdentityKeyFile::read, errors);
+    }
+
+    private interface CredentialReader {
+        void read(Path file) throws IOException;
+    }
+
+    private static void checkFile(
+            String flag, @Nullable String file, CredentialReader reader, ValidationErrorCollector errors) {
+        if (file != null) {
+            errors.check(flag, () -> {
+                try {
+                    reader.read(Path.of(file));
+                } catch (IOException unreadable) {
+                    errors.addUnreadable(flag, String.valueOf(unreadable.getMessage()), unreadable);
+                }
+            });
+        }
+    }
+
+    /** The rules for keys do not depend on the member's identity, so they can be checked before a socket is opened. */
+    private static void checkInitialKeys(
+            Map<String, String> keys, GossipNodeOptions node, ValidationErrorCollector errors) {
+        NodeIdentity placeholder = new NodeIdentity("anybody", 1, GossipAddress.parse("127.0.0.1:1"));
+        GossipConfig rules = GossipConfig.builder(placeholder, node.getClusterId())
+                .profile(node.getProfile())
+                .signatures(new SignatureRules(node.getSignatureForm(), List.of()))
+                .maxEntryBytes(node.getMaxEntryBytes())
+                .build();
+        keys.forEach((key, value) -> errors.check("--set", () -> rules.requireWritable(key, value)));
+    }
+
+    private static @Nullable ServiceOffer service(OptionValues program, ValidationErrorCollector errors) {
+        Map<String, Boolean> extraTypes = program.get(SERVICE_TYPES);
+        String type = program.get(SERVICE);
+        long shard = program.get(SHARD);
+        errors.check("--service-type", () -> ServiceTypes.KNOWN.with(extraTypes));
+        if (type.equals(NO_SERVICE) || errors.has("--service-type")) {
+            return null;
+        }
+        errors.check("--service", () -> ServiceTypes.KNOWN.with(extraTypes).service(type, shard, "127.0.0.1:0"));
+        return new ServiceOffer(type, shard, canonical(program.find(SERVICE_HOST)));
+    }
+}

@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.config;
+
+import static io.gossip.cli.config.ProgramOptionTable.READ_TOKEN_FILE;
+import static io.gossip.cli.config.ProgramOptionTable.SET_KV_BY_POST_ONLY;
+import static io.gossip.cli.config.ProgramOptionTable.TLS_CERTIFICATE;
+import static io.gossip.cli.config.ProgramOptionTable.TLS_KEY;
+import static io.gossip.cli.config.ProgramOptionTable.WRITE_TOKEN_FILE;
+
+import io.gossip.cli.console.FailureMessageFormatter;
+import io.gossip.config.internal.file.SmallFileReader;
+import io.gossip.config.internal.source.LayeredConfiguration;
+import io.gossip.config.internal.text.CredentialRedactor;
+import io.gossip.config.internal.value.OptionValues;
+import io.gossip.transport.HostPort;
+import io.gossip.transport.option.Option;
+import io.gossip.web.AccessToken;
+import io.gossip.web.GossipWebOptions;
+import io.gossip.web.TokenRole;
+import io.gossip.web.WebOptionTable;
+import io.gossip.web.WebSecurityOptions;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Translates the program's HTTP keys into the options of the web module, and loads the token files. */
+final class WebOptionsTranslator {
+    private WebOptionsTranslator() {}
+
+    /**
+     * Returns the options of the HTTP API. Blocks.
+     *
+     * @param program the values of {@link ProgramOptionTable}
+     * @param errors receives the errors; if there are any, the result must not be used
+     */
+    static GossipWebOptions webOptions(
+            LayeredConfiguration configuration,
+            OptionValues program,
+            HostPort address,
+            ValidationErrorCollector errors) {
+        JsonObject json = configuration
+                .toJson(WebOptionTable.OPTIONS)
+                .put("security", configuration.toJson(WebOptionTable.SECURITY_OPTIONS));
+        GossipWebOptions web = new GossipWebOptions(json)
+                .setHost(address.host())
+                .setPort(address.port())
+                .setSetKeyByGet(!program.get(SET_KV_BY_POST_ONLY));
+        web.setAdvertiseAddress(MemberLibraryOptions.canonical(web.getAdvertiseAddress()));
+        List<AccessToken> tokens = new ArrayList<>();
+        for (TokenRole role : TokenRole.values()) {
+            String file = program.find(tokenFileOption(role));
+            if (file != null) {
+                tokens.addAll(readTokens(Path.of(file), role, errors));
+            }
+        }
+        configureTls(web.getSecurity().setTokens(tokens), program, errors);
+        return web;
+    }
+
+    /** {@return the option that names the file of the tokens with the given role} */
+    static Option<String> tokenFileOption(TokenRole role) {
+        return switch (role) {
+            case READ -> READ_TOKEN_FILE;
+            case WRITE -> WRITE_TOKEN_FILE;
+        };
+    }
+
+    private static List<AccessToken> readTokens(Path file, TokenRole role, ValidationErrorCollector errors) {
+        String flag = ProgramOptionTable.key(tokenFileOption(role)).flag();
+        List<String> lines;
+        try {
+            lines = SmallFileReader.text(file).lines().toList();
+        } catch (IOException unreadable) {
+            addUnreadable(flag, file, unreadable, errors);
+            return List.of();
+        }
+        if (lines.stream().allMatch(String::isBlank)) {
+            errors.add(flag, file + " contains no token; write one token per line");
+        }
+        List<AccessToken> tokens = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            try {
+                if (!lines.get(i).isBlank()) {
+                    tokens.add(new AccessToken(lines.get(i).strip(), role));
+                }
+            } catch (IllegalArgumentException malformed) {
+                errors.add(flag, file + ":" + (i + 1) + ": " + malformed.getMessage());
+            }
+        }
+        return tokens;
+    }
+
+    private static void configureTls(
+            WebSecurityOptions security, OptionValues program, ValidationErrorCollector errors) {
+        Path certificate = regularFile(TLS_CERTIFICATE, program, errors);
+        Path key = regularFile(TLS_KEY, program, errors);
+        if (certificate != null && key != null) {
+            security.setTls(certificate.toString(), key.toString());
+        } else if (certificate != null || key != null) {
+            errors.add(key == null ? "--tls-cert" : "--tls-key", "set both --tls-cert and --tls-key, or neither");
+        }
+    }
+
+    /** Returns the path that an option names, or null if it is not set. Records an error unless the path is a regular file. */
+    private static @Nullable Path regularFile(
+            Option<String> option, OptionValues program, ValidationErrorCollector errors) {
+        String name = program.find(option);
+        if (name == null) {
+            return null;
+        }
+        Path file = Path.of(name);
+        try {
+            SmallFileReader.require(file);
+        } catch (IOException unreadable) {
+            addUnreadable(ProgramOptionTable.key(option).flag(), file, unreadable, errors);
+        }
+        return file;
+    }
+
+    private static void addUnreadable(String flag, Path file, IOException cause, ValidationErrorCollector errors) {
+        errors.addUnreadable(
+                flag,
+                CredentialRedactor.ofFile(file, "cannot read " + file + ": " + FailureMessageFormatter.reason(cause)),
+                cause);
+    }
+}

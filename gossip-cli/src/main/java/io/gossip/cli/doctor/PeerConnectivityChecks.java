@@ -1,0 +1,254 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.doctor;
+
+import io.gossip.cli.doctor.DiagnosticEvidence.ClockOffset;
+import io.gossip.cli.doctor.DiagnosticEvidence.ListedMember;
+import io.gossip.cli.doctor.DiagnosticEvidence.PeerReport;
+import io.gossip.cli.doctor.DiagnosticEvidence.ProbeResult;
+import io.gossip.cli.doctor.DiagnosticEvidence.Tcp;
+import io.gossip.cli.doctor.DiagnosticEvidence.Udp;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Checks that the examined member and its peers can reach and understand each other. */
+final class PeerConnectivityChecks {
+    private static final long CLOCK_TOLERANCE_MILLIS = 5_000;
+
+    /** The UDP payload that fits the minimum MTU of IPv6, and therefore one packet on almost any network. */
+    private static final int ONE_PACKET_BYTES = 1_232;
+
+    private static final String SECRET_ADVICE =
+            "start both members with the same secrets in --secret-file and the same --cluster-id."
+                    + " 'gossip secret status' shows the secrets of each member";
+
+    private PeerConnectivityChecks() {}
+
+    /** Checks that the peers list the examined member as live and with its current identity. */
+    static void peerViews(DiagnosticEvidence evidence, DiagnosticCheckRunner diagnosis) {
+        List<PeerReport> live =
+                evidence.peers().stream().filter(peer -> peer.member().isLive()).toList();
+        live.stream()
+                .filter(peer -> peer.error().isEmpty())
+                .forEach(peer -> peerView(evidence.node().self(), peer, diagnosis));
+        if (evidence.peers().stream().allMatch(peer -> peer.error().isPresent())) {
+            live.stream()
+                    .findFirst()
+                    .ifPresent(first -> diagnosis.note(
+                            "no peer could be queried for its view of this member. The request to "
+                                    + name(first.member()) + " failed: "
+                                    + first.error().orElse(""),
+                            "run the doctor on a machine that can reach the peers' HTTP ports. If they require the"
+                                    + " same token, add --token-for-peers"));
+        }
+    }
+
+    private static void peerView(NodeIdentity self, PeerReport peer, DiagnosticCheckRunner diagnosis) {
+        String name = name(peer.member());
+        GossipAddress theirs = peer.member().identity().gossipAddress();
+        List<ListedMember> examinedMemberEntries = peer.examinedMemberEntries();
+        Optional<ListedMember> same = examinedMemberEntries.stream()
+                .filter(listed -> listed.identity().equals(self))
+                .findFirst();
+        if (same.isPresent()) {
+            if (!same.get().isLive()) {
+                diagnosis.problem(
+                        name + " lists this member as " + same.get().state(),
+                        "check that UDP between " + self.gossipAddress() + " and " + theirs
+                                + " is allowed in both directions");
+            }
+        } else if (examinedMemberEntries.isEmpty()) {
+            diagnosis.problem(
+                    name + " does not list this member",
+                    "if the member has just started, run the doctor again. Otherwise, allow UDP from "
+                            + self.gossipAddress() + " to " + theirs);
+        } else {
+            diagnosis.problem(
+                    name + " knows this member as "
+                            + describe(examinedMemberEntries
+                                    .get(examinedMemberEntries.size() - 1)
+                                    .identity()) + ", not as " + describe(self),
+                    "if the member has just started, run the doctor again. Otherwise, restart it with a"
+                            + " higher --generation than before, and check that no other process uses its --node-id");
+        }
+    }
+
+    private static String describe(NodeIdentity identity) {
+        return "generation " + Long.toUnsignedString(identity.generation()) + " at " + identity.gossipAddress();
+    }
+
+    /** Checks that the seed nodes are reachable and belong to the same cluster. */
+    static void seedNodes(DiagnosticEvidence evidence, DiagnosticCheckRunner diagnosis) {
+        String clusterId = evidence.node().clusterId();
+        int tried = 0;
+        int unresponsive = 0;
+        for (GossipAddress seedNode : evidence.node().seedNodes()) {
+            Optional<ProbeResult> probe = evidence.probe(seedNode);
+            String mismatch = evidence.secretMismatches().get(seedNode);
+            if (mismatch != null) {
+                diagnosis.problem("seed node " + seedNode + " " + mismatch, SECRET_ADVICE);
+            } else if (probe.isPresent()) {
+                tried++;
+                unresponsive += probe.get().udp() == Udp.RESPONDS ? 0 : 1;
+                seedNode(clusterId, seedNode, probe.get(), diagnosis);
+            }
+        }
+        DiagnosticEvidence.Health health = evidence.node().health();
+        if (!health.answered() && health.badClusterResponses() > 0) {
+            diagnosis.problem(
+                    "a peer that this member contacted belongs to a cluster other than '" + clusterId
+                            + "' (the member's log has its address)",
+                    "set the same --cluster-id on both members, or correct --seed");
+        }
+        if (evidence.secretMismatches().isEmpty()
+                && tried > 0
+                && unresponsive == tried
+                && evidence.others().stream().noneMatch(ListedMember::isLive)) {
+            diagnosis.problem(
+                    "the member is isolated: none of its seed nodes is a reachable member of its cluster",
+                    "start one of the seed nodes, or set --seed to the gossip address of a running member");
+        }
+    }
+
+    private static void seedNode(
+            String clusterId, GossipAddress seedNode, ProbeResult probe, DiagnosticCheckRunner diagnosis) {
+        if (probe.udp() == Udp.OTHER_CLUSTER) {
+            diagnosis.problem(
+                    "seed node " + seedNode + " belongs to a cluster other than '" + clusterId + "'",
+                    "set the same --cluster-id on both members, or correct --seed");
+        } else if (probe.udp() != Udp.RESPONDS && probe.tcp() == Tcp.CONNECTS) {
+            diagnosis.problem(
+                    "seed node " + seedNode + " responds to TCP but not UDP",
+                    "allow UDP to this port, and check that --seed has the gossip port, which may differ"
+                            + " from the HTTP port. Also check that both members have the same secret or none");
+        } else if (probe.udp() != Udp.RESPONDS) {
+            diagnosis.warning(
+                    "seed node " + seedNode + " does not respond",
+                    "start it, or remove it from --seed. If it is running, check that both members have the"
+                            + " same secret or none");
+        }
+    }
+
+    /** Checks whether UDP to a peer is blocked while TCP works. */
+    static void reachability(DiagnosticEvidence evidence, DiagnosticCheckRunner diagnosis) {
+        for (PeerReport peer : evidence.peers()) {
+            GossipAddress address = peer.member().identity().gossipAddress();
+            String mismatch = evidence.secretMismatches().get(address);
+            if (mismatch != null) {
+                if (!evidence.node().seedNodes().contains(address)) {
+                    diagnosis.problem(
+                            peer.member().state() + " member " + name(peer.member()) + " " + mismatch, SECRET_ADVICE);
+                }
+                continue;
+            }
+            evidence.probe(address)
+                    .filter(probe -> probe.tcp() == Tcp.CONNECTS)
+                    .filter(probe -> probe.udp() == Udp.SILENT || probe.udp() == Udp.REFUSED)
+                    .ifPresent(blocked -> diagnosis.problem(
+                            peer.member().state() + " member " + name(peer.member())
+                                    + " responds to TCP but not UDP at " + address,
+                            "allow UDP to this port. If that member advertises a wrong address, correct its"
+                                    + " --advertise-addr. Also check that both members have the same secret or none"));
+        }
+    }
+
+    /** Checks whether the network drops datagrams of a size that the member may send. */
+    static void fragments(DiagnosticEvidence evidence, DiagnosticCheckRunner diagnosis) {
+        String addresses = abbreviate(evidence.probes().entrySet().stream()
+                .filter(probe -> probe.getValue().lostBytes() > 0)
+                .map(probe -> probe.getKey().toString())
+                .sorted()
+                .toList());
+        int bytes = evidence.probes().values().stream()
+                .mapToInt(ProbeResult::lostBytes)
+                .max()
+                .orElse(0);
+        if (bytes > 0) {
+            diagnosis.problem(
+                    "the network drops IP fragments: small datagrams reach " + addresses + ", but datagrams of about "
+                            + bytes + " bytes do not",
+                    "allow IP fragments, or start all members with --max-datagram "
+                            + (bytes > ONE_PACKET_BYTES ? ONE_PACKET_BYTES + " or " : "set to ")
+                            + "the path MTU minus 48");
+        }
+    }
+
+    /** Reports members whose state failed signature verification, with one finding per reason. */
+    static void signatures(DiagnosticEvidence evidence, DiagnosticCheckRunner diagnosis) {
+        Map<String, List<String>> byReason = new TreeMap<>();
+        new TreeMap<>(evidence.verificationFailures())
+                .forEach((nodeId, why) -> byReason.computeIfAbsent(why, first -> new ArrayList<>())
+                        .add(nodeId));
+        byReason.forEach((why, nodeIds) -> diagnosis.problem(
+                "the state of " + abbreviate(nodeIds) + " failed signature verification: " + why,
+                "a legitimate member needs an --identity-key whose public key is a --trusted-signer of"
+                        + " this member, and the same --signature-form. If it has both, restart it"));
+    }
+
+    /**
+     * Checks for clock skew, allowing for the round-trip times. Generations are start times, so a member that moves to
+     * a machine whose clock is behind may restart with a lower generation.
+     */
+    static void clocks(DiagnosticEvidence evidence, DiagnosticCheckRunner diagnosis) {
+        ClockOffset own = evidence.node().clock();
+        evidence.peers().stream().flatMap(peer -> peer.node().stream()).forEach(node -> {
+            long difference = own.aheadMillis() - node.clock().aheadMillis();
+            long uncertainty = own.uncertaintyMillis() + node.clock().uncertaintyMillis();
+            if (Math.abs(difference) > CLOCK_TOLERANCE_MILLIS + uncertainty) {
+                diagnosis.warning(
+                        "the clock of this member is " + Math.abs(difference) / 1_000 + " s "
+                                + (difference > 0 ? "ahead of" : "behind") + " that of "
+                                + node.self().nodeId(),
+                        "synchronize both clocks with NTP. A restarted member needs a higher generation, which"
+                                + " is its start time unless --generation is set");
+            }
+        });
+    }
+
+    /** Checks that all members support the examined member's protocol version, and that the peers use the same one. */
+    static void protocols(DiagnosticEvidence evidence, DiagnosticCheckRunner diagnosis) {
+        String own = evidence.node().protocolVersion();
+        String incompatible = names(evidence.others().stream()
+                .filter(ListedMember::isLive)
+                .filter(member -> member.protocolVersions()
+                        .filter(versions -> !versions.contains(own))
+                        .isPresent()));
+        if (!incompatible.isEmpty()) {
+            diagnosis.problem(
+                    "this member starts handshakes with protocol " + own + ", which " + incompatible + " cannot read",
+                    "start this member with a --protocol that they support, or upgrade them first");
+        }
+        String different = names(evidence.peers().stream()
+                .filter(peer -> peer.member().isLive())
+                .filter(peer -> peer.node()
+                        .filter(node -> !node.protocolVersion().equals(own))
+                        .isPresent())
+                .map(PeerReport::member));
+        if (!different.isEmpty()) {
+            diagnosis.note(
+                    "this member starts handshakes with protocol " + own + ", which differs from that of " + different,
+                    "mixed protocol versions work. To complete the upgrade, set the same --protocol on all"
+                            + " members");
+        }
+    }
+
+    private static String name(ListedMember member) {
+        return member.identity().nodeId();
+    }
+
+    /** Lists the first three node ids, or returns an empty string if there are none. */
+    private static String names(Stream<ListedMember> members) {
+        return abbreviate(members.map(PeerConnectivityChecks::name).toList());
+    }
+
+    private static String abbreviate(List<String> names) {
+        int shown = Math.min(3, names.size());
+        return String.join(", ", names.subList(0, shown))
+                + (names.size() > shown ? " and " + (names.size() - shown) + " more" : "");
+    }
+}

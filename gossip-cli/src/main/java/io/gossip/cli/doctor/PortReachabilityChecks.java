@@ -1,0 +1,223 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.gossip.cli.client.NodeHttpClient;
+import io.gossip.cli.console.CommandException;
+import io.gossip.cli.doctor.DiagnosticEvidence.ListedMember;
+import io.gossip.cli.doctor.DiagnosticEvidence.Tcp;
+import io.gossip.cli.doctor.DiagnosticEvidence.Udp;
+import io.gossip.cli.doctor.Finding.Level;
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.eventbus.HttpAddress;
+import io.gossip.transport.HostPort;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+/**
+ * Tests the ports that the examined member and the other live members announce, from the doctor's machine. Not
+ * thread-safe.
+ */
+public final class PortReachabilityChecks {
+    /** Bounds the time for a large cluster whose firewall drops everything. */
+    private static final int MAX_MEMBERS = 32;
+
+    private static final int THREADS = 16;
+
+    /** The purposes of TCP ports. */
+    private enum Kind {
+        PEER(
+                "peer port",
+                Level.PROBLEM,
+                "set a fixed port with peer-port, and allow TCP to it between all members. Locks, shared"
+                        + " maps and fast crash detection need it"),
+        BUS("event bus port", Level.PROBLEM, "set a fixed port with bus-port, and allow TCP to it between all members"),
+        MESSAGES(
+                "port for direct messages",
+                Level.WARNING,
+                "allow TCP to it between the members that exchange messages, unless they use a proxy"),
+        HTTP(
+                "HTTP port",
+                Level.NOTE,
+                "allow TCP to it if clients need access from this machine, or correct --http-advertise-addr");
+
+        private final String label;
+        private final Level level;
+        private final String advice;
+
+        Kind(String label, Level level, String advice) {
+            this.label = label;
+            this.level = level;
+            this.advice = advice;
+        }
+    }
+
+    private record Port(String nodeId, Kind kind, HostPort address) {}
+
+    private final NodeHttpClient client;
+    private final TcpProbe tcp;
+    private final Set<String> unreadable = new LinkedHashSet<>();
+
+    /** Creates the checks, with the given timeout for each connection attempt. */
+    public PortReachabilityChecks(NodeHttpClient client, Duration timeout) {
+        this.client = client;
+        this.tcp = new TcpProbe(timeout);
+    }
+
+    /** {@return the live members whose ports are tested, starting with the node itself} */
+    static List<ListedMember> tested(NodeIdentity self, List<ListedMember> members) {
+        return members.stream()
+                .filter(ListedMember::isLive)
+                .sorted(Comparator.comparing(member -> !member.identity().equals(self)))
+                .limit(MAX_MEMBERS)
+                .toList();
+    }
+
+    /** {@return one finding for each port that does not respond} */
+    public List<Finding> examine(DiagnosticEvidence evidence) {
+        List<ListedMember> members = tested(evidence.node().self(), evidence.members());
+        JsonNode bus = optional("/api/v1/bus", Map.of("limit", "1")).path("members");
+        boolean isLocal = EvidenceCollector.isLocal(client);
+        List<Finding> findings = new ArrayList<>();
+        ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+        try {
+            List<CompletableFuture<Optional<Finding>>> results = new ArrayList<>();
+            for (ListedMember member : members) {
+                // Loopback addresses of another machine cannot be tested from here.
+                if (isLocal || !EvidenceCollector.isLoopback(member.identity().gossipAddress())) {
+                    gossipPort(evidence, member).ifPresent(findings::add);
+                    ports(member, bus)
+                            .forEach(port -> results.add(CompletableFuture.supplyAsync(() -> test(port), threads)));
+                }
+            }
+            results.forEach(result -> result.join().ifPresent(findings::add));
+        } finally {
+            threads.shutdown();
+        }
+        unreadable.stream()
+                .findFirst()
+                .ifPresent(why -> findings.add(new Finding(
+                        Level.NOTE,
+                        "some ports were not tested, because the member did not list them: " + why,
+                        "run the doctor again. Release 0.1.0 does not list event bus ports")));
+        long live = evidence.members().stream().filter(ListedMember::isLive).count();
+        if (live > members.size()) {
+            findings.add(new Finding(
+                    Level.NOTE,
+                    "only the ports of " + members.size() + " of " + live + " live members were tested",
+                    "point --url at another member to test its ports"));
+        }
+        return findings;
+    }
+
+    /** Checks a member's gossip port, unless {@link ExaminedNodeChecks} or {@link PeerConnectivityChecks} already reports on it. */
+    private static Optional<Finding> gossipPort(DiagnosticEvidence evidence, ListedMember member) {
+        GossipAddress address = member.identity().gossipAddress();
+        if (member.identity().equals(evidence.node().self())
+                || evidence.node().seedNodes().contains(address)) {
+            return Optional.empty();
+        }
+        boolean isPeer =
+                evidence.peers().stream().anyMatch(peer -> peer.member().equals(member));
+        return evidence.probe(address)
+                .filter(probe -> probe.udp() == Udp.SILENT || probe.udp() == Udp.REFUSED)
+                .filter(probe -> !isPeer || probe.tcp() != Tcp.CONNECTS)
+                .map(probe -> new Finding(
+                        Level.PROBLEM,
+                        "the gossip port of " + member.identity().nodeId() + " does not respond at " + address
+                                + " (UDP)",
+                        "allow UDP to this port between all members, or correct the member's advertise-addr"));
+    }
+
+    private Optional<Finding> test(Port port) {
+        Tcp result = tcp.probe(port.address().host(), port.address().port());
+        if (result == Tcp.SILENT) { // retry, because a single lost packet is not a finding
+            result = tcp.probe(port.address().host(), port.address().port());
+        }
+        return result == Tcp.CONNECTS
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        port.kind().level,
+                        "the " + port.kind().label + " of " + port.nodeId()
+                                + (result == Tcp.REFUSED ? " refuses connections" : " does not respond") + " at "
+                                + port.address() + " (TCP)",
+                        port.kind().advice));
+    }
+
+    private Set<Port> ports(ListedMember member, JsonNode bus) {
+        String nodeId = member.identity().nodeId();
+        String host = member.identity().gossipAddress().host();
+        Set<Port> ports = new LinkedHashSet<>();
+        Map<String, String> query = Map.of("node_id", nodeId, "prefix", ReservedKeys.PREFIX, "reserved", "true");
+        for (JsonNode entry : optional("/api/v1/keys", query).path("keys")) {
+            String key = entry.path("key").asText();
+            String value = entry.path("value").asText();
+            if (key.equals(ReservedKeys.MESSAGES)) {
+                messageAddress(value).forEach(address -> ports.add(new Port(nodeId, Kind.MESSAGES, address)));
+            } else if (List.of(ReservedKeys.LIFE_LINE, ReservedKeys.PEER_PORT, ReservedKeys.GROUP)
+                    .contains(key)) { // each value starts with the port
+                address(host, value.split(" ", 2)[0])
+                        .forEach(address -> ports.add(new Port(nodeId, Kind.PEER, address)));
+            }
+        }
+        for (JsonNode listed : bus) {
+            if (listed.path("id").path("node_id").asText().equals(nodeId)) {
+                address(listed.path("host").asText(), listed.path("port").asText())
+                        .forEach(address -> ports.add(new Port(nodeId, Kind.BUS, address)));
+            }
+        }
+        member.http()
+                .flatMap(HttpAddress::parse)
+                .ifPresent(http -> ports.add(new Port(nodeId, Kind.HTTP, http.address())));
+        return ports;
+    }
+
+    private static Stream<HostPort> messageAddress(String announcement) {
+        try {
+            return address(String.valueOf(new JsonObject(announcement).getValue("address")));
+        } catch (DecodeException malformed) {
+            return Stream.empty();
+        }
+    }
+
+    private static Stream<HostPort> address(String host, String port) {
+        return address((host.indexOf(':') >= 0 && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port);
+    }
+
+    /** Parses an announced address. Malformed values are ignored, as they are by other members. */
+    private static Stream<HostPort> address(String text) {
+        try {
+            return Stream.of(HostPort.parse("address", text)).filter(address -> address.port() != 0);
+        } catch (IllegalArgumentException malformed) {
+            return Stream.empty();
+        }
+    }
+
+    /**
+     * Fetches a resource that may be missing: release 0.1.0 has no event bus route, and a member may be removed while
+     * the doctor runs.
+     */
+    private JsonNode optional(String path, Map<String, String> query) {
+        try {
+            return client.get(path, query);
+        } catch (CommandException unanswered) {
+            unreadable.add(String.valueOf(unanswered.getMessage()));
+            return MissingNode.getInstance();
+        }
+    }
+}

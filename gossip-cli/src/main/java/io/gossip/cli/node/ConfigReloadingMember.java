@@ -1,0 +1,225 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.node;
+
+import io.gossip.cli.config.ConfigSources;
+import io.gossip.cli.config.DeferredChangePolicy;
+import io.gossip.cli.config.TruncatedConfigFileDetector;
+import io.gossip.cli.config.ValidatedNodeConfig;
+import io.gossip.cli.console.CommandException;
+import io.gossip.cli.console.FailureMessageFormatter;
+import io.gossip.config.internal.file.PollingFileWatcher;
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.source.ConfigException;
+import io.gossip.config.internal.source.LayeredConfiguration;
+import io.gossip.config.internal.text.CredentialRedactor;
+import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.web.GossipServer;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A member that reloads its configuration file and token files when they change, on SIGHUP, and on an HTTP request.
+ *
+ * <p><b>Threads:</b> thread-safe.
+ */
+final class ConfigReloadingMember {
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigReloadingMember.class);
+    private static final long POLL_INTERVAL_MILLIS = 1_000;
+
+    private final ConfigSources sources;
+    private final long pollIntervalMillis;
+    private final PollingFileWatcher watch;
+    private final TruncatedConfigFileDetector truncationGuard = new TruncatedConfigFileDetector();
+    private final AtomicBoolean polling = new AtomicBoolean();
+    private volatile List<Path> files = List.of();
+    private volatile ValidatedNodeConfig running;
+    private volatile @Nullable String lastLoggedError;
+    private volatile List<String> lastNeedRestart = List.of();
+    private Future<?> lastReload = Future.succeededFuture();
+
+    private ConfigReloadingMember(ConfigSources sources, long pollIntervalMillis) {
+        this.sources = sources;
+        this.pollIntervalMillis = pollIntervalMillis;
+        this.watch = new PollingFileWatcher(sources.file() == null ? List.of() : List.of(sources.file()));
+        this.running = validate(sources.read());
+        truncationGuard.accept(running.configuration().file());
+        watch.wereRead(files);
+    }
+
+    /**
+     * Reads and validates the configuration, without starting the member.
+     *
+     * @throws IllegalArgumentException if the configuration is invalid
+     * @throws CommandException if a file cannot be read
+     */
+    static ConfigReloadingMember of(ConfigSources sources) {
+        return of(sources, POLL_INTERVAL_MILLIS);
+    }
+
+    /** Like {@link #of(ConfigSources)}, but with another interval for polling the files. */
+    static ConfigReloadingMember of(ConfigSources sources, long pollIntervalMillis) {
+        return new ConfigReloadingMember(sources, pollIntervalMillis);
+    }
+
+    /** Starts the member, and then polls its files. */
+    Future<RunningMember> start(ProcessMemberHost process) {
+        running.log().apply();
+        sources.environment().warnings().forEach(LOG::warn);
+        if (sources.file() != null && running.configuration().file().settings().isEmpty()) {
+            LOG.info("Configuration file {} contains no settings", sources.file());
+        }
+        Vertx vertx = process.vertx();
+        Promise<GossipServer> started = Promise.promise();
+        SighupHandler.install(() -> {
+            LOG.info("Received SIGHUP, reloading the configuration");
+            started.future().compose(server -> reload(vertx, server)).onFailure(this::logRejection);
+        });
+        Supplier<Future<JsonObject>> byHttp = () -> started.future().compose(server -> reloadByHttp(vertx, server));
+        return process.start(running.member(), web -> web.reloader(byHttp))
+                .onFailure(started::fail)
+                .onSuccess(member -> {
+                    running.serviceWarning(member.server().node().self().gossipAddress())
+                            .ifPresent(LOG::warn);
+                    started.complete(member.server());
+                    startPolling(vertx, member.server());
+                });
+    }
+
+    /**
+     * Reloads the files and applies the live changes. Reloads run one at a time. The result is
+     * {@code {"applied":[KEY…],"need_restart":[KEY…]}}. If the reload fails, nothing has changed.
+     */
+    private synchronized Future<JsonObject> reload(Vertx vertx, GossipServer server) {
+        Future<JsonObject> reload = lastReload
+                .transform(done -> vertx.executeBlocking(this::readChange))
+                .compose(change -> apply(change, server));
+        lastReload = reload;
+        return reload;
+    }
+
+    private Future<JsonObject> reloadByHttp(Vertx vertx, GossipServer server) {
+        // The HTTP handler reports and logs a failure, so the poller need not log it again.
+        return reload(vertx, server)
+                .recover(failure -> Future.failedFuture(asConfigError(failure)))
+                .onFailure(failure -> lastLoggedError = brief(failure));
+    }
+
+    /** Treats an unreadable file as a configuration error. */
+    private static Throwable asConfigError(Throwable failure) {
+        return failure instanceof CommandException || failure instanceof IllegalArgumentException
+                ? new IllegalArgumentException(brief(failure), failure)
+                : failure;
+    }
+
+    /** Shortens and redacts a message, which may quote a very long value. */
+    private static String brief(Throwable failure) {
+        return FailureMessageFormatter.brief(CredentialRedactor.of(FailureMessageFormatter.reason(failure)));
+    }
+
+    private void startPolling(Vertx vertx, GossipServer server) {
+        if (files.isEmpty()) {
+            return;
+        }
+        CancellableVertxTimers.setPeriodic(vertx, pollIntervalMillis, timer -> {
+            if (polling.compareAndSet(false, true)) {
+                try {
+                    poll(vertx, server);
+                } catch (RejectedExecutionException closing) {
+                    timer.cancel(); // Vert.x is closing, and stops its workers before its timers
+                }
+            }
+        });
+    }
+
+    private void poll(Vertx vertx, GossipServer server) {
+        vertx.executeBlocking(() -> watch.hasChanged(files))
+                .compose(changed -> changed ? reload(vertx, server) : Future.succeededFuture())
+                .onFailure(this::logRejection)
+                // The cause may be a file that is not watched, such as a certificate that has not arrived yet.
+                .onFailure(failure -> watch.retry())
+                .onComplete(done -> polling.set(false));
+    }
+
+    private ValidatedNodeConfig validate(LayeredConfiguration configuration) {
+        // Do this before validating, so that the arrival of a missing token file triggers a reload.
+        files = sources.watchedFiles(configuration);
+        return ValidatedNodeConfig.of(configuration);
+    }
+
+    private Change readChange() {
+        try {
+            return change();
+        } finally {
+            watch.wereRead(files);
+        }
+    }
+
+    private Change change() {
+        ValidatedNodeConfig before = running;
+        LayeredConfiguration read = sources.read();
+        if (read.sourceErrors().isEmpty()) {
+            truncationGuard.truncationError(read.file()).ifPresent(reason -> {
+                throw new ConfigException(List.of(sources.file() + ": " + reason));
+            });
+        }
+        ValidatedNodeConfig wanted = validate(read);
+        Set<ConfigKey> deferred = DeferredChangePolicy.deferredKeys(before.configuration(), wanted.configuration());
+        LayeredConfiguration applicable = wanted.configuration().keeping(before.configuration(), deferred);
+        ValidatedNodeConfig next = ValidatedNodeConfig.of(applicable);
+        next.rejectDamagedTokens(before);
+        return new Change(before, next, wanted);
+    }
+
+    private Future<JsonObject> apply(Change change, GossipServer server) {
+        return server.reconfigure(change.next().member().server()).map(changed -> {
+            running = change.next();
+            truncationGuard.accept(change.wanted().configuration().file());
+            change.next().log().apply();
+            List<String> needRestart = new ArrayList<>(change.wanted().differences(change.next()));
+            needRestart.addAll(changed.needRestart());
+            return report(change.next().differences(change.before()), needRestart);
+        });
+    }
+
+    private JsonObject report(List<String> applied, List<String> needRestart) {
+        lastLoggedError = null;
+        if (!applied.isEmpty()) {
+            LOG.info("Configuration reloaded, applied: {}", String.join(", ", applied));
+        }
+        if (!needRestart.isEmpty() && !needRestart.equals(lastNeedRestart)) {
+            LOG.warn("Configuration changes that need a restart: {}", String.join(", ", needRestart));
+        }
+        lastNeedRestart = needRestart;
+        return new JsonObject().put("applied", new JsonArray(applied)).put("need_restart", new JsonArray(needRestart));
+    }
+
+    private void logRejection(Throwable failure) {
+        String error = brief(failure);
+        if (!error.equals(lastLoggedError)) {
+            lastLoggedError = error;
+            LOG.warn("Configuration reload rejected, nothing was changed: {}", error);
+        }
+    }
+
+    /**
+     * The outcome of a reload, before it is applied.
+     *
+     * @param before the configuration in use
+     * @param next the configuration to apply now
+     * @param wanted the configuration that a restart would use
+     */
+    private record Change(ValidatedNodeConfig before, ValidatedNodeConfig next, ValidatedNodeConfig wanted) {}
+}

@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.operator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gossip.cli.client.NodeHttpClient;
+import io.gossip.cli.console.CommandException;
+import io.gossip.cli.console.CommandStreams;
+import io.gossip.cli.console.TextTable;
+import java.util.Map;
+import java.util.StringJoiner;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code gossip group}: inspects or restarts the Raft group. */
+@Command(
+        name = "group",
+        description = "Inspect or restart the Raft group that stores locks, counters and consistent maps.",
+        mixinStandardHelpOptions = true)
+public final class RaftGroupCommand {
+    private RaftGroupCommand() {}
+
+    /** {@return the command with its subcommands} */
+    public static CommandLine create(CommandStreams streams) {
+        return new CommandLine(new RaftGroupCommand())
+                .addSubcommand(new Status(streams))
+                .addSubcommand(new Restart(streams));
+    }
+
+    @Command(
+            name = "status",
+            description = {
+                "Show the status of the Raft group.",
+                "Prints the group id, the leader, the voters and their zones, the number of rejected"
+                        + " operations, and warnings. Exits with status 1 if consistent operations are failing on"
+                        + " the contacted member."
+            })
+    static final class Status extends AbstractHttpApiCommand {
+        Status(CommandStreams streams) {
+            super(streams);
+        }
+
+        @Override
+        int run(NodeHttpClient node) {
+            NodeHttpClient.Response response = node.send("GET", "/api/v1/group", Map.of());
+            JsonNode group = response.json();
+            if (!group.path("takes_part").asBoolean()) {
+                throw new CommandException("the member at " + node.url()
+                        + " does not use consistent data. Point --url at a member that has"
+                        + " expectedMembers set");
+            }
+            StringJoiner voters = new StringJoiner(", ").setEmptyValue("none");
+            group.path("voters").forEach(voter -> voters.add(text(voter)));
+            show(
+                    response,
+                    "group:   " + text(group.path("group")) + "\nleader:  " + text(group.path("leader")) + "\nvoters:  "
+                            + voters + "\nrefused: " + text(group.path("refused")) + "\n" + zones(group)
+                            + warnings(group));
+            if (group.hasNonNull("trouble")) {
+                throw new CommandException(text(group.path("trouble")));
+            }
+            return DONE;
+        }
+
+        private static String zones(JsonNode group) {
+            StringJoiner line = new StringJoiner(", ", "zones:   ", "\n").setEmptyValue("");
+            group.path("voter_zones")
+                    .properties()
+                    .forEach(voter -> line.add(TextTable.visible(voter.getKey()) + "=" + text(voter.getValue())));
+            return line.toString();
+        }
+
+        private static String warnings(JsonNode group) {
+            StringBuilder lines = new StringBuilder();
+            group.path("warnings")
+                    .forEach(warning ->
+                            lines.append("warning: ").append(text(warning)).append('\n'));
+            return lines.toString();
+        }
+
+        private static String text(JsonNode value) {
+            return value.isNull() ? "none" : TextTable.visible(value.asText());
+        }
+    }
+
+    @Command(
+            name = "restart",
+            description = {
+                "Start a new Raft group from the data of the contacted member.",
+                "Use this only if the quorum is permanently lost or the cluster has two groups. All"
+                        + " locks are released, and the most recent acknowledged writes may be lost. Never run it"
+                        + " while the lost voters might still be running."
+            })
+    static final class Restart extends AbstractHttpApiCommand {
+        @Option(
+                names = "--node",
+                paramLabel = "ID",
+                required = true,
+                description = "Node id of the contacted member, as a confirmation. All other members continue from its"
+                        + " maps and counters.")
+        String nodeId = "";
+
+        @Option(
+                names = "--allow-empty",
+                description = "Restart even if the member has no data and sees no voter. All consistent maps and"
+                        + " counters are lost.")
+        boolean allowEmpty;
+
+        Restart(CommandStreams streams) {
+            super(streams);
+        }
+
+        @Override
+        int run(NodeHttpClient node) {
+            NodeHttpClient.Response response = node.send(
+                    "POST",
+                    "/api/v1/group/restart",
+                    Map.of("node_id", nodeId, "allow_empty", String.valueOf(allowEmpty)));
+            String data = response.json().path("data_kept").asBoolean() ? "with its maps and counters" : "empty";
+            return show(response, "restarted the Raft group on " + TextTable.visible(nodeId) + ", " + data + "\n");
+        }
+    }
+}

@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli;
+
+import static io.gossip.cli.LocalNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossip.consistent.ConsistentData;
+import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.GossipVerticle;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.web.GossipWebOptions;
+import io.gossip.web.GossipWebVerticle;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Vertx;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests the commands, HTTP routes, health checks and meters for consistent data against real members. */
+@Timeout(600)
+final class RaftGroupCommandIT {
+    private final Vertx vertx = Vertx.vertx();
+    private final HttpClient client = HttpClient.newHttpClient();
+    private final MeterRegistry meters = new SimpleMeterRegistry();
+    private String url = "";
+
+    @AfterEach
+    void close() {
+        await(vertx.close());
+    }
+
+    private GossipNode start(String nodeId, int expectedMembers, GossipNode... seedNodes) {
+        GossipNodeOptions options = new LocalNode(vertx, nodeId).node.setExpectedMembers(expectedMembers);
+        Stream.of(seedNodes)
+                .forEach(
+                        seedNode -> options.addSeedNode(seedNode.listenAddress().toString()));
+        GossipNode node = await(GossipNode.start(vertx, options));
+        await(ConsistentData.join(node));
+        return node;
+    }
+
+    private void serve(GossipNode node) {
+        await(vertx.deployVerticle(new GossipVerticle(new GossipOptions(), node).meterRegistry(meters)));
+        GossipWebVerticle web = new GossipWebVerticle(new GossipWebOptions().setPort(0));
+        await(vertx.deployVerticle(web));
+        url = "http://127.0.0.1:" + web.actualPort();
+    }
+
+    private CommandResult group(String arguments) {
+        return CommandResult.of(("group " + arguments + " --timeout 60s --url " + url).split(" ", -1));
+    }
+
+    private HttpResponse<String> send(String method, String path, String origin) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url + path))
+                .header("Origin", origin)
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build();
+        return client.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+    }
+
+    private static long add(GossipNode node, long amount) {
+        return await(await(ConsistentData.join(node)).counter("c").addAndGet(amount));
+    }
+
+    private static void awaitGroup(GossipNode node) {
+        await(
+                "its group works",
+                () -> await(node.group().orElseThrow().status()).trouble() == null);
+    }
+
+    @Test
+    void restartsGroupAfterLossOfQuorum() {
+        GossipNode one = start("one", 2);
+        GossipNode two = start("two", 2, one);
+        serve(one);
+        await("it works", () -> group("status").status() == 0);
+        add(one, 7);
+        add(one, 0); // a follower applies an entry when it receives the next one
+        assertThat(group("status").out()).contains("voters:  one, two\n", "refused: 0\n");
+
+        await(two.abort());
+        await("it fails", () -> group("status").err().contains("no majority"));
+        assertThat(CommandResult.of("doctor", "--url", url).out())
+                .contains("consistent data is unavailable", "no majority");
+        assertThat(send("GET", "/health/group", url).statusCode()).isEqualTo(503);
+        assertThat(send("GET", "/health/ready", url).statusCode()).isEqualTo(200);
+        String restart = "/api/v1/group/restart?node_id=one";
+        assertThat(send("POST", restart, "http://elsewhere.example").statusCode())
+                .isEqualTo(403);
+        assertThat(send("GET", restart, url).statusCode()).isEqualTo(405);
+        assertThat(group("restart").err()).contains("--node");
+        assertThat(group("restart --node two").err()).contains("this member is one");
+
+        await(
+                "it is restarted",
+                () -> group("restart --node one")
+                        .out()
+                        .equals("restarted the Raft group on one, with its maps and counters\n"));
+        await("it is healthy", () -> send("GET", "/health/group", url).statusCode() == 200);
+        assertThat(add(one, 1)).isEqualTo(8);
+        assertThat(group("restart --node one").err()).contains("nothing to restart");
+    }
+
+    @Test
+    void startsAnEmptyGroupOnlyIfThatIsAllowed() {
+        serve(start("one", 3));
+        await("it names the flag", () -> group("restart --node one").err().contains("--allow-empty"));
+
+        assertThat(group("restart --node one --allow-empty").out())
+                .isEqualTo("restarted the Raft group on one, empty\n");
+    }
+
+    @Test
+    void choosesOneOfTwoGroups() {
+        GossipNode one = start("one", 1);
+        GossipNode two = start("two", 1);
+        serve(one);
+        add(one, 10);
+        add(two, 20);
+
+        await(one.gossip(two.listenAddress()));
+        await("the split is reported", () -> group("status").err().contains("two groups"));
+        await("the other too", () -> await(two.group().orElseThrow().status()).isSplit());
+        assertThatThrownBy(() -> add(one, 1)).hasMessageContaining("gossip group restart");
+        await(
+                "it is counted",
+                () -> meters.get("gossip.consistent.refused").functionCounter().count() == 1);
+
+        assertThat(group("restart --node one --json").out()).contains("\"data_kept\":true");
+        awaitGroup(two);
+        assertThat(add(two, 1)).isEqualTo(11);
+        await(
+                "it is shown",
+                () -> meters.get("gossip.consistent.available").gauge().value() == 1);
+    }
+
+    @Test
+    void reportsMemberWithoutConsistentData() {
+        url = new LocalNode(vertx, "plain").start().url();
+        assertThat(group("status").err()).contains("does not use consistent data");
+        assertThat(group("restart --node plain").err()).contains("does not use consistent data");
+        assertThat(CommandResult.of("group").status()).isEqualTo(2);
+    }
+}

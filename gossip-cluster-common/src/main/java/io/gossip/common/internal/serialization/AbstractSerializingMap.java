@@ -1,0 +1,220 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.common.internal.serialization;
+
+import io.gossip.common.internal.vertx.ContextBoundFutures;
+import io.gossip.transport.internal.logging.LoggerProvider;
+import io.vertx.core.Future;
+import io.vertx.core.shareddata.AsyncMap;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The base class of both kinds of shared map. It converts between the application's objects and their {@linkplain MapKeyValueSerializer
+ * serialized forms}, so that a subclass only stores encoded entries. Keys are always in the text form.
+ *
+ * <p>A subclass passes {@link SerializedValueFormat#BINARY} or {@link SerializedValueFormat#TEXT} to the constructor and implements {@link
+ * #getEncoded}, {@link #putEncoded}, {@link #removeEncoded} and {@link #encodedEntries}, as well as {@code size}, {@code clear} and
+ * the conditional operations of {@link AsyncMap}. These methods are called on the application's thread, and their futures should
+ * complete on its context. Conditional operations are built from the protected helpers.
+ *
+ * <p>This class guarantees the following:
+ *
+ * <ul>
+ *   <li>A null key or value throws {@link NullPointerException}. One that cannot be serialized or read back fails the future with
+ *       {@link IllegalArgumentException}, and nothing is written.
+ *   <li>A time to live of 0 or below means no expiry.
+ *   <li>Classes are loaded by the context class loader that the calling thread had at the time of the call.
+ *   <li>Only what a call returns is decoded. If {@code remove} cannot decode the removed value, it logs a warning and returns null.
+ *   <li>Returned collections are mutable copies, and large results are decoded on a worker thread.
+ * </ul>
+ *
+ * @param <K> the type of keys
+ * @param <V> the type of values
+ * @param <E> the type of encoded values: {@code byte[]} or {@code String}
+ */
+public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> {
+    /** The time to live of an entry that does not expire. */
+    protected static final long NO_EXPIRY = 0;
+
+    private static final Logger LOG = LoggerProvider.of(AbstractSerializingMap.class);
+
+    /** Decoding this much takes a few milliseconds at worst. Larger results leave the event loop. */
+    private static final int MAX_INLINE_BYTES = 128 * 1024;
+
+    /** The fixed cost of decoding one object, expressed in bytes. */
+    private static final int BYTES_PER_OBJECT = 128;
+
+    private final SerializedValueFormat<E> format;
+
+    /** Creates a map whose values are stored in the given format. */
+    protected AbstractSerializingMap(SerializedValueFormat<E> format) {
+        this.format = format;
+    }
+
+    /** {@return the value of an entry, or null if it is absent or has expired} The value is only read, so it need not be a copy. */
+    protected abstract Future<@Nullable E> getEncoded(String key);
+
+    /**
+     * Writes an entry.
+     *
+     * @param value is not used by the caller afterwards
+     * @param ttlMillis {@link #NO_EXPIRY}, or positive and up to {@link Long#MAX_VALUE}
+     */
+    protected abstract Future<Void> putEncoded(String key, E value, long ttlMillis);
+
+    /** Removes an entry, and returns its value, or null if it was absent or had expired. */
+    protected abstract Future<@Nullable E> removeEncoded(String key);
+
+    /** {@return a snapshot of all live entries} It is iterated on another thread, and so must not change afterwards. */
+    protected abstract Future<Map<String, E>> encodedEntries();
+
+    /** {@return a snapshot of the keys of all live entries} Override it if that is cheaper than {@link #encodedEntries}. */
+    protected Future<Collection<String>> encodedKeys() {
+        return encodedEntries().map(Map::keySet);
+    }
+
+    @Override
+    public final Future<@Nullable V> get(K key) {
+        return validated(() -> decoded(getEncoded(lookupKey(key))));
+    }
+
+    @Override
+    public final Future<Void> put(K key, V value) {
+        return put(key, value, NO_EXPIRY);
+    }
+
+    @Override
+    public final Future<Void> put(K key, V value, long ttlMillis) {
+        return validated(() -> putEncoded(encodeKey(key), encodeValue(value), ttl(ttlMillis)));
+    }
+
+    @Override
+    public final Future<@Nullable V> remove(K key) {
+        ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
+        return validated(() -> removeEncoded(lookupKey(key)))
+                .compose(removed -> decode(removed, loader).otherwise(failure -> {
+                    // The entry is gone, and a failed future would tell the caller otherwise.
+                    LOG.log(Level.WARNING, "Removed an entry with an unreadable value: " + failure.getMessage());
+                    return null;
+                }));
+    }
+
+    @Override
+    public final Future<Set<K>> keys() {
+        ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
+        return encodedKeys()
+                .compose(encoded -> run(isLarge(encoded, String::length), () -> {
+                    Set<K> keys = new HashSet<>();
+                    encoded.forEach(key -> keys.add(decodeKey(key, loader)));
+                    return keys;
+                }));
+    }
+
+    @Override
+    public final Future<List<V>> values() {
+        ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
+        return encodedEntries()
+                .compose(encoded -> run(isLarge(encoded.values(), format::length), () -> {
+                    List<V> values = new ArrayList<>(encoded.size());
+                    encoded.values().forEach(value -> values.add(decodeValue(value, loader)));
+                    return values;
+                }));
+    }
+
+    @Override
+    public final Future<Map<K, V>> entries() {
+        ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
+        ToIntFunction<Map.Entry<String, E>> length = entry -> entry.getKey().length() + format.length(entry.getValue());
+        return encodedEntries()
+                .compose(encoded -> run(isLarge(encoded.entrySet(), length), () -> {
+                    Map<K, V> entries = new HashMap<>();
+                    encoded.forEach((key, value) -> entries.put(decodeKey(key, loader), decodeValue(value, loader)));
+                    return entries;
+                }));
+    }
+
+    /** Starts an operation, and turns the {@link IllegalArgumentException} of a rejected key or value into a failed future. */
+    protected static <T extends @Nullable Object> Future<T> validated(Supplier<Future<T>> operation) {
+        try {
+            return operation.get();
+        } catch (IllegalArgumentException rejected) {
+            return ContextBoundFutures.failedFuture(rejected);
+        }
+    }
+
+    /** Encodes a key that the operation may store. */
+    protected final String encodeKey(K key) {
+        return MapKeyCodec.encodeForWrite(key);
+    }
+
+    /** Encodes a key that the operation only looks up. */
+    protected final String lookupKey(K key) {
+        return MapKeyCodec.encodeForLookup(key);
+    }
+
+    /** Encodes a value that the operation may store. */
+    protected final E encodeValue(V value) {
+        return format.encode(value);
+    }
+
+    /** {@return the application's time to live, with {@link #NO_EXPIRY} for 0 or below} */
+    protected static long ttl(long ttlMillis) {
+        return Math.max(ttlMillis, NO_EXPIRY);
+    }
+
+    /** Decodes the result of an operation with the caller's class loader. Call it on the application's thread. */
+    protected final Future<@Nullable V> decoded(Future<@Nullable E> result) {
+        ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
+        return result.compose(encoded -> decode(encoded, loader));
+    }
+
+    /** Decodes a value, on a worker thread if it is large. Null decodes to null. */
+    protected final Future<@Nullable V> decode(@Nullable E encoded, ClassLoader loader) {
+        return encoded == null
+                ? Future.succeededFuture()
+                : run(format.length(encoded) > MAX_INLINE_BYTES, () -> decodeValue(encoded, loader));
+    }
+
+    @SuppressWarnings("unchecked")
+    private K decodeKey(String encoded, ClassLoader loader) {
+        return (K) MapKeyCodec.decode(encoded, loader);
+    }
+
+    @SuppressWarnings("unchecked")
+    private V decodeValue(E encoded, ClassLoader loader) {
+        return (V) format.decode(encoded, loader);
+    }
+
+    private static <T> boolean isLarge(Collection<T> encoded, ToIntFunction<T> length) {
+        long bytes = 0;
+        for (T each : encoded) {
+            bytes += BYTES_PER_OBJECT + length.applyAsInt(each);
+            if (bytes > MAX_INLINE_BYTES) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static <T extends @Nullable Object> Future<T> run(boolean isLarge, Supplier<T> decoding) {
+        if (isLarge && ContextBoundFutures.isEventLoop()) {
+            // The internal pool, because the application's workers may all be waiting for this result.
+            return ContextBoundFutures.executeOnInternalPool(decoding);
+        }
+        try {
+            return Future.succeededFuture(decoding.get());
+        } catch (RuntimeException unreadable) {
+            return Future.failedFuture(unreadable);
+        }
+    }
+}

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.common.internal.status;
+
+import io.gossip.common.status.ClusterManagerStatus;
+
+/**
+ * The source of a cluster manager's status. The cluster manager attaches it to its node with {@code GossipNode.attach},
+ * where the health check, the meters and the HTTP API find it. A node without a cluster manager has none.
+ */
+@FunctionalInterface
+public interface ClusterManagerStatusSupplier {
+    /**
+     * Returns a recent snapshot. May be called from any thread, and never blocks.
+     *
+     * @return the status, which is immutable
+     */
+    ClusterManagerStatus status();
+}

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster;
+
+import io.gossip.cluster.internal.vertx.VertxInternals;
+import io.vertx.core.Vertx;
+import io.vertx.core.spi.cluster.ClusterManager;
+
+/** Finds the cluster manager of a Vert.x instance, which the public API of Vert.x does not expose. */
+final class ClusterManagerLookup {
+    static final String NOT_JOINED = "The cluster manager has not joined a cluster, or has left it";
+
+    private ClusterManagerLookup() {}
+
+    /**
+     * Returns the cluster manager.
+     *
+     * @param user the class that needs it, for the error message
+     * @throws IllegalStateException if Vert.x is not clustered, or uses another cluster manager
+     */
+    static GossipClusterManager of(Vertx vertx, Class<?> user) {
+        ClusterManager manager = VertxInternals.clusterManager(vertx);
+        if (manager instanceof GossipClusterManager gossip) {
+            return gossip;
+        }
+        String found = manager == null
+                ? "is not clustered"
+                : "uses " + manager.getClass().getName();
+        throw new IllegalStateException(
+                user.getSimpleName() + " needs GossipClusterManager, but this Vert.x instance " + found
+                        + ". Create it with Vertx.builder().withClusterManager(new GossipClusterManager()).buildClustered()");
+    }
+}

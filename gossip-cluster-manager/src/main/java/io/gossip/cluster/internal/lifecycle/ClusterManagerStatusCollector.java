@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.lifecycle;
+
+import io.gossip.cluster.internal.health.DegradedStateTracker;
+import io.gossip.cluster.internal.logging.MemberListFormatter;
+import io.gossip.cluster.internal.maps.MapProblemReporter;
+import io.gossip.cluster.internal.maps.MapReplicationRuntime;
+import io.gossip.cluster.internal.maps.store.EntryStore;
+import io.gossip.cluster.internal.propagation.StateVersionAckTracker;
+import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.MapUsage;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.core.identity.NodeIdentity;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Collects the status of a cluster manager that has joined. Confined to the context of the node.
+ *
+ * @param maps the replicated maps
+ * @param monitor the source of the counters
+ * @param checks further checks, each of which can report one problem
+ * @param registrations the trackers of event bus registrations
+ * @param fallbackWrites the tracker of map writes through gossip keys
+ */
+record ClusterManagerStatusCollector(
+        MapReplicationRuntime maps,
+        DegradedStateTracker monitor,
+        List<Supplier<Optional<Problem>>> checks,
+        List<StateVersionAckTracker> registrations,
+        StateVersionAckTracker fallbackWrites)
+        implements Supplier<ClusterManagerStatus> {
+
+    @Override
+    public ClusterManagerStatus get() {
+        List<Problem> problems = new ArrayList<>(MapProblemReporter.of(maps, monitor.rejectedGrowth()));
+        checks.forEach(check -> check.get().ifPresent(problems::add));
+
+        Set<NodeIdentity> lagging = new HashSet<>(maps.replica().status().laggingPeers());
+        lagging.removeAll(maps.fallback().readers());
+        lagging.addAll(fallbackWrites.unconfirmed());
+        if (!lagging.isEmpty()) {
+            problems.add(new Problem(
+                    Kind.LAGGING_MEMBERS,
+                    "Map writes of this member may be missing at " + MemberListFormatter.of(lagging)
+                            + ". If this lasts, check their load and the TCP peer port (peer-port)"));
+        }
+
+        Set<NodeIdentity> unconfirmed = new HashSet<>();
+        registrations.forEach(waits -> unconfirmed.addAll(waits.unconfirmed()));
+        if (!unconfirmed.isEmpty()) {
+            problems.add(new Problem(
+                    Kind.UNCONFIRMED_REGISTRATIONS,
+                    "Event bus consumers of this member may be unknown to " + MemberListFormatter.of(unconfirmed)
+                            + ". If this lasts, run 'gossip doctor' and check max-state-bytes there"));
+        }
+
+        EntryStore store = maps.store();
+        return new ClusterManagerStatus(
+                problems,
+                store.usage().stream()
+                        .map(map -> new MapUsage(map.name(), map.entries(), map.bytes()))
+                        .sorted(Comparator.comparing(MapUsage::name))
+                        .toList(),
+                store.bytes(),
+                maps.replica().limitBytes(),
+                nodeIds(lagging),
+                nodeIds(maps.fallback().readers()),
+                monitor.rejectedWrites(),
+                monitor.timeouts());
+    }
+
+    private static List<String> nodeIds(Collection<NodeIdentity> members) {
+        return members.stream().map(NodeIdentity::nodeId).sorted().toList();
+    }
+}

@@ -1,0 +1,316 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.lifecycle;
+
+import io.gossip.cluster.internal.eventbus.BusMemberAndConsumerRegistry;
+import io.gossip.cluster.internal.eventbus.JoinAcknowledgement;
+import io.gossip.cluster.internal.health.DegradedStateTracker;
+import io.gossip.cluster.internal.logging.MemberListFormatter;
+import io.gossip.cluster.internal.maps.MapProblemReporter;
+import io.gossip.cluster.internal.maps.MapReplicationRuntime;
+import io.gossip.cluster.internal.maps.replication.MemberReplicationRole;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Operation;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.signature.SignatureForm;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Holds a joining member back until it has the event bus registrations and the map entries of the other members.
+ *
+ * <p>It has a member's registrations when that member's {@link JoinAcknowledgement} names it. It has the entries when it has
+ * synchronized over TCP, or when the member has published them through the gossip fallback. A member that knows that it
+ * lacks either fails to join. A member that finds no other member, or fewer than the others see, joins and reports
+ * that.
+ *
+ * <p>Timeouts count the replica's running time, so a pause of this process is not mistaken for a failure of other
+ * members.
+ *
+ * <p><b>Threads:</b> confined to the context of the node.
+ */
+final class JoinSyncBarrier {
+    private static final long POLL_MILLIS = 10;
+    private static final int POLLS_BETWEEN_PROBES = 10;
+    private static final int MAX_PROBED_SEEDS = 8;
+
+    /**
+     * The wait for a seed node that has not responded although others have. It may be starting, and know more members.
+     */
+    private static final long SEED_TIMEOUT_MILLIS = 200;
+
+    /** The wait for a member of the bus, when only members without a cluster manager respond. */
+    private static final long BUS_TIMEOUT_MILLIS = 1_000;
+
+    /** The wait for members that have not been heard from at all. */
+    private static final long DISCOVERY_TIMEOUT_MILLIS = 3_000;
+
+    /** The wait for a live member's data, without progress. It outlasts the detection of a failed member. */
+    private static final long STALL_TIMEOUT_MILLIS = 30_000;
+
+    /** The wait for a member whose keys keep changing although it never acknowledges the join. */
+    private static final long ACKNOWLEDGEMENT_TIMEOUT_MILLIS = 300_000;
+
+    /** After this time, the members that only others had seen have either appeared or been declared dead. */
+    private static final long INCOMPLETE_MILLIS = 60_000;
+
+    private final Context context;
+    private final GossipNode node;
+    private final BusMemberAndConsumerRegistry members;
+    private final MapReplicationRuntime maps;
+    private final DegradedStateTracker monitor;
+    private final SameHostDiscovery local;
+    private final Promise<Void> passed = Promise.promise();
+    private final Set<NodeIdentity> ignoredBy = new HashSet<>();
+    private long startMillis;
+    private long lastProgressMillis;
+    private long lastArrivalMillis;
+    private long lastAloneMillis;
+    private int polls;
+    private int maxPresent;
+    private boolean isAlone;
+    private int expectedMembers;
+
+    JoinSyncBarrier(
+            Context context,
+            GossipNode node,
+            BusMemberAndConsumerRegistry members,
+            MapReplicationRuntime maps,
+            DegradedStateTracker monitor) {
+        this.context = context;
+        this.node = node;
+        this.members = members;
+        this.maps = maps;
+        this.monitor = monitor;
+        this.local = new SameHostDiscovery(context, node);
+    }
+
+    /** {@return completes when the member may serve requests; fails with the reason if it lacks data} */
+    Future<Void> await() {
+        startMillis = now();
+        lastProgressMillis = startMillis;
+        lastAloneMillis = startMillis;
+        local.start().onSuccess(checked -> poll()).onFailure(passed::tryFail);
+        return passed.future();
+    }
+
+    private long now() {
+        return maps.replica().runningMillis();
+    }
+
+    private void poll() {
+        node.withState(this::check).onFailure(passed::tryFail).onSuccess(isOver -> {
+            if (isOver) {
+                passed.tryComplete();
+            } else {
+                CancellableVertxTimers.setTimer(context, POLL_MILLIS, this::poll);
+            }
+        });
+    }
+
+    private boolean check(ClusterAccess access) {
+        if (maps.isClosed()) {
+            throw failure("the node was closed");
+        }
+        List<NodeIdentity> live = access.liveNodes();
+        local.observe(live);
+        boolean hasSilentSeeds = probeSilentSeeds(access, live) || local.hasSilentPorts();
+        long now = now();
+        int present = members.present().size();
+        boolean hasNewEntries = maps.fallback().takeProgress();
+        boolean hasNewKeys = members.takeProgress() || hasNewEntries;
+        lastArrivalMillis = present > maxPresent ? now : lastArrivalMillis;
+        if (present > maxPresent || (hasNewKeys && now - startMillis < ACKNOWLEDGEMENT_TIMEOUT_MILLIS)) {
+            lastProgressMillis = now;
+        }
+        maxPresent = Math.max(present, maxPresent);
+        lastAloneMillis = live.size() > 1 ? lastAloneMillis : now;
+        if (present == 1) {
+            return mayStartAlone(now);
+        }
+        long stalledMillis =
+                now - Math.max(lastProgressMillis, maps.replica().status().lastTransferMillis());
+        if (stalledMillis > DISCOVERY_TIMEOUT_MILLIS && isIgnoredAsUnsigned(access)) {
+            return true;
+        }
+        if (maps.fallback().isActive() && access.stats().incompleteMembers() > 0) {
+            // Control keys overtake rejected data, so an acknowledgement does not show that earlier entries have
+            // arrived.
+            throw failure("the map entries of the gossip fallback do not fit into the gossip state."
+                    + " Raise max-state-bytes, or the heap, of this member");
+        }
+        return hasRegistrations(stalledMillis)
+                && hasEntries(stalledMillis)
+                && (!hasSilentSeeds || now - startMillis > SEED_TIMEOUT_MILLIS)
+                && knowsAllMembers(now - lastArrivalMillis);
+    }
+
+    /**
+     * A gossip round contacts only one seed node. Without these probes, four members that start together could finish
+     * as two pairs.
+     */
+    private boolean probeSilentSeeds(ClusterAccess access, List<NodeIdentity> live) {
+        Set<GossipAddress> silent = new LinkedHashSet<>(access.seedAddresses());
+        live.forEach(member -> silent.remove(member.gossipAddress()));
+        if (polls++ % POLLS_BETWEEN_PROBES == 0) {
+            silent.stream().limit(MAX_PROBED_SEEDS).forEach(node::gossip);
+        }
+        return !silent.isEmpty();
+    }
+
+    private boolean mayStartAlone(long now) {
+        boolean hasSeeds = node.options().hasSeeds();
+        if (!hasSeeds && !local.hasNeighbours()) {
+            return true;
+        }
+        if (now - lastAloneMillis <= BUS_TIMEOUT_MILLIS && now - lastProgressMillis <= DISCOVERY_TIMEOUT_MILLIS) {
+            return false;
+        }
+        requireOfferedEntries();
+        if (hasSeeds) { // a local port may belong to any program
+            isAlone = true;
+            monitor.timedOut(
+                    Operation.JOIN, () -> "Found no other cluster manager in time, so this member starts alone");
+        }
+        return true;
+    }
+
+    /**
+     * Members that verify signatures never acknowledge one without an identity key. It can still send, so it starts,
+     * but is down.
+     */
+    private boolean isIgnoredAsUnsigned(ClusterAccess access) {
+        List<NodeIdentity> missing = members.missingAcknowledgements();
+        boolean allSign = missing.stream()
+                .allMatch(member -> Arrays.stream(SignatureForm.values())
+                        .anyMatch(
+                                form -> access.getVersioned(member, form.key()).isPresent()));
+        if (missing.isEmpty() || !allSign || node.options().getIdentityKey() != null) {
+            return false;
+        }
+        ignoredBy.addAll(missing);
+        monitor.timedOut(
+                Operation.JOIN, () -> "Joined without an acknowledgement from " + MemberListFormatter.of(missing));
+        return true;
+    }
+
+    private boolean hasRegistrations(long stalledMillis) {
+        List<NodeIdentity> missing = members.missingAcknowledgements();
+        if (!missing.isEmpty() && stalledMillis > STALL_TIMEOUT_MILLIS) {
+            throw failure("the event bus registrations of " + MemberListFormatter.of(missing)
+                    + " did not arrive, and nothing"
+                    + " changed for " + STALL_TIMEOUT_MILLIS / 1_000 + " s. Run 'gossip doctor' to check whether large"
+                    + " datagrams get through (max-datagram), and check there that max-state-bytes is not reached and that this"
+                    + " member's signer is trusted");
+        }
+        return missing.isEmpty();
+    }
+
+    private boolean hasEntries(long stalledMillis) {
+        if (maps.isOverCapacity() || maps.replica().isTooSmall()) {
+            throw failure("the map entries of the cluster do not fit into "
+                    + maps.store().limitBytes() + " bytes. Raise max-map-bytes, or the heap, of this member");
+        }
+        boolean hasFullCopy = maps.replica().hasFullCopy();
+        List<MemberReplicationRole> peers = maps.replica().status().unsynchronizedPeers().stream()
+                .map(maps::member)
+                .filter(Objects::nonNull)
+                .toList();
+        for (MemberReplicationRole peer : peers) {
+            String name = "member " + peer.identity().nodeId();
+            if (maps.fallback().isServedBy(peer)) {
+                if (peer.hasOmittedEntries() && !hasFullCopy) {
+                    throw failure(name + " is unreachable at " + MapProblemReporter.peerPort(peer)
+                            + ", and the gossip fallback"
+                            + " cannot carry all map entries. Allow that port between the members (peer-port)");
+                }
+            } else if (stalledMillis <= STALL_TIMEOUT_MILLIS) {
+                return false;
+            } else if (hasFullCopy) {
+                monitor.timedOut(
+                        Operation.JOIN,
+                        () -> "Joined with the map entries of other members, because " + name + " did not respond at "
+                                + MapProblemReporter.peerPort(peer));
+            } else {
+                throw failure("the map entries of " + name + " did not arrive, and nothing changed for "
+                        + STALL_TIMEOUT_MILLIS / 1_000 + " s. Check the connection to "
+                        + MapProblemReporter.peerPort(peer));
+            }
+        }
+        if (peers.isEmpty()) {
+            requireOfferedEntries();
+        }
+        return true;
+    }
+
+    /**
+     * The members may only be partitioned away. If they have really ended, no entries are offered at the next start,
+     * which succeeds.
+     */
+    private void requireOfferedEntries() {
+        if (maps.replica().lacksOfferedEntries()) {
+            throw failure("the members that have the map entries went away before this member had received them all."
+                    + " Stop a member only after its replacement is ready");
+        }
+    }
+
+    private boolean knowsAllMembers(long stalledMillis) {
+        int seenByOthers = members.largestReportedSize();
+        int present = members.present().size();
+        if (seenByOthers <= present) {
+            return true;
+        }
+        if (stalledMillis <= DISCOVERY_TIMEOUT_MILLIS) {
+            return false;
+        }
+        expectedMembers = seenByOthers;
+        monitor.timedOut(
+                Operation.JOIN, () -> "Joined after hearing from " + present + " of " + seenByOthers + " members");
+        return true;
+    }
+
+    private static IllegalStateException failure(String reason) {
+        return new IllegalStateException("Cannot join the cluster: " + reason);
+    }
+
+    /** {@return the degraded state in which the member joined, while it lasts} */
+    Optional<Problem> problem() {
+        int present = members.present().size();
+        isAlone &= present == 1;
+        if (present >= expectedMembers || now() - lastProgressMillis > INCOMPLETE_MILLIS) {
+            expectedMembers = 0;
+        }
+        if (!ignoredBy.isEmpty()) {
+            ignoredBy.retainAll(members.onBus(ignoredBy));
+            maps.replica().status().synchronizedPeers().forEach(ignoredBy::remove);
+            return Optional.of(new Problem(
+                    Kind.CONTROL_KEYS_REJECTED,
+                    "Members that sign their state ignore this member, so they cannot reach its consumers and it lacks their"
+                            + " map entries. Give it an identity-key that they list as a trusted-signer"));
+        }
+        if (isAlone) {
+            return Optional.of(new Problem(
+                    Kind.ALONE,
+                    "No other cluster manager has responded. This is normal for the first member; otherwise check the"
+                            + " seed nodes and the UDP port, because this member has none of the cluster's data"));
+        }
+        return expectedMembers == 0
+                ? Optional.empty()
+                : Optional.of(new Problem(
+                        Kind.INCOMPLETE_MEMBERSHIP,
+                        "This member sees " + present + " members, but another one saw " + expectedMembers
+                                + ". One may have just failed; otherwise check the UDP port between all members"));
+    }
+}

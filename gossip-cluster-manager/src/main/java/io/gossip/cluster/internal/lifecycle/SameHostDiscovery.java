@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.lifecycle;
+
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.address.StartupAddresses;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.util.List;
+
+/**
+ * Finds the other cluster managers that run without settings on this machine.
+ *
+ * <p>A member first binds its own port and then checks which other ports of the range are in use. Of any two members,
+ * at least the later one therefore sees the other, so no member has to keep scanning. The check needs no timeout, so
+ * the first member does not wait. The ports are never passed to the node as seeds.
+ *
+ * <p><b>Threads:</b> confined to the context of the node.
+ */
+final class SameHostDiscovery {
+    private static final long PROBE_MILLIS = 100;
+    private static final int QUICK_PROBES = 10;
+
+    /** The delay doubles after the quick probes, so a port that belongs to another program is left alone after 7 minutes. */
+    private static final int MAX_PROBES = QUICK_PROBES + 11;
+
+    private final Context context;
+    private final GossipNode node;
+    private List<GossipAddress> silent;
+    private boolean hasResponse;
+    private int probes;
+
+    SameHostDiscovery(Context context, GossipNode node) {
+        this.context = context;
+        this.node = node;
+        silent = NodeInternals.of(node).extension(StartupAddresses.class).orElseThrow().localRange().stream()
+                .filter(address -> !address.equals(node.listenAddress()))
+                .toList();
+    }
+
+    /** {@return completes when the ports have been checked once} */
+    Future<Void> start() {
+        return silent.isEmpty() ? Future.succeededFuture() : probe();
+    }
+
+    /** {@return whether another port of the range is in use} */
+    boolean hasNeighbours() {
+        return hasResponse || hasSilentPorts();
+    }
+
+    /** {@return whether a port is in use at which no live member is known} */
+    boolean hasSilentPorts() {
+        return !silent.isEmpty();
+    }
+
+    /** Stops probing the ports of live members. */
+    void observe(List<NodeIdentity> live) {
+        List<GossipAddress> responding =
+                live.stream().map(NodeIdentity::gossipAddress).toList();
+        hasResponse |= silent.stream().anyMatch(responding::contains);
+        silent = silent.stream().filter(port -> !responding.contains(port)).toList();
+    }
+
+    private Future<Void> probe() {
+        return node.liveNodes()
+                .compose(live -> {
+                    observe(live);
+                    List<GossipAddress> candidates = silent;
+                    return context.executeBlocking(
+                            () -> candidates.stream()
+                                    .filter(SameHostDiscovery::isInUse)
+                                    .toList(),
+                            false);
+                })
+                .map(inUse -> {
+                    silent = silent.stream().filter(inUse::contains).toList();
+                    silent.forEach(node::gossip);
+                    if (hasSilentPorts()
+                            && ++probes < MAX_PROBES
+                            && !node.termination().isComplete()) {
+                        CancellableVertxTimers.setTimer(
+                                context, PROBE_MILLIS << Math.max(0, probes - QUICK_PROBES), this::probe);
+                    }
+                    return null;
+                });
+    }
+
+    /** A starting member that collides with this brief bind takes the next port. */
+    private static boolean isInUse(GossipAddress address) {
+        try {
+            new DatagramSocket(address.port(), InetAddress.getByAddress(address.ip())).close();
+            return false;
+        } catch (IOException inUse) {
+            return true;
+        }
+    }
+}

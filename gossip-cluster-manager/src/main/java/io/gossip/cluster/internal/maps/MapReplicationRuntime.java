@@ -1,0 +1,299 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps;
+
+import io.gossip.cluster.internal.health.DegradedStateTracker;
+import io.gossip.cluster.internal.logging.MemberListFormatter;
+import io.gossip.cluster.internal.maps.fallback.GossipKeyMapMirror;
+import io.gossip.cluster.internal.maps.replication.MapReplica;
+import io.gossip.cluster.internal.maps.replication.MemberReplicationRole;
+import io.gossip.cluster.internal.maps.replication.ReplicaClockAndNetwork;
+import io.gossip.cluster.internal.maps.store.EntryStore;
+import io.gossip.cluster.internal.propagation.ControlKeyWriter;
+import io.gossip.common.status.ClusterManagerStatus.Operation;
+import io.gossip.core.engine.RefusedWriteException;
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.event.ClusterSnapshot;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.lang.System.Logger.Level;
+import java.security.KeyPair;
+import java.security.SecureRandom;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the replica and the gossip fallback on a node: it gives them their clocks, timers, connections and gossip keys.
+ *
+ * <p><b>Threads:</b> confined to the context of the node, except for {@link #nowMillis}, {@link #isUpToDate} and the accessors.
+ */
+public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
+    /** The pause between two steps of the fallback, in which gossip sends what the step wrote. */
+    private static final long STEP_PAUSE_MILLIS = 10;
+
+    private final GossipNode node;
+    private final Context context;
+    private final ControlKeyWriter controlKeys;
+    private final DegradedStateTracker monitor;
+    private final Runnable onTick;
+    private final long startNanos = System.nanoTime();
+    private final Map<NodeIdentity, MemberReplicationRole> others = new HashMap<>();
+    private final EntryStore store;
+    private final MapReplica replica;
+    private final GossipKeyMapMirror fallback;
+    private final MapMembershipChangeForwarder membership;
+    private final ReplicationTransport connections;
+
+    private TimerHandle ticker = TimerHandle.NONE;
+    private long fallbackBudgetBytes;
+    private long fallbackVersion;
+    private Optional<String> announcedUnreachable = Optional.empty();
+    private Optional<String> announcedPublished = Optional.empty();
+    private boolean isStepScheduled;
+    private boolean isReady;
+    private boolean isClosed;
+    private volatile long upToDateUntilMillis = Long.MIN_VALUE;
+
+    public MapReplicationRuntime(
+            GossipNode node,
+            Context context,
+            ControlKeyWriter controlKeys,
+            DegradedStateTracker monitor,
+            Runnable onTick) {
+        this.node = node;
+        this.context = context;
+        this.controlKeys = controlKeys;
+        this.monitor = monitor;
+        this.onTick = onTick;
+        GossipNodeOptions options = node.options();
+        boolean usesSignatures =
+                options.getIdentityKey() != null || !options.getTrustedSigners().isEmpty();
+        KeyPair keys = usesSignatures ? ReplicationConnectionAuthenticator.newKeyPair() : null;
+        fallbackBudgetBytes = MapLimits.fallbackBytes(options);
+        store = new EntryStore(MapLimits.mapBytes(options));
+        replica = new MapReplica(node.self(), store, this, new SplittableRandom(new SecureRandom().nextLong()));
+        fallback =
+                new GossipKeyMapMirror(node.self(), others.values(), store, replica, this, this::fallbackBudgetBytes);
+        membership = new MapMembershipChangeForwarder(node.self(), others, replica, fallback);
+        connections = new ReplicationTransport(context, replica, others::get, keys, this::nowMillis, monitor.log());
+    }
+
+    /** Accepts connections and announces them. This must precede the key with which the member joins the bus. */
+    public Future<Void> start() {
+        ticker = CancellableVertxTimers.setTimer(context, MapReplica.TICK_MILLIS, this::tick);
+        return NodeInternals.of(node)
+                .openStreams(connections)
+                .compose(port -> node.withState(access -> controlKeys.set(
+                        access, MemberReplicationRole.ENDPOINT_KEY, Optional.of(connections.open(port.orElse(null))))))
+                .mapEmpty();
+    }
+
+    public void begin(ClusterSnapshot snapshot) {
+        membership.begin(snapshot, nowMillis());
+        scheduleStep();
+    }
+
+    public void changed(List<ClusterEvent> events) {
+        if (!isClosed) {
+            membership.changed(events, nowMillis());
+            scheduleStep();
+        }
+    }
+
+    private void tick() {
+        ticker = CancellableVertxTimers.setTimer(context, MapReplica.TICK_MILLIS, this::tick);
+        replica.tick();
+        upToDateUntilMillis = replica.upToDateUntilMillis();
+        fallback.review();
+        if (fallback.isActive()) {
+            fallbackBudgetBytes = MapLimits.fallbackBytes(node.options()); // max-state-bytes can change live
+        }
+        scheduleStep();
+        announce();
+        onTick.run();
+        monitor.refresh();
+    }
+
+    private void announce() {
+        List<NodeIdentity> peers = replica.status().unreachablePeers();
+        Optional<String> unreachable =
+                peers.isEmpty() ? Optional.empty() : Optional.of(MemberReplicationRole.unreachableValue(peers));
+        if (!unreachable.equals(announcedUnreachable)) {
+            announcedUnreachable = unreachable;
+            controlKeys.setLater(MemberReplicationRole.UNREACHABLE_KEY, unreachable);
+        }
+        Optional<String> published = fallback.publishedValue();
+        if (!published.equals(announcedPublished)) {
+            announcedPublished = published;
+            controlKeys.setLater(MemberReplicationRole.PUBLISHED_KEY, published);
+        }
+    }
+
+    private void scheduleStep() {
+        if (fallback.hasWork() && !isStepScheduled) {
+            isStepScheduled = true;
+            CancellableVertxTimers.setTimer(context, STEP_PAUSE_MILLIS, this::step);
+        }
+    }
+
+    private void step() {
+        boolean isComplete = isReady
+                && replica.status().peersAhead().isEmpty()
+                && !replica.status().isOverCapacity();
+        node.withState(access -> {
+                    try {
+                        fallback.step(
+                                (key, value) ->
+                                        published(access.setReserved(key, value).version()),
+                                isComplete);
+                    } catch (RuntimeException failure) {
+                        logFailedStep(failure);
+                    }
+                    return null;
+                })
+                .onComplete(done -> {
+                    isStepScheduled = false;
+                    if (!isClosed) {
+                        scheduleStep();
+                    }
+                });
+    }
+
+    private void logFailedStep(RuntimeException failure) {
+        // The message of a rejection may quote the key, and that of a web session is a secret.
+        String cause = failure instanceof RefusedWriteException rejection
+                ? rejection.reason().name()
+                : failure.getClass().getName();
+        monitor.log().log(
+                Level.WARNING,
+                GossipKeyMapMirror.class,
+                () -> "Failed to update the map entries of the gossip fallback (" + cause + "), and will retry."
+                        + " Until that succeeds, the members that depend on the fallback may miss entries",
+                failure instanceof RefusedWriteException ? null : failure);
+    }
+
+    /** Records the version of the gossip state that has the latest map entry, and returns it. */
+    long published(long version) {
+        fallbackVersion = Math.max(fallbackVersion, version);
+        return version;
+    }
+
+    /** {@return the version of the gossip state that the readers of the fallback must know to have all entries} */
+    public long fallbackVersion() {
+        return fallbackVersion;
+    }
+
+    /** Ends the join. */
+    public void markReady() {
+        if (!replica.hasFullCopy() && others.values().stream().anyMatch(MapReplicationRuntime::isOldRelease)) {
+            // The members of release 0.2 may count on this one to take over from members that it never saw live.
+            others.values().stream().filter(member -> !member.wasLive()).forEach(fallback::importAll);
+        }
+        isReady = true;
+        replica.markReady();
+        upToDateUntilMillis = replica.upToDateUntilMillis();
+    }
+
+    private static boolean isOldRelease(MemberReplicationRole member) {
+        return member.isPresent() && !member.replicates();
+    }
+
+    /** Closes the connections and fails the writes that are still pending. Idempotent. */
+    public void close() {
+        isClosed = true;
+        ticker.cancel();
+        replica.close();
+        upToDateUntilMillis = Long.MAX_VALUE;
+        onTick.run();
+    }
+
+    /** {@return false while this member is paused or catching up after a pause; from any thread} */
+    public boolean isUpToDate() {
+        return nowMillis() <= upToDateUntilMillis;
+    }
+
+    public boolean isReady() {
+        return isReady;
+    }
+
+    public boolean isClosed() {
+        return isClosed;
+    }
+
+    /** {@return whether entries of other members were dropped for lack of capacity} */
+    public boolean isOverCapacity() {
+        return replica.status().isOverCapacity() || fallback.hasRejectedImport();
+    }
+
+    long fallbackBudgetBytes() {
+        return fallbackBudgetBytes;
+    }
+
+    public EntryStore store() {
+        return store;
+    }
+
+    public MapReplica replica() {
+        return replica;
+    }
+
+    public GossipKeyMapMirror fallback() {
+        return fallback;
+    }
+
+    public Collection<MemberReplicationRole> others() {
+        return others.values();
+    }
+
+    @Nullable
+    public MemberReplicationRole member(NodeIdentity identity) {
+        return others.get(identity);
+    }
+
+    @Override
+    public long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+
+    @Override
+    public long wallMillis() {
+        return System.currentTimeMillis();
+    }
+
+    @Override
+    public void connect(NodeIdentity peer) {
+        connections.connect(peer);
+    }
+
+    @Override
+    public void scheduleFlush() {
+        context.runOnContext(later -> replica.flush());
+    }
+
+    @Override
+    public void peerTimedOut(NodeIdentity peer) {
+        monitor.timedOut(
+                Operation.WRITE,
+                () -> "Member " + peer.nodeId() + " did not acknowledge a map write within 1 s. Writes do not wait for"
+                        + " it until it has caught up, and it may serve stale entries until then");
+    }
+
+    @Override
+    public void resyncTimedOut(List<NodeIdentity> peers) {
+        monitor.timedOut(
+                Operation.JOIN,
+                () -> "This member was paused and could not catch up with " + MemberListFormatter.of(peers)
+                        + " afterwards, so it may serve stale map entries");
+    }
+}

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.replication;
+
+import io.gossip.cluster.internal.maps.store.EntryStore;
+import java.util.Comparator;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * Decides when to synchronize with which peer.
+ *
+ * <p>Synchronizations run one at a time, so a joining member receives each entry once and only compares hashes with
+ * the other peers. A synchronization that stalls continues, but the next one starts beside it.
+ */
+final class AntiEntropyScheduler {
+    private static final long STALL_MILLIS = 2_000;
+    private static final long BACKGROUND_INTERVAL_MILLIS = 30_000;
+
+    private final RandomGenerator random;
+    private long nextBackgroundMillis;
+
+    AntiEntropyScheduler(RandomGenerator random, long nowMillis) {
+        this.random = random;
+        this.nextBackgroundMillis = nowMillis + BACKGROUND_INTERVAL_MILLIS;
+    }
+
+    void startDue(List<ConnectionProtocolState> links, long nowMillis) {
+        if (links.stream().anyMatch(link -> link.isSyncingSince(nowMillis - STALL_MILLIS))) {
+            return;
+        }
+        List<ConnectionProtocolState> idle =
+                links.stream().filter(ConnectionProtocolState::canStartSync).toList();
+        ConnectionProtocolState next = idle.stream()
+                .filter(ConnectionProtocolState::isSyncRequested)
+                .max(Comparator.comparing(ConnectionProtocolState::lacksPeerWrites)
+                        .thenComparing(ConnectionProtocolState::isPeerReady))
+                .orElse(null);
+        if (next == null && nowMillis >= nextBackgroundMillis && !idle.isEmpty()) {
+            nextBackgroundMillis = nowMillis + BACKGROUND_INTERVAL_MILLIS;
+            List<ConnectionProtocolState> incomplete = idle.stream()
+                    .filter(ConnectionProtocolState::isOverCapacity)
+                    .toList();
+            List<ConnectionProtocolState> candidates = incomplete.isEmpty() ? idle : incomplete;
+            next = candidates.get(random.nextInt(candidates.size()));
+        }
+        if (next != null) {
+            next.startSync(random.nextInt(EntryStore.BUCKETS), nowMillis);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.replication;
+
+import io.gossip.core.identity.NodeIdentity;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * A read-only, live view of a {@link MapReplica}'s progress with each peer. The join, the gossip fallback and the health check base their decisions on it.
+ *
+ * <p><b>Threads:</b> confined to the thread of the replica.
+ */
+public final class ReplicationProgressView {
+    /** The time without a connection after which a live peer counts as unreachable. */
+    public static final long UNREACHABLE_MILLIS = 5_000;
+
+    /** The time after which a peer that neither connects nor sends what it offered counts as lagging. */
+    private static final long SILENT_PEER_MILLIS = 2_000;
+
+    private final Collection<PeerReplicaState> peers;
+    private final UnacknowledgedWriteQueue pending;
+    private final LongSupplier runningMillis;
+
+    ReplicationProgressView(
+            Collection<PeerReplicaState> peers, UnacknowledgedWriteQueue pending, LongSupplier runningMillis) {
+        this.peers = peers;
+        this.pending = pending;
+        this.runningMillis = runningMillis;
+    }
+
+    /** {@return the live peers that a joining member still has to synchronize with} */
+    public List<NodeIdentity> unsynchronizedPeers() {
+        return select(peer -> peer.isLive() && !linkIs(peer, ConnectionProtocolState::isComplete));
+    }
+
+    /** {@return the peers that have this member's data and whose data this member has} */
+    public List<NodeIdentity> synchronizedPeers() {
+        return select(peer -> peer.isLive() && linkIs(peer, ConnectionProtocolState::isInSync));
+    }
+
+    /** {@return the live peers without a connection for {@link #UNREACHABLE_MILLIS}} */
+    public List<NodeIdentity> unreachablePeers() {
+        long now = runningMillis.getAsLong();
+        return select(peer -> peer.isLive() && peer.disconnectedForMillis(now) >= UNREACHABLE_MILLIS);
+    }
+
+    /** {@return the peers that may lack completed writes of this member, except those that are known to be joining} */
+    public List<NodeIdentity> laggingPeers() {
+        long now = runningMillis.getAsLong();
+        return select(peer -> {
+            if (!peer.wasAwaited()) {
+                return linkIs(peer, ConnectionProtocolState::isPeerReady)
+                        || peer.disconnectedForMillis(now) >= SILENT_PEER_MILLIS;
+            }
+            boolean isJoining = linkIs(peer, link -> link.hasReceivedHello() && !link.isPeerReady());
+            return !peer.isAwaited() || (!isJoining && peer.confirmedSequence() < pending.completedSequence());
+        });
+    }
+
+    /** {@return the peers that have completed writes which this member is still catching up with} */
+    public List<NodeIdentity> peersAhead() {
+        // Taking this member out of service does not help while the peer sends nothing; the peer then counts as
+        // lagging.
+        long since = runningMillis.getAsLong() - SILENT_PEER_MILLIS;
+        return select(peer -> linkIs(
+                peer,
+                link -> link.lacksPeerWrites() && Math.max(link.openedAtMillis(), link.transferMillis()) > since));
+    }
+
+    /** {@return how far each connected peer's wall clock is ahead of this member's; negative if it is behind} */
+    public Map<NodeIdentity, Long> clockSkewMillis() {
+        Map<NodeIdentity, Long> skews = new LinkedHashMap<>();
+        for (PeerReplicaState peer : peers) {
+            ConnectionProtocolState link = peer.link();
+            if (link != null) {
+                skews.put(peer.identity(), link.clockSkewMillis());
+            }
+        }
+        return skews;
+    }
+
+    /** {@return whether this member has dropped entries of its peers for lack of capacity} */
+    public boolean isOverCapacity() {
+        return links().stream().anyMatch(ConnectionProtocolState::isOverCapacity);
+    }
+
+    /** {@return the {@linkplain MapReplica#runningMillis running time} at which a synchronization last made progress} */
+    public long lastTransferMillis() {
+        return links().stream()
+                .mapToLong(ConnectionProtocolState::transferMillis)
+                .max()
+                .orElse(0);
+    }
+
+    /** {@return the links of all connected peers} */
+    List<ConnectionProtocolState> links() {
+        List<ConnectionProtocolState> links = new ArrayList<>(peers.size());
+        for (PeerReplicaState peer : peers) {
+            ConnectionProtocolState link = peer.link();
+            if (link != null) {
+                links.add(link);
+            }
+        }
+        return links;
+    }
+
+    private List<NodeIdentity> select(Predicate<PeerReplicaState> condition) {
+        return peers.stream().filter(condition).map(PeerReplicaState::identity).toList();
+    }
+
+    private static boolean linkIs(PeerReplicaState peer, Predicate<ConnectionProtocolState> condition) {
+        ConnectionProtocolState link = peer.link();
+        return link != null && condition.test(link);
+    }
+}

@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.store;
+
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One write to one key. An entry without a value is a tombstone: a removal, or a value that has expired.
+ *
+ * <p>The timestamp and the checksum form the <em>version</em>, which decides between two writes. The origin and the
+ * sequence identify the write in a {@link VersionVector}.
+ *
+ * @param key the key
+ * @param value the serialized value, which nobody modifies; null for a tombstone
+ * @param timestamp a hybrid logical clock: wall time, but always above the timestamp of the entry that was replaced
+ * @param checksum breaks a tie between equal timestamps, compared as an unsigned number
+ * @param expiresAtMillis the time on this member's monotonic clock at which the value ends or ended, or {@link #NEVER}
+ * @param origin the process that made the write
+ * @param sequence grows with each write of that origin
+ */
+public record VersionedMapEntry(
+        MapKey key,
+        byte @Nullable [] value,
+        long timestamp,
+        int checksum,
+        long expiresAtMillis,
+        long origin,
+        long sequence) {
+    /** The expiry of an entry without a time to live. */
+    public static final long NEVER = Long.MAX_VALUE;
+
+    /** The heap that an entry takes beside its key and value, approximately. */
+    public static final int OVERHEAD_BYTES = 200;
+
+    /** The low bits of a timestamp count writes within one millisecond. */
+    private static final int COUNTER_BITS = 12;
+
+    /** Above every value's checksum, so a removal wins a tie. */
+    private static final int REMOVAL_CHECKSUM = -1;
+
+    /** {@return the checksum of a value, or that of a removal for null} */
+    public static int checksumOf(byte @Nullable [] value) {
+        if (value == null) {
+            return REMOVAL_CHECKSUM;
+        }
+        CRC32C crc = new CRC32C();
+        crc.update(value);
+        return (int) (crc.getValue() >>> 1);
+    }
+
+    /** {@return the next value of a hybrid logical clock} */
+    public static long nextTimestamp(long previous, long wallMillis) {
+        return Math.max(wallMillis << COUNTER_BITS, previous + 1);
+    }
+
+    /** {@return the expiry for a remaining lifetime, which may be negative; centuries count as {@link #NEVER}} */
+    public static long expiry(long nowMillis, long remainingMillis) {
+        return remainingMillis > NEVER / 4 ? NEVER : nowMillis + Math.max(remainingMillis, -NEVER / 4);
+    }
+
+    /** {@return the inverse of {@link #expiry}} */
+    public long remainingMillis(long nowMillis) {
+        return expiresAtMillis == NEVER ? NEVER : expiresAtMillis - nowMillis;
+    }
+
+    /** {@return the value; null if it was removed or has expired} */
+    public byte @Nullable [] valueAt(long nowMillis) {
+        return nowMillis < expiresAtMillis ? value : null;
+    }
+
+    /** {@return whether the key was removed, as opposed to a value that may have expired} */
+    public boolean isRemoval() {
+        return checksum == REMOVAL_CHECKSUM;
+    }
+
+    /** {@return whether this entry wins against another one for the same key} */
+    public boolean supersedes(VersionedMapEntry other) {
+        return timestamp != other.timestamp
+                ? timestamp > other.timestamp
+                : Integer.compareUnsigned(checksum, other.checksum) > 0;
+    }
+
+    /** {@return a hash of the key and the version; expiry does not change it} */
+    public long fingerprint() {
+        long version = ReplicationHashFunctions.mix(ReplicationHashFunctions.mix(timestamp) + checksum);
+        return ReplicationHashFunctions.add(version + key.map().hashCode(), key.key());
+    }
+
+    /** {@return the size that counts against the limit} */
+    public long bytes() {
+        return OVERHEAD_BYTES + key.key().length() + (value == null ? 0L : value.length);
+    }
+
+    VersionedMapEntry expired() {
+        return new VersionedMapEntry(key, null, timestamp, checksum, expiresAtMillis, origin, sequence);
+    }
+
+    VersionedMapEntry withKey(MapKey equalKey) {
+        return new VersionedMapEntry(equalKey, value, timestamp, checksum, expiresAtMillis, origin, sequence);
+    }
+}

@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.vertx;
+
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.HostPort;
+import io.netty.util.NetUtil;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.EventBusOptions;
+import io.vertx.core.spi.cluster.NodeInfo;
+import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Aligns the address of Vert.x's event bus with the settings of the node. Vert.x does not show a cluster manager its {@link
+ * EventBusOptions}, so this class uses a private field of the bus.
+ */
+public final class EventBusAddressConfigurer {
+    private EventBusAddressConfigurer() {}
+
+    /** {@return the host that gossip should follow ({@code -cluster-host}); null if there is none, or it cannot be read} */
+    public static @Nullable String clusterHost(Vertx vertx) {
+        EventBusOptions options;
+        try {
+            options = (EventBusOptions) optionsField(vertx).get(vertx.eventBus());
+        } catch (ReflectiveOperationException | InaccessibleObjectException inaccessible) {
+            return null; // the routing table then decides, and the startup log line shows the result
+        }
+        String host = options.getHost();
+        boolean isBehindProxy = host != null
+                && options.getClusterPublicHost() != null
+                && (host.equals("localhost") || isLiteral(host, InetAddress::isLoopbackAddress));
+        return isBehindProxy ? null : host;
+    }
+
+    /** Makes a bus that has not started yet listen on a port, unless its own options name one. 0 changes nothing. */
+    public static void usePort(Vertx vertx, int port) {
+        if (port == 0 || !vertx.isClustered()) {
+            return;
+        }
+        try {
+            Field field = optionsField(vertx);
+            EventBusOptions options = (EventBusOptions) field.get(vertx.eventBus());
+            if (options.getPort() == 0) {
+                // A copy, because the application may use its options for several instances.
+                field.set(vertx.eventBus(), new EventBusOptions(options).setPort(port));
+            }
+        } catch (ReflectiveOperationException | InaccessibleObjectException inaccessible) {
+            throw new IllegalStateException(
+                    "Cannot apply bus-port. Use EventBusOptions.setPort instead or, on the module path, add "
+                            + EventBusPrivateFieldAccessor.ADD_OPENS,
+                    inaccessible);
+        }
+    }
+
+    /**
+     * {@return the address to announce} Vert.x reports a wildcard cluster host unchanged, and no member could connect
+     * to that.
+     */
+    public static NodeInfo reachable(NodeInfo own, GossipNode node) {
+        return isLiteral(own.host(), InetAddress::isAnyLocalAddress)
+                ? new NodeInfo(node.self().gossipAddress().host(), own.port(), own.metadata())
+                : own;
+    }
+
+    public static String text(NodeInfo own) {
+        return new HostPort(own.host(), own.port()).toString();
+    }
+
+    private static boolean isLiteral(String host, Predicate<InetAddress> kind) {
+        return Optional.ofNullable(NetUtil.createInetAddressFromIpAddressString(host))
+                .filter(kind)
+                .isPresent();
+    }
+
+    private static Field optionsField(Vertx vertx) throws NoSuchFieldException {
+        return EventBusPrivateFieldAccessor.find(vertx.eventBus(), "options");
+    }
+}

@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.config.internal.source;
+
+import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKeyCatalog;
+import io.gossip.config.internal.text.NameSuggester;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * The settings in the environment.
+ *
+ * @param settings the keys that are set; an empty variable sets nothing
+ * @param warnings one line for each unknown {@code GOSSIP_} variable, without its value
+ */
+public record EnvironmentVariableSettings(List<RawSetting> settings, List<String> warnings) {
+    private static final String PREFIX = ConfigKey.VARIABLE_PREFIX;
+    // Kubernetes and Docker links set variables for each service. For a service named "gossip", these include
+    // GOSSIP_SERVICE_HOST, GOSSIP_PORT=tcp://… and GOSSIP_PORT_80_TCP_ADDR.
+    private static final Pattern SERVICE_LINK = Pattern.compile(
+            "GOSSIP_(.*_)?(SERVICE_HOST|SERVICE_PORT(_.*)?|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR|START|END))?)");
+    private static final Pattern PORT_LINK = Pattern.compile("GOSSIP_(.*_)?PORT");
+    private static final Pattern BARE_IP_ADDRESS = Pattern.compile("[0-9.]+|[0-9a-f]*:[0-9a-f]*:[0-9a-f:]*");
+    private static final Pattern LINK_VALUE = Pattern.compile("(tcp|udp|sctp)://.*");
+
+    /** Copies the lists. */
+    public EnvironmentVariableSettings {
+        settings = List.copyOf(settings);
+        warnings = List.copyOf(warnings);
+    }
+
+    /**
+     * Reads an environment.
+     *
+     * @param variables the variables by name
+     * @param keys the keys that may be set
+     * @param others the {@code GOSSIP_} variables that are read elsewhere, and so cause no warning
+     */
+    public static EnvironmentVariableSettings read(
+            Map<String, String> variables, ConfigKeyCatalog keys, Set<String> others) {
+        Map<String, ConfigKey> byVariable = new TreeMap<>();
+        keys.all().forEach(key -> byVariable.put(key.variable(), key));
+        Set<String> known = new TreeSet<>(byVariable.keySet());
+        known.addAll(others);
+        List<RawSetting> settings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        new TreeMap<>(variables).forEach((name, value) -> {
+            ConfigKey key = byVariable.get(name);
+            if (key != null && !value.isBlank() && !isPortLink(name, value) && !isHostLink(name, variables)) {
+                settings.add(setting(key, value));
+            } else if (name.startsWith(PREFIX) && !known.contains(name) && !isServiceLink(name, value)) {
+                warnings.add(warning(name, known));
+            }
+        });
+        return new EnvironmentVariableSettings(settings, warnings);
+    }
+
+    /** Returns whether a variable that is not a key was set by Kubernetes or Docker. */
+    private static boolean isServiceLink(String name, String value) {
+        return SERVICE_LINK.matcher(name).matches() || isPortLink(name, value);
+    }
+
+    /**
+     * A Service named {@code gossip-peer} sets {@code GOSSIP_PEER_PORT}, which differs from the setting only in its
+     * value.
+     */
+    private static boolean isPortLink(String name, String value) {
+        return PORT_LINK.matcher(name).matches() && LINK_VALUE.matcher(value).matches();
+    }
+
+    /**
+     * A Service named {@code gossip} sets {@code GOSSIP_SERVICE_HOST} to a bare IP address, together with {@code
+     * GOSSIP_SERVICE_PORT}. The setting of the same name has a port.
+     */
+    private static boolean isHostLink(String name, Map<String, String> variables) {
+        return name.equals(PREFIX + "SERVICE_HOST")
+                && variables.containsKey(PREFIX + "SERVICE_PORT")
+                && BARE_IP_ADDRESS.matcher(variables.getOrDefault(name, "")).matches();
+    }
+
+    /** {@return an environment that sets nothing} */
+    public static EnvironmentVariableSettings empty() {
+        return new EnvironmentVariableSettings(List.of(), List.of());
+    }
+
+    private static RawSetting setting(ConfigKey key, String value) {
+        return new RawSetting(
+                key,
+                ListValueSplitter.unquoteAndSplit(key, value),
+                new SettingOrigin(SettingOrigin.Kind.ENVIRONMENT, key.variable()));
+    }
+
+    private static String warning(String name, Set<String> known) {
+        return "Ignoring unknown environment variable " + name
+                + NameSuggester.of(name.substring(PREFIX.length()), withoutPrefix(known))
+                        .map(nearest -> ", did you mean " + PREFIX + nearest + "?")
+                        .orElse("");
+    }
+
+    private static List<String> withoutPrefix(Set<String> names) {
+        return names.stream()
+                .filter(name -> name.startsWith(PREFIX))
+                .map(name -> name.substring(PREFIX.length()))
+                .toList();
+    }
+}

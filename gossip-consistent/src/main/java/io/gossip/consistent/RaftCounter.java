@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent;
+
+import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.vertx.core.Future;
+import io.vertx.core.shareddata.Counter;
+
+/** A linearizable counter in the Raft group. */
+record RaftCounter(ConsistentData data, String name) implements Counter {
+    @Override
+    public Future<Long> get() {
+        return data.submit(StateMachineCommand.getCounter(name), CommandResponse::number);
+    }
+
+    @Override
+    public Future<Long> incrementAndGet() {
+        return addAndGet(1);
+    }
+
+    @Override
+    public Future<Long> getAndIncrement() {
+        return getAndAdd(1);
+    }
+
+    @Override
+    public Future<Long> decrementAndGet() {
+        return addAndGet(-1);
+    }
+
+    @Override
+    public Future<Long> addAndGet(long amount) {
+        return data.submit(StateMachineCommand.add(name, amount), CommandResponse::number);
+    }
+
+    @Override
+    public Future<Long> getAndAdd(long amount) {
+        return data.submit(StateMachineCommand.add(name, amount), response -> response.number() - amount);
+    }
+
+    @Override
+    public Future<Boolean> compareAndSet(long expected, long value) {
+        return data.submit(StateMachineCommand.setIfEqual(name, expected, value), CommandResponse::isDone);
+    }
+}

@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent;
+
+import io.gossip.common.internal.serialization.AbstractSerializingMap;
+import io.gossip.common.internal.serialization.MapKeyValueSerializer;
+import io.gossip.common.internal.serialization.SerializedValueFormat;
+import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
+import io.vertx.core.Future;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A linearizable map in the Raft group. Keys and values are replicated in the text form. */
+final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
+    private final ConsistentData data;
+    private final String name;
+
+    RaftMap(ConsistentData data, String name) {
+        super(SerializedValueFormat.TEXT);
+        this.data = data;
+        this.name = name;
+    }
+
+    @Override
+    protected Future<@Nullable String> getEncoded(String key) {
+        return data.submit(StateMachineCommand.get(name, key), CommandResponse::text);
+    }
+
+    @Override
+    protected Future<Void> putEncoded(String key, String value, long ttlMillis) {
+        return data.submit(StateMachineCommand.put(Verb.PUT, name, key, null, value, ttlMillis), response -> null);
+    }
+
+    @Override
+    protected Future<@Nullable String> removeEncoded(String key) {
+        return data.submit(StateMachineCommand.put(Verb.PUT, name, key, null, null, NO_EXPIRY), CommandResponse::text);
+    }
+
+    @Override
+    protected Future<Map<String, String>> encodedEntries() {
+        return data.entries(name, false);
+    }
+
+    @Override
+    protected Future<Collection<String>> encodedKeys() {
+        return data.entries(name, true).map(Map::keySet);
+    }
+
+    @Override
+    public Future<Void> clear() {
+        return data.submit(StateMachineCommand.clear(name), response -> null);
+    }
+
+    @Override
+    public Future<Integer> size() {
+        return data.submit(StateMachineCommand.size(name), response -> (int) response.number());
+    }
+
+    @Override
+    public Future<@Nullable V> putIfAbsent(K key, V value) {
+        return putIfAbsent(key, value, NO_EXPIRY);
+    }
+
+    @Override
+    public Future<@Nullable V> putIfAbsent(K key, V value, long ttlMillis) {
+        return validated(() -> decoded(putIf(Verb.PUT_IF_ABSENT, encodeKey(key), value, ttlMillis)));
+    }
+
+    @Override
+    public Future<@Nullable V> replace(K key, V value) {
+        return replace(key, value, NO_EXPIRY);
+    }
+
+    @Override
+    public Future<@Nullable V> replace(K key, V value, long ttlMillis) {
+        ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
+        // Null would mean that nothing was replaced, so an unreadable previous value has to fail the call.
+        return validated(() -> putIf(Verb.PUT_IF_PRESENT, lookupKey(key), value, ttlMillis))
+                .compose(previous -> decode(previous, loader)
+                        .recover(failure -> Future.failedFuture(new IllegalStateException(
+                                "The value was replaced, but the previous one is unreadable. " + failure.getMessage(),
+                                failure))));
+    }
+
+    @Override
+    public Future<Boolean> removeIfPresent(K key, V value) {
+        return validated(() -> compareAndSet(lookupKey(key), value, null, NO_EXPIRY));
+    }
+
+    @Override
+    public Future<Boolean> replaceIfPresent(K key, V expected, V value) {
+        return replaceIfPresent(key, expected, value, NO_EXPIRY);
+    }
+
+    @Override
+    public Future<Boolean> replaceIfPresent(K key, V expected, V value, long ttlMillis) {
+        return validated(() -> compareAndSet(lookupKey(key), expected, encodeValue(value), ttl(ttlMillis)));
+    }
+
+    private Future<@Nullable String> putIf(Verb verb, String key, V value, long ttlMillis) {
+        return data.submit(
+                StateMachineCommand.put(verb, name, key, null, encodeValue(value), ttl(ttlMillis)),
+                CommandResponse::text);
+    }
+
+    private Future<Boolean> compareAndSet(String key, V expected, @Nullable String value, long ttlMillis) {
+        return new CompareAndSet(key, MapKeyValueSerializer.writeForLookup(expected), value, ttlMillis).start();
+    }
+
+    /**
+     * One call of {@code replaceIfPresent} or {@code removeIfPresent}.
+     *
+     * <p>Voters compare serialized forms, which can differ between equal objects. A failed attempt returns the current form. If that
+     * deserializes to an equal object, the next attempt expects exactly that form. Failed attempts change nothing, so the call is
+     * linearized at its last attempt, which either wrote or saw a different value.
+     */
+    private final class CompareAndSet {
+        /** A further attempt is needed only if another writer has just stored an equal value in a different form. */
+        private static final int MAX_ATTEMPTS = 100;
+
+        private final ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
+        private final String key;
+        private final String expected;
+        private final @Nullable String value;
+        private final long ttlMillis;
+
+        CompareAndSet(String key, String expected, @Nullable String value, long ttlMillis) {
+            this.key = key;
+            this.expected = expected;
+            this.value = value;
+            this.ttlMillis = ttlMillis;
+        }
+
+        Future<Boolean> start() {
+            return attempt(expected, MAX_ATTEMPTS);
+        }
+
+        private Future<Boolean> attempt(String form, int attemptsLeft) {
+            if (attemptsLeft == 0) {
+                return Future.failedFuture(
+                        new IllegalStateException("Compare-and-set conflicted with concurrent writes " + MAX_ATTEMPTS
+                                + " times and changed nothing. Try again."));
+            }
+            StateMachineCommand command = StateMachineCommand.put(Verb.PUT_IF_EQUAL, name, key, form, value, ttlMillis);
+            return data.submit(command, response -> response).compose(response -> {
+                String current = response.text();
+                if (response.isDone() || current == null) {
+                    return Future.succeededFuture(response.isDone());
+                }
+                return isExpected(current)
+                        .compose(isEqual ->
+                                isEqual ? attempt(current, attemptsLeft - 1) : Future.succeededFuture(false));
+            });
+        }
+
+        private Future<Boolean> isExpected(String current) {
+            if (!MapKeyValueSerializer.hasUnstableForm(current) || !MapKeyValueSerializer.hasUnstableForm(expected)) {
+                return Future.succeededFuture(false);
+            }
+            if (current.equals(expected)) {
+                return Future.succeededFuture(true);
+            }
+            // The comparison uses a copy, because the caller may have changed its object since the call.
+            // An unreadable value equals nothing.
+            return decode(current, loader)
+                    .otherwiseEmpty()
+                    .compose(stored -> stored == null
+                            ? Future.succeededFuture(false)
+                            : decode(expected, loader).otherwiseEmpty().map(copy -> isEqual(stored, copy)));
+        }
+
+        // The second test is for classes without equals: it recognizes an unchanged result of get.
+        private boolean isEqual(V stored, @Nullable V copy) {
+            return Objects.deepEquals(copy, stored)
+                    || MapKeyValueSerializer.writeForLookup(stored).equals(expected);
+        }
+    }
+}

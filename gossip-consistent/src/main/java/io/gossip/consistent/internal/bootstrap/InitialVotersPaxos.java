@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.bootstrap;
+
+import io.gossip.consistent.internal.message.InitialVoters;
+import io.gossip.consistent.internal.message.PaxosBallot;
+import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.voters.VoterSpreadScorer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Single-decree Paxos, in which a majority of the expected members agrees on the initial voters of a Raft group.
+ *
+ * <p>Each member is both a proposer and an acceptor. Any two majorities share a member, so the original members never
+ * bootstrap two groups. {@link UnreachableGroupBootstrapGuard} covers the case in which they have been replaced. Not thread-safe.
+ *
+ * <p><b>Source:</b> Lamport, <i>Paxos Made Simple</i>, 2001, §2.
+ */
+final class InitialVotersPaxos {
+    private final String self;
+    private final int majority;
+    private final int voters;
+    private final VoterSpreadScorer placement;
+    private final BiConsumer<String, RaftGroupMessage> sender;
+
+    private PaxosBallot promised = PaxosBallot.NONE;
+    private PaxosBallot accepted = PaxosBallot.NONE;
+    private @Nullable InitialVoters acceptedVoters;
+
+    private PaxosBallot ownBallot = PaxosBallot.NONE;
+    private PaxosBallot highestAccepted = PaxosBallot.NONE;
+    private @Nullable InitialVoters proposal;
+    private Set<String> present = Set.of();
+    private final TreeSet<String> promisers = new TreeSet<>();
+    private final Set<String> acceptors = new HashSet<>();
+
+    /** Creates a participant. {@code sender} must also deliver messages that are addressed to this member. */
+    InitialVotersPaxos(
+            String self,
+            int expectedMembers,
+            int voters,
+            VoterSpreadScorer placement,
+            BiConsumer<String, RaftGroupMessage> sender) {
+        this.placement = placement;
+        this.self = self;
+        this.majority = expectedMembers / 2 + 1;
+        this.voters = voters;
+        this.sender = sender;
+    }
+
+    /**
+     * {@return whether fewer than two rounds have begun} The first round often fails, because the peers do not know
+     * this member's port yet.
+     */
+    boolean isInFirstRounds() {
+        return Math.max(promised.round(), ownBallot.round()) < 2;
+    }
+
+    /** Starts a new round if a majority is live. {@code group} is a unique name for the group. */
+    void startRound(Set<String> members, String group) {
+        if (members.size() < majority) {
+            return;
+        }
+        ownBallot = new PaxosBallot(Math.max(promised.round(), ownBallot.round()) + 1, self);
+        highestAccepted = PaxosBallot.NONE;
+        proposal = new InitialVoters(group, List.of());
+        present = new TreeSet<>(members);
+        promisers.clear();
+        acceptors.clear();
+        PaxosBallot ballot = ownBallot;
+        List.copyOf(members).forEach(member -> sender.accept(member, new RaftGroupMessage.Prepare(ballot)));
+    }
+
+    void onPrepare(String from, RaftGroupMessage.Prepare prepare) {
+        if (prepare.ballot().compareTo(promised) > 0) {
+            promised = prepare.ballot();
+            sender.accept(from, new RaftGroupMessage.Promise(promised, accepted, acceptedVoters));
+        }
+    }
+
+    void onPromise(String from, RaftGroupMessage.Promise promise) {
+        InitialVoters current = proposal;
+        if (current == null || !promise.ballot().equals(ownBallot) || promisers.size() >= majority) {
+            return;
+        }
+        InitialVoters earlier = promise.initialVoters();
+        if (earlier != null && promise.accepted().compareTo(highestAccepted) > 0) {
+            highestAccepted = promise.accepted();
+            current = earlier; // may have been chosen already
+        }
+        promisers.add(from);
+        if (current.members().isEmpty() && promisers.size() >= majority) {
+            current = new InitialVoters(current.group(), chooseInitialVoters());
+        }
+        proposal = current;
+        if (promisers.size() >= majority) {
+            RaftGroupMessage accept = new RaftGroupMessage.Accept(ownBallot, current);
+            List.copyOf(promisers).forEach(member -> sender.accept(member, accept));
+        }
+    }
+
+    /**
+     * Chooses the initial voters so that a quorum of them has just responded. The others only need to be live: they do
+     * no harm if they never respond, and they may be in zones from which no response has arrived yet.
+     */
+    private List<String> chooseInitialVoters() {
+        List<String> candidates = new ArrayList<>(promisers);
+        present.stream().filter(member -> !promisers.contains(member)).forEach(candidates::add);
+        int count = Math.min(voters, Math.min(candidates.size(), 2 * promisers.size() - 1));
+        List<String> chosen = new ArrayList<>();
+        while (chosen.size() < count) {
+            chosen.add(placement
+                    .best(chosen, chosen.size() <= count / 2 ? promisers : candidates)
+                    .get(0));
+        }
+        return chosen.stream().sorted().toList();
+    }
+
+    void onAccept(String from, RaftGroupMessage.Accept accept) {
+        if (accept.ballot().compareTo(promised) >= 0) {
+            promised = accept.ballot();
+            accepted = accept.ballot();
+            acceptedVoters = accept.initialVoters();
+            sender.accept(from, new RaftGroupMessage.Accepted(accepted));
+        }
+    }
+
+    /** {@return the chosen value if this message completes the majority, otherwise null} */
+    @Nullable
+    InitialVoters onAccepted(String from, RaftGroupMessage.Accepted response) {
+        boolean isNew = response.ballot().equals(ownBallot) && acceptors.add(from);
+        return isNew && acceptors.size() == majority ? proposal : null;
+    }
+}

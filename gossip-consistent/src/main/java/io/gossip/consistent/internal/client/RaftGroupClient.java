@@ -1,0 +1,511 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.client;
+
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.group.RaftOperationErrors;
+import io.gossip.consistent.internal.group.RejectedOperationException;
+import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.RaftGroupMessage.Outcome;
+import io.gossip.consistent.internal.routing.DirectOrRelayedRaftRoute;
+import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends this member's requests to the leader, and repeats them until their outcome is known. A session deduplicates the
+ * writes.
+ *
+ * <p>Only a window of requests is in flight, and the others wait in a FIFO queue. A burst therefore cannot fill the
+ * leader's log or delay keep-alives, which bypass the window. A request is repeated when the route to the leader
+ * changes, when the leader asks for it, and after an exponential back-off, because the peer channel does not report a
+ * lost connection.
+ *
+ * <p>A failure is a {@link RejectedOperationException} only if every attempt is known to have had no effect.
+ *
+ * <p><b>Threads:</b> not thread-safe. The leader may be this member, so a response can arrive during {@code send}.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // the outcome is handled in the callback
+public final class RaftGroupClient {
+    public static final long NO_TIMEOUT = Long.MAX_VALUE;
+    public static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+    public static final int WINDOW_CALLS = 512;
+    private static final long WINDOW_CHARACTERS = 2_000_000;
+
+    /** A leader that responds to nothing for this long may be gone. */
+    private static final long SILENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final long FIRST_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+    /** A timeout is blamed on load, not on the quorum, if the group has responded within this many ticks. */
+    private static final int RESPONSIVE_TICKS = 10;
+
+    /** The replicas keep each response, including the previous value, until a later write of the session settles it. */
+    private static final long MAX_UNSETTLED_CHARACTERS = 100_000;
+
+    private static final StateMachineCommand NO_OP = StateMachineCommand.release("", 0);
+    private static final StateMachineCommand PROBE = StateMachineCommand.getCounter("");
+
+    /** One operation, from its submission to its outcome. */
+    public static final class Call {
+        public final CompletableFuture<CommandResponse> response = new CompletableFuture<>();
+        private final long timeoutNanos;
+        private StateMachineCommand command;
+        private long startNanos;
+        private boolean isWindowed;
+
+        /** The request number, or 0 while the call is queued. */
+        private long number;
+
+        private long session;
+        private @Nullable DirectOrRelayedRaftRoute route;
+        private long sentNanos;
+        private long backoffNanos = FIRST_BACKOFF_NANOS;
+        private boolean isDue = true;
+
+        /** The attempts that may have had an effect, or may yet have one. */
+        private int openAttempts;
+
+        /** The session of the first attempt. A response may belong to any attempt, so a lease counts from the first. */
+        private long firstSession;
+
+        private long firstSentNanos;
+
+        private Call(StateMachineCommand command, long timeoutNanos, long nowNanos) {
+            this.command = command;
+            this.timeoutNanos = timeoutNanos;
+            this.startNanos = nowNanos;
+        }
+
+        /** {@return the session in which it was sent, or 0 before that} */
+        public long session() {
+            return session;
+        }
+
+        public boolean isQueued() {
+            return number == 0 && !response.isDone();
+        }
+
+        /** Replaces the command, which is only allowed while the call is queued. */
+        public void replace(StateMachineCommand replacement) {
+            command = replacement;
+        }
+
+        private boolean isOverdue(long nowNanos) {
+            return timeoutNanos != NO_TIMEOUT && nowNanos - startNanos >= timeoutNanos;
+        }
+    }
+
+    private final String self;
+    private final RaftMemberEnvironment environment;
+    private final BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> sender;
+    private final ClientSessionLease lease;
+    private final LongConsumer sessionListener;
+    private final Supplier<String> bootstrapStatus;
+    private final LeaderLocator locator;
+    private final Deque<Call> queue = new ArrayDeque<>();
+    private final TreeMap<Long, Call> inFlight = new TreeMap<>();
+    private int windowCalls;
+    private long windowCharacters;
+    private long unsettledCharacters;
+    private String group = "";
+    private long nextNumber = ClientRequest.PROBE_NUMBER + 1;
+    private long session;
+    private boolean isOpening;
+    private boolean isFilling;
+    private long leaderHeardNanos;
+
+    /** Counted in ticks, so that a member that was paused asks again before it concludes anything. */
+    private int silentTicks;
+
+    /**
+     * Creates a client.
+     *
+     * @param sessionListener is given the id of a session that has ended, before the calls of that session fail
+     * @param bootstrapStatus explains why there is no group yet, for the calls that time out before the bootstrap
+     */
+    public RaftGroupClient(
+            String self,
+            RaftMemberEnvironment environment,
+            BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> sender,
+            ClientSessionLease lease,
+            LongConsumer sessionListener,
+            Supplier<String> bootstrapStatus) {
+        this.self = self;
+        this.environment = environment;
+        this.sender = sender;
+        this.lease = lease;
+        this.sessionListener = sessionListener;
+        this.bootstrapStatus = bootstrapStatus;
+        this.locator = new LeaderLocator(
+                self,
+                environment,
+                route -> sender.accept(
+                        route,
+                        new RaftGroupMessage.Call(group, new ClientRequest(0, ClientRequest.PROBE_NUMBER, 0, PROBE))));
+    }
+
+    /** Sets the group and the voters to ask for its leader. */
+    public void setGroup(String name, List<String> voters) {
+        if (!group.equals(name)) {
+            group = name;
+            locator.reset();
+        }
+        locator.setVoters(voters);
+    }
+
+    /** Stops sending to or through a member that gossip has declared dead. */
+    public void memberLost(String member) {
+        DirectOrRelayedRaftRoute route = locator.leader();
+        if (route != null && (member.equals(route.member()) || member.equals(route.relay()))) {
+            locator.suspectLeader();
+        }
+    }
+
+    /** {@return the number of the session, or 0 if there is none} */
+    public long session() {
+        return session;
+    }
+
+    /** {@return the member that requests are sent to, or null if it is unknown} */
+    public @Nullable String leader() {
+        DirectOrRelayedRaftRoute route = locator.leader();
+        return route == null ? null : route.member();
+    }
+
+    /** {@return whether calls are waiting, and none has completed while this member ran for this long} */
+    public boolean isSilentFor(long nanos) {
+        return hasCalls() && TimeUnit.MILLISECONDS.toNanos(silentTicks * RaftMemberSettings.TICK_MILLIS) > nanos;
+    }
+
+    /** {@return whether the leader has responded to a call recently} */
+    public boolean isResponsive() {
+        return silentTicks < RESPONSIVE_TICKS && locator.leader() != null;
+    }
+
+    /** {@return whether the leader is responding through another member} */
+    public boolean isForwarding() {
+        DirectOrRelayedRaftRoute route = locator.leader();
+        return route != null && route.relay() != null && isResponsive();
+    }
+
+    private boolean hasCalls() {
+        return !queue.isEmpty() || !inFlight.isEmpty();
+    }
+
+    /** Queues a call. To withdraw a queued call, complete its response. */
+    public Call submit(StateMachineCommand command, long timeoutNanos) {
+        Call call = new Call(command, timeoutNanos, environment.nanoTime());
+        if (command.verb() == Verb.RELEASE) {
+            call.session = session; // it means nothing in a later one
+        }
+        queue.add(call);
+        fillWindow();
+        return call;
+    }
+
+    /** Sends a call ahead of the queue. Only for calls without a session, of which few exist at a time. */
+    public CompletableFuture<CommandResponse> callUrgently(StateMachineCommand command) {
+        Call call = new Call(command, TIMEOUT_NANOS, environment.nanoTime());
+        call.number = nextNumber++;
+        inFlight.put(call.number, call);
+        DirectOrRelayedRaftRoute route = locator.leader();
+        if (route == null) {
+            locator.probe();
+        } else {
+            send(call, route);
+        }
+        return call.response;
+    }
+
+    private void fillWindow() {
+        if (isFilling) {
+            return;
+        }
+        isFilling = true;
+        try {
+            if (!queue.isEmpty()) {
+                locator.probe();
+            }
+            while (startNext()) {
+                // A call may complete before the next one starts.
+            }
+        } finally {
+            isFilling = false;
+        }
+    }
+
+    /** {@return whether the head of the queue was removed} */
+    private boolean startNext() {
+        Call call = queue.peek();
+        if (call == null || locator.leader() == null) {
+            return false;
+        }
+        if (call.response.isDone()) {
+            queue.remove();
+            return true;
+        }
+        boolean needsSession = call.command.verb().needsSession();
+        if (needsSession && session == 0) {
+            openSession();
+            return session != 0;
+        }
+        DirectOrRelayedRaftRoute route = locator.leader();
+        if (route == null || windowCalls >= WINDOW_CALLS || windowCharacters >= WINDOW_CHARACTERS) {
+            return false;
+        }
+        queue.remove();
+        call.session = needsSession ? session : 0;
+        call.number = nextNumber++;
+        call.isWindowed = true;
+        windowCalls++;
+        windowCharacters += call.command.length();
+        inFlight.put(call.number, call);
+        send(call, route);
+        return true;
+    }
+
+    private void send(Call call, DirectOrRelayedRaftRoute route) {
+        long sessionToSend = call.command.verb().needsSession() ? call.session : session;
+        call.sentNanos = environment.nanoTime();
+        if (call.route == null) {
+            call.firstSession = sessionToSend;
+            call.firstSentNanos = call.sentNanos;
+            // A call that waited behind others gets its full timeout, so that load does not leave its outcome unknown.
+            call.startNanos = isResponsive() ? call.sentNanos : call.startNanos;
+        }
+        call.route = route;
+        call.isDue = false;
+        call.openAttempts++;
+        ClientRequest request = new ClientRequest(sessionToSend, call.number, inFlight.firstKey(), call.command);
+        sender.accept(route, new RaftGroupMessage.Call(group, request));
+    }
+
+    private void openSession() {
+        if (isOpening) {
+            return;
+        }
+        isOpening = true;
+        callUrgently(StateMachineCommand.openSession(self, lease.millis())).whenComplete((response, failure) -> {
+            isOpening = false;
+            if (failure == null) {
+                session = response.number();
+            }
+        });
+    }
+
+    /** Sends the calls that are due, and those that were last sent to another member. */
+    private void resend() {
+        for (Call call : List.copyOf(inFlight.values())) {
+            DirectOrRelayedRaftRoute route = locator.leader();
+            if (route != null && inFlight.containsKey(call.number) && (call.isDue || !isSentTo(call, route))) {
+                send(call, route);
+            }
+        }
+    }
+
+    private static boolean isSentTo(Call call, DirectOrRelayedRaftRoute route) {
+        return call.route != null && call.route.member().equals(route.member());
+    }
+
+    public void replied(DirectOrRelayedRaftRoute from, RaftGroupMessage.Reply reply) {
+        Call call = inFlight.get(reply.number());
+        boolean isProbe = reply.number() == ClientRequest.PROBE_NUMBER;
+        if (call == null && !isProbe) {
+            return;
+        }
+        DirectOrRelayedRaftRoute before = locator.leader();
+        if (reply.outcome() == Outcome.RETRY || reply.outcome() == Outcome.DECLINED) {
+            locator.redirected(from, reply.leader());
+        } else {
+            locator.confirmed(from);
+        }
+        DirectOrRelayedRaftRoute after = locator.leader();
+        boolean hasFoundLeader =
+                after != null && (before == null || !before.member().equals(after.member()));
+        if (hasFoundLeader || (after != null && after.member().equals(from.member()))) {
+            leaderHeardNanos = environment.nanoTime();
+        }
+        if (call != null) {
+            settle(call, from, reply);
+        } else if (hasFoundLeader) {
+            inFlight.values().forEach(lost -> lost.isDue = true); // the probe has overtaken them
+        }
+        if (hasFoundLeader) {
+            resend();
+        }
+        fillWindow();
+    }
+
+    private void settle(Call call, DirectOrRelayedRaftRoute from, RaftGroupMessage.Reply reply) {
+        CommandResponse response = reply.response();
+        switch (reply.outcome()) {
+            case SUCCESS -> {
+                if (response != null) {
+                    completed(call, response);
+                }
+            }
+            case SESSION_ENDED -> endSession(call.session);
+            case RETRY -> call.isDue |= isSentTo(call, from);
+            case DECLINED -> {
+                call.openAttempts--;
+                call.isDue |= isSentTo(call, from);
+            }
+            case STATE_FULL ->
+                fail(
+                        call,
+                        RaftOperationErrors.stateLimit(
+                                response == null ? 0 : response.number(), --call.openAttempts == 0));
+            case LOCK_HELD -> {
+                if (--call.openAttempts == 0) {
+                    remove(call);
+                    call.response.complete(CommandResponse.of(false, 0));
+                } else {
+                    // Another attempt may still be queued at the leader, and only the log can decide.
+                    windowCharacters -= call.command.length();
+                    call.command = StateMachineCommand.acquire(call.command.name(), call.command.number());
+                    windowCharacters += call.command.length();
+                    call.isDue = true;
+                }
+            }
+        }
+    }
+
+    private void completed(Call call, CommandResponse response) {
+        silentTicks = 0;
+        if (call.command.verb().needsSession()) {
+            unsettledCharacters += call.command.length() + response.length();
+        }
+        if (confirmsSession(call, response)) {
+            lease.renew(call.firstSentNanos);
+        }
+        remove(call);
+        call.response.complete(response);
+    }
+
+    /** {@return whether a response proves that the current session was alive after the call was first sent} */
+    private boolean confirmsSession(Call call, CommandResponse response) {
+        Verb verb = call.command.verb();
+        boolean needsLiveSession = verb.needsSession() || (verb == Verb.KEEP_ALIVE && response.isDone());
+        return needsLiveSession && session != 0 && call.firstSession == session;
+    }
+
+    private void remove(Call call) {
+        if (inFlight.remove(call.number) != null && call.isWindowed) {
+            windowCalls--;
+            windowCharacters -= call.command.length();
+        }
+    }
+
+    private void fail(Call call, Throwable failure) {
+        remove(call);
+        call.response.completeExceptionally(failure);
+    }
+
+    /** Ends a session, unless another one has replaced it. Its calls in flight may or may not have been applied. */
+    public void endSession(long ended) {
+        endSession(ended, RaftOperationErrors.SESSION_ENDED);
+    }
+
+    /** Abandons the session if no call has completed for this many ticks, so that lock releases do not pile up. */
+    public void endSilentSession(long ticks) {
+        if (silentTicks > ticks) {
+            endSession(session, RaftOperationErrors.NO_QUORUM_UNKNOWN_OUTCOME);
+        }
+    }
+
+    private void endSession(long ended, String reason) {
+        if (ended == 0 || ended != session) {
+            return;
+        }
+        session = 0;
+        List<Call> calls = allCalls(call -> call.session == ended);
+        queue.removeIf(call -> call.session == ended);
+        calls.forEach(this::remove);
+        sessionListener.accept(ended);
+        IllegalStateException failure = new IllegalStateException(reason);
+        calls.forEach(call -> fail(call, failure));
+    }
+
+    private List<Call> allCalls(Predicate<Call> condition) {
+        return Stream.concat(inFlight.values().stream(), queue.stream())
+                .filter(condition)
+                .toList();
+    }
+
+    /** {@return the failure of an operation that has timed out} {@code isCertain} says that it had no effect. */
+    public IllegalStateException timeoutFailure(boolean isCertain) {
+        if (isResponsive()) {
+            return isCertain
+                    ? RaftOperationErrors.overloaded(
+                            "the Raft group is working, but had no capacity for this operation in time")
+                    : new IllegalStateException(RaftOperationErrors.SLOW_UNKNOWN_OUTCOME);
+        }
+        return new IllegalStateException(
+                group.isEmpty()
+                        ? bootstrapStatus.get()
+                        : isCertain ? RaftOperationErrors.NO_QUORUM : RaftOperationErrors.NO_QUORUM_UNKNOWN_OUTCOME);
+    }
+
+    /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}. */
+    public void tick() {
+        silentTicks = hasCalls() || session != 0 ? silentTicks + 1 : 0;
+        long nowNanos = environment.nanoTime();
+        failOverdueCalls(nowNanos);
+        for (Call call : inFlight.values()) {
+            long waitedNanos = call.isDue ? 0 : nowNanos - call.sentNanos;
+            if (waitedNanos > SILENCE_NANOS && nowNanos - leaderHeardNanos > SILENCE_NANOS) {
+                locator.suspectLeader();
+            }
+            if (waitedNanos > call.backoffNanos) {
+                call.backoffNanos = Math.min(2 * call.backoffNanos, MAX_BACKOFF_NANOS);
+                call.isDue = true;
+            }
+        }
+        locator.tick();
+        if (hasCalls()) {
+            locator.probe();
+        }
+        resend();
+        fillWindow();
+        if (unsettledCharacters > MAX_UNSETTLED_CHARACTERS && windowCalls == 0 && session != 0) {
+            unsettledCharacters = 0;
+            submit(NO_OP, TIMEOUT_NANOS);
+        }
+    }
+
+    private void failOverdueCalls(long nowNanos) {
+        List<Call> overdue = allCalls(call -> call.isOverdue(nowNanos));
+        if (!overdue.isEmpty()) {
+            IllegalStateException withoutEffect = timeoutFailure(true);
+            IllegalStateException unknown = timeoutFailure(false);
+            for (Call call : overdue) {
+                fail(call, call.openAttempts == 0 || call.command.verb().isRead() ? withoutEffect : unknown);
+            }
+        }
+        queue.removeIf(call -> call.response.isDone());
+    }
+
+    /** Fails all calls. */
+    public void stop() {
+        session = 0;
+        List<Call> calls = allCalls(call -> true);
+        queue.clear();
+        IllegalStateException failure = new IllegalStateException(RaftOperationErrors.LEFT);
+        calls.forEach(call -> fail(call, failure));
+    }
+}

@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.group;
+
+import io.gossip.common.internal.keys.RaftGroupAnnouncement;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The groups and roles that the other members announce through gossip.
+ *
+ * @param live the live members that use consistent data, each with its announcement
+ * @param gone the members that are known to be gone, rather than just unreachable
+ */
+public record PeerRaftRoleTable(Map<String, String> live, Set<String> gone) {
+    /** {@return the members that were voters of a group when last heard, are not live, and may still be running} */
+    public static List<String> unreachableVoters(RaftMemberEnvironment environment, @Nullable String group) {
+        return new PeerRaftRoleTable(environment.unreachableMembers(), Set.of()).voters(group);
+    }
+
+    /** {@return the groups that the live members belong to} */
+    public List<String> groups() {
+        return live.values().stream()
+                .map(RaftGroupAnnouncement::groupOf)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    /** {@return another group whose restart count is at least that of {@code group}, or null if there is none} */
+    public @Nullable String rivalOf(String group) {
+        return groups().stream()
+                .filter(name -> !name.equals(group)
+                        && RaftGroupNameFormat.restarts(name) >= RaftGroupNameFormat.restarts(group))
+                .min(Comparator.naturalOrder())
+                .orElse(null);
+    }
+
+    /** {@return the members that announce that they vote in a group} */
+    public List<String> voters(@Nullable String group) {
+        return announcing(group, " ");
+    }
+
+    /** {@return a member that announces that it leads a group, or null if none does} */
+    public @Nullable String leader(@Nullable String group) {
+        return announcing(group, RaftGroupAnnouncement.LEADER).stream()
+                .findFirst()
+                .orElse(null);
+    }
+
+    private List<String> announcing(@Nullable String group, String role) {
+        String prefix = group + role;
+        return live.entrySet().stream()
+                .filter(member -> group != null && member.getValue().startsWith(prefix))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.group;
+
+/**
+ * The messages and exceptions with which operations fail. The messages are clauses, because status reports embed them.
+ */
+public final class RaftOperationErrors {
+    public static final String LEFT = "this member has left the Raft group. Use the consistent data of a running node";
+    public static final String SESSION_ENDED =
+            "this member's session ended, because it could not reach the Raft group for too long or the"
+                    + " group was restarted. The operation may or may not have been applied";
+    private static final String NOT_BOOTSTRAPPED = "the Raft group is not bootstrapped yet: ";
+    private static final String QUORUM_LOST =
+            "the Raft group has no quorum, because no majority of its voters is reachable";
+    private static final String REMEDY =
+            ". If the lost voters were restarted or do not come back, run 'gossip group restart'"
+                    + " (ConsistentData.restart) at a surviving voter. With quorum-recovery=available, the group recovers automatically while more than"
+                    + " half of expectedMembers are live";
+    public static final String NO_QUORUM = QUORUM_LOST + REMEDY;
+    public static final String NO_QUORUM_UNKNOWN_OUTCOME =
+            QUORUM_LOST + ". The operation may still be applied" + REMEDY;
+    public static final String SLOW_UNKNOWN_OUTCOME =
+            "the Raft group is working, but did not confirm the operation in time. It may still be applied";
+
+    private RaftOperationErrors() {}
+
+    /** Explains the wait for a bootstrap that no seed node delays. {@code live} includes this member. */
+    public static String awaitingMembers(int live, int expected) {
+        if (expected == 1) {
+            return NOT_BOOTSTRAPPED + "with expectedMembers=1, only the member without seed nodes bootstraps it."
+                    + " If this lasts, check that such a member is running and reachable";
+        }
+        int required = expected / 2 + 1;
+        return NOT_BOOTSTRAPPED + live + " of " + expected + " expected members are live, and " + required
+                + " are required. "
+                + (live < required
+                        ? "Start more members, or check expectedMembers and the seed nodes"
+                        : "If this lasts, check that the members can reach each other's peer port");
+    }
+
+    public static String bootstrapDelayed(String obstacle) {
+        return NOT_BOOTSTRAPPED + obstacle
+                + ". The bootstrap waits until bootstrap-timeout. Check the network and the seed nodes";
+    }
+
+    public static String twoGroups(String one, String other) {
+        return "the cluster has two groups, " + one + " and " + other
+                + " (split brain), because each side of a network partition started its own."
+                + " Run 'gossip group restart' at a voter of the group whose data you want to keep";
+    }
+
+    public static RejectedOperationException overloaded(String cause) {
+        return new RejectedOperationException(
+                RejectedOperationException.Kind.OVERLOAD,
+                "Overloaded: " + cause
+                        + ". The operation was not applied. Retry later, or start fewer operations at once");
+    }
+
+    /**
+     * Returns the failure of a write at the state limit. {@code isCertain} is false if an earlier attempt got no
+     * response.
+     */
+    public static IllegalStateException stateLimit(long limitBytes, boolean isCertain) {
+        String message = "Consistent maps and counters have reached their limit of " + limitBytes + " bytes. "
+                + (isCertain ? "The write was not applied" : "An earlier attempt of this write may have been applied")
+                + ". Remove entries, or raise max-consistent-bytes on all members";
+        return isCertain
+                ? new RejectedOperationException(RejectedOperationException.Kind.STATE_LIMIT, message)
+                : new IllegalStateException(message);
+    }
+}

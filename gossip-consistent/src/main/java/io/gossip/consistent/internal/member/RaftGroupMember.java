@@ -1,0 +1,499 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.member;
+
+import io.gossip.common.internal.keys.RaftGroupAnnouncement;
+import io.gossip.consistent.internal.bootstrap.RaftBootstrapCoordinator;
+import io.gossip.consistent.internal.client.ClientSessionLease;
+import io.gossip.consistent.internal.client.PagedMapReader;
+import io.gossip.consistent.internal.client.RaftGroupClient;
+import io.gossip.consistent.internal.group.PeerRaftRoleTable;
+import io.gossip.consistent.internal.group.RaftGroupNameFormat;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.group.RaftOperationErrors;
+import io.gossip.consistent.internal.group.RejectedOperationException;
+import io.gossip.consistent.internal.locks.HeldLock;
+import io.gossip.consistent.internal.locks.LockRequestTracker;
+import io.gossip.consistent.internal.message.InitialVoters;
+import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.RaftGroupMessage.Outcome;
+import io.gossip.consistent.internal.message.VoterEndpoint;
+import io.gossip.consistent.internal.recovery.QuorumRecoveryPolicy;
+import io.gossip.consistent.internal.routing.DirectOrRelayedRaftRoute;
+import io.gossip.consistent.internal.routing.RaftMessageRouter;
+import io.gossip.consistent.internal.server.RaftServer;
+import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.state.SnapshotRecord;
+import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.voters.VoterSpreadScorer;
+import io.gossip.transport.internal.timer.TimerHandle;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One member of the cluster's Raft group. It bootstraps or discovers the group, becomes a voter when the leader asks it
+ * to, and submits the application's operations.
+ *
+ * <p>A group is never repaired in place. An operator's restart and a {@linkplain QuorumRecoveryPolicy quorum recovery} both start a
+ * new group with a higher restart count in its name, and every member that learns of the new group moves to it.
+ *
+ * <p><b>Threads:</b> confined to the thread of its environment.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a keep-alive that is lost is followed by another
+public final class RaftGroupMember {
+
+    private static final int TICKS_BETWEEN_KEEP_ALIVES = 4;
+
+    private final String self;
+    private final RaftMemberSettings settings;
+    private final RaftMemberEnvironment environment;
+    private final RaftMessageRouter router;
+    private final RaftBootstrapCoordinator bootstrap;
+    private final QuorumRecoveryPolicy recovery;
+    private final ClientSessionLease lease;
+    private final RaftGroupClient client;
+    private final LockRequestTracker locks;
+    private PeerRaftRoleTable peers = new PeerRaftRoleTable(Map.of(), Set.of());
+    private @Nullable String group;
+    private @Nullable String otherGroup;
+    private @Nullable RaftServer voter;
+    private long lastAdmission = -1;
+
+    /** A bound on the tokens of this member's former group, until the leader of the new one has confirmed it; otherwise 0. */
+    private long tokenFloor;
+
+    private String published = "";
+    private int ticks;
+    private int unavailableTicks;
+    private TimerHandle timer = TimerHandle.NONE;
+    private @Nullable RaftLeaveProgress gracefulLeave;
+    private boolean isStopped;
+    private boolean hasLeaveTimedOut;
+    private long refused;
+
+    /**
+     * Creates a member. {@code self} must be a name that no member has had before, not even an earlier run of the same
+     * program.
+     */
+    public RaftGroupMember(String self, RaftMemberSettings settings, RaftMemberEnvironment environment) {
+        this.self = self;
+        this.settings = settings;
+        this.environment = environment;
+        this.router = new RaftMessageRouter(self, environment, this::received);
+        this.bootstrap = new RaftBootstrapCoordinator(self, settings, environment, this::send);
+        this.recovery = new QuorumRecoveryPolicy(self, settings, environment);
+        this.lease = new ClientSessionLease(settings.leaseMillis(), environment.nanoTime());
+        this.client =
+                new RaftGroupClient(self, environment, this::send, lease, this::sessionEnded, bootstrap::describeWait);
+        this.locks = new LockRequestTracker(client, lease, environment);
+    }
+
+    private void sessionEnded(long session) {
+        locks.sessionEnded(session);
+    }
+
+    private boolean hasLeft() {
+        return isStopped || gracefulLeave != null;
+    }
+
+    /** Starts the timer. */
+    public void start() {
+        tick();
+    }
+
+    /**
+     * Updates the membership from gossip.
+     *
+     * @param members the other live members, each with its announced group and role. The announcement is empty before a
+     *     member has a group
+     * @param departed the members that are known to be gone, rather than just unreachable
+     */
+    public void updateMembership(Map<String, String> members, Set<String> departed) {
+        Set<String> before = peers.live().keySet();
+        peers = new PeerRaftRoleTable(members, departed);
+        before.stream().filter(member -> !members.containsKey(member)).forEach(client::memberLost);
+        lease.setLimited(mayBeLedByOldVersion());
+        peers.groups().forEach(this::joinGroup);
+        otherGroup = group == null ? null : peers.rivalOf(group);
+        if (group != null && otherGroup != null) {
+            // The other group may have granted the same locks.
+            locks.failAll(RaftOperationErrors.twoGroups(group, otherGroup));
+            client.endSession(client.session());
+        }
+        updateClient();
+    }
+
+    private boolean mayBeLedByOldVersion() {
+        return settings.leaseMillis() > RaftMemberSettings.LEGACY_LEASE_MILLIS
+                && Stream.concat(
+                                peers.live().keySet().stream(),
+                                PeerRaftRoleTable.unreachableVoters(environment, group).stream())
+                        .anyMatch(member -> !environment.describe(member).supportsRaftV2());
+    }
+
+    private void updateClient() {
+        String name = group;
+        if (name != null) {
+            TreeSet<String> voters = new TreeSet<>(peers.voters(name));
+            if (voter != null) {
+                voters.add(self);
+            }
+            client.setGroup(name, List.copyOf(voters));
+        }
+    }
+
+    /** Handles a message from another member, and drops it if it is malformed. */
+    public void received(String from, byte[] bytes) {
+        if (!isStopped) {
+            router.received(from, bytes);
+        }
+    }
+
+    private void received(DirectOrRelayedRaftRoute from, RaftGroupMessage message) {
+        RaftServer node = voter;
+        if (message instanceof RaftGroupMessage.Raft raft) {
+            if (node != null
+                    && node.self().admission() == raft.admission()
+                    && raft.message().getGroupId().equals(group)) {
+                node.receive(raft.message());
+            }
+        } else if (message instanceof RaftGroupMessage.Call call) {
+            if (node != null && call.group().equals(group)) {
+                node.serve(from, call.request());
+            } else {
+                send(from, new RaftGroupMessage.Reply(call.request().number(), Outcome.RETRY, null, null));
+            }
+        } else if (message instanceof RaftGroupMessage.Reply reply) {
+            client.replied(from, reply);
+        } else if (message instanceof RaftGroupMessage.LockGranted granted) {
+            locks.granted(granted.session(), granted.requestId(), granted.token());
+        } else if (message instanceof RaftGroupMessage.StartReplica start) {
+            becomeVoter(start.initialVoters(), start.admission(), List.of());
+        } else if (message instanceof RaftGroupMessage.GroupExists existing) {
+            joinGroup(existing.group());
+        } else {
+            receivedBootstrap(from.member(), message);
+        }
+    }
+
+    private void receivedBootstrap(String from, RaftGroupMessage message) {
+        String known = group;
+        if (known == null) {
+            InitialVoters initialVoters = bootstrap.received(from, message);
+            if (initialVoters != null) {
+                joinGroup(initialVoters.group());
+                initialVoters
+                        .members()
+                        .forEach(member -> send(member, new RaftGroupMessage.StartReplica(initialVoters, 0)));
+            }
+        } else if (message instanceof RaftGroupMessage.Prepare || message instanceof RaftGroupMessage.Accept) {
+            send(from, new RaftGroupMessage.GroupExists(known));
+        }
+    }
+
+    /** Joins a group if it is the first, or has a higher restart count than the current one. */
+    private void joinGroup(String name) {
+        if (group != null && RaftGroupNameFormat.restarts(name) <= RaftGroupNameFormat.restarts(group)) {
+            return;
+        }
+        tokenFloor = Math.max(tokenFloor, Math.max(locks.highestToken(), voter == null ? 0 : voter.tokenBound()));
+        group = name;
+        stopVoting();
+        lastAdmission = -1;
+        unavailableTicks = 0;
+        recovery.reset();
+        otherGroup = peers.rivalOf(name);
+        publish();
+        if (tokenFloor != 0) {
+            sendKeepAlive(); // ahead of the lock requests that are queued again next
+        }
+        client.endSession(client.session());
+    }
+
+    /**
+     * Starts a new group on this member, which all other members then join. It replaces a group that has lost its
+     * quorum, or two rival groups. Maps and counters are taken from this member's log, and are empty if it has none.
+     * Locks become free when their leases end.
+     *
+     * @param allowEmpty whether to restart even if this member is not a voter
+     * @return whether the new group has maps or counters
+     * @throws IllegalStateException if this member has left, or if a restart would lose data needlessly
+     */
+    public boolean restart(boolean allowEmpty) {
+        if (hasLeft()) {
+            throw new IllegalStateException(RaftOperationErrors.LEFT);
+        }
+        view().requireRestartable(unavailableTicks * RaftMemberSettings.TICK_MILLIS, allowEmpty);
+        return replaceGroup(false);
+    }
+
+    private void recoverIfDue(String current) {
+        QuorumRecoveryPolicy.Kind kind = recovery.tick(current, voter, peers, client);
+        if (kind != QuorumRecoveryPolicy.Kind.NONE && !hasLeft()) {
+            boolean hadData = replaceGroup(true);
+            recovery.log(kind, current, Objects.requireNonNull(group), hadData);
+        }
+    }
+
+    /** {@return whether the new group has maps or counters} */
+    private boolean replaceGroup(boolean isAutomatic) {
+        RaftServer former = voter;
+        List<List<SnapshotRecord>> exportedState = former == null ? List.of() : former.stopAndExport();
+        int restarts = group == null
+                ? 0
+                : RaftGroupNameFormat.restarts(group); // a member always joins the latest group that it knows of
+        becomeVoter(
+                new InitialVoters(RaftGroupNameFormat.create(restarts + 1, environment.random()), List.of(self)),
+                0,
+                exportedState);
+        if (isAutomatic && voter != null) {
+            voter.awaitSecondVoter();
+        }
+        return exportedState.stream()
+                .flatMap(List::stream)
+                .anyMatch(
+                        item -> item.kind() == SnapshotRecord.Kind.ENTRY || item.kind() == SnapshotRecord.Kind.COUNTER);
+    }
+
+    private void becomeVoter(InitialVoters initialVoters, long admission, List<List<SnapshotRecord>> exportedState) {
+        joinGroup(initialVoters.group());
+        if (admission <= lastAdmission || !initialVoters.group().equals(group) || gracefulLeave != null) {
+            return; // starting the same voter twice would lose its votes and its log
+        }
+        lastAdmission = admission;
+        stopVoting();
+        RaftServer node =
+                new RaftServer(initialVoters, new VoterEndpoint(self, admission), settings, environment, this::send);
+        node.start(exportedState);
+        voter = node;
+        publish();
+    }
+
+    private void stopVoting() {
+        RaftServer node = voter;
+        voter = null;
+        if (node != null) {
+            node.stop();
+            publish();
+        }
+    }
+
+    private void publish() {
+        RaftServer node = voter;
+        String role = node == null || !node.votes()
+                ? ""
+                : self.equals(node.leader()) ? RaftGroupAnnouncement.LEADER : RaftGroupAnnouncement.VOTER;
+        String text = group == null ? "" : group + role;
+        if (!text.equals(published)) {
+            published = text;
+            environment.publish(text);
+        }
+        updateClient();
+    }
+
+    private void tick() {
+        if (isStopped) {
+            return;
+        }
+        timer = environment.setTimer(RaftMemberSettings.TICK_MILLIS, this::tick);
+        locks.tick();
+        TreeSet<String> members = new TreeSet<>(peers.live().keySet());
+        members.add(self);
+        String current = group;
+        if (current == null) {
+            bootstrap.tick(members);
+        } else {
+            recoverIfDue(current);
+        }
+        RaftServer node = voter;
+        if (node != null) {
+            node.tick(members, peers.gone());
+            if (node.isRemoved()) {
+                stopVoting();
+            }
+            publish(); // it may have been elected
+        }
+        boolean isKnownToLeader = client.session() != 0 || voter != null || tokenFloor != 0;
+        if (isKnownToLeader && (ticks % TICKS_BETWEEN_KEEP_ALIVES == 0 || gracefulLeave != null)) {
+            sendKeepAlive();
+        }
+        ticks++;
+        client.tick();
+        unavailableTicks = view().trouble() == null ? 0 : unavailableTicks + 1;
+        client.endSilentSession(2 * settings.leaseMillis() / RaftMemberSettings.TICK_MILLIS);
+        closeSessionIfDue(); // also one that was still being opened when this member began to leave
+        stopIfReleased();
+    }
+
+    private void stopIfReleased() {
+        boolean isReleased = (voter == null || peers.live().isEmpty()) && client.session() == 0;
+        if (gracefulLeave != null && (isReleased || gracefulLeave.isOverdue(environment.nanoTime(), client))) {
+            hasLeaveTimedOut = !isReleased;
+            stop();
+        }
+    }
+
+    /** {@return whether this member stopped before the group had confirmed that it left} */
+    public boolean hasLeaveTimedOut() {
+        return hasLeaveTimedOut;
+    }
+
+    private void sendKeepAlive() {
+        RaftServer node = voter;
+        long admission = node == null ? 0 : node.self().admission();
+        long session = client.session();
+        long floor = tokenFloor;
+        String sentIn = group;
+        client.callUrgently(
+                        StateMachineCommand.keepAlive(self, admission, gracefulLeave != null, locks.heldCount(), floor))
+                .thenAccept(response -> {
+                    if (response.isDone()) {
+                        locks.keepAliveCompleted(session, response);
+                    } else {
+                        client.endSession(session);
+                    }
+                    if (floor == tokenFloor && Objects.equals(sentIn, group)) {
+                        tokenFloor = 0;
+                    }
+                    if (response.number() == 0 && node != null && node == voter) {
+                        stopVoting(); // it was removed without being notified
+                    }
+                });
+    }
+
+    private void send(String member, RaftGroupMessage message) {
+        send(DirectOrRelayedRaftRoute.direct(member), message);
+    }
+
+    private void send(DirectOrRelayedRaftRoute route, RaftGroupMessage message) {
+        if (!isStopped) {
+            router.send(route, message);
+        }
+    }
+
+    /**
+     * Submits a command. The future fails with a {@link RejectedOperationException} or another {@link IllegalStateException} that gives
+     * the reason.
+     */
+    public CompletableFuture<CommandResponse> call(StateMachineCommand command) {
+        return unlessUnavailable(() -> client.submit(command, RaftGroupClient.TIMEOUT_NANOS).response);
+    }
+
+    /** {@return the entries of a map at one point in time} With {@code isKeysOnly}, the values may be empty. */
+    public CompletableFuture<Map<String, String>> entries(String map, boolean isKeysOnly) {
+        return unlessUnavailable(() -> PagedMapReader.read(client, map, isKeysOnly));
+    }
+
+    /** Requests a lock. The future fails after {@code timeoutMillis}, and cancelling it withdraws the request. */
+    public CompletableFuture<HeldLock> acquire(String lock, long timeoutMillis) {
+        return unlessUnavailable(() -> locks.acquire(lock, timeoutMillis));
+    }
+
+    /** {@return the time until this member's locks are lost, unless the lease is renewed; 0 or less if it has expired} */
+    public long leaseRemainingMillis() {
+        return lease.remainingMillis(environment.nanoTime());
+    }
+
+    /** {@return the length of this member's lease at the leader} */
+    public long leaseMillis() {
+        return lease.effectiveMillis();
+    }
+
+    private <T> CompletableFuture<T> unlessUnavailable(Supplier<CompletableFuture<T>> operation) {
+        String reason = unavailableReason();
+        CompletableFuture<T> result =
+                reason == null ? operation.get() : CompletableFuture.failedFuture(new IllegalStateException(reason));
+        result.whenComplete((value, failure) -> {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            refused += cause instanceof IllegalStateException && !result.isCancelled() ? 1 : 0;
+        });
+        return result;
+    }
+
+    private @Nullable String unavailableReason() {
+        if (hasLeft()) {
+            return RaftOperationErrors.LEFT;
+        }
+        return group == null || otherGroup == null ? null : RaftOperationErrors.twoGroups(group, otherGroup);
+    }
+
+    /** {@return the group as this member sees it} */
+    public LocalRaftGroupView view() {
+        RaftServer node = voter != null && voter.votes() ? voter : null;
+        String leader = node == null ? peers.leader(group) : node.leader();
+        if (leader == null && client.isForwarding()) {
+            leader = client.leader();
+        }
+        String trouble = unavailableReason();
+        if (trouble == null && (leader == null || client.isSilentFor(RaftGroupClient.TIMEOUT_NANOS))) {
+            trouble = group == null ? bootstrap.describeWait() : RaftOperationErrors.NO_QUORUM;
+        }
+        List<String> voters = node == null ? peers.voters(group) : node.voters();
+        return new LocalRaftGroupView(group, leader, voters, node != null, otherGroup, refused, trouble);
+    }
+
+    /** {@return warnings about risks that do not stop operations} */
+    public List<String> warnings() {
+        String zone = new VoterSpreadScorer(environment::describe).zoneWithQuorum(view().voters());
+        return zone == null
+                ? List.of()
+                : List.of("The zone " + zone + " holds a quorum of the voters, so the group would not survive its loss."
+                        + " Run members in three zones");
+    }
+
+    /**
+     * Releases this member's locks, hands its vote over, and stops. The future completes when the member has stopped.
+     */
+    public CompletableFuture<Void> leave() {
+        RaftLeaveProgress left = gracefulLeave;
+        if (left == null && isStopped) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (left == null) {
+            left = new RaftLeaveProgress(environment.nanoTime(), locks.hasWatchedLocks());
+            gracefulLeave = left;
+            locks.failAll(RaftOperationErrors.LEFT);
+            closeSessionIfDue();
+            if (voter != null) {
+                sendKeepAlive();
+            }
+            stopIfReleased();
+        }
+        return left.done;
+    }
+
+    /** Frees the locks. The request is queued, so that the operations that were started before it are applied first. */
+    private void closeSessionIfDue() {
+        long session = client.session();
+        if (gracefulLeave != null && gracefulLeave.startsClosing(session, environment.nanoTime())) {
+            client.submit(StateMachineCommand.endSession(session), RaftLeaveProgress.MAX_NANOS)
+                    .response
+                    .thenAccept(ended -> {
+                        client.endSession(session);
+                        stopIfReleased();
+                    });
+        }
+    }
+
+    /** Stops immediately, without leaving the group. */
+    public void stop() {
+        if (!isStopped) {
+            isStopped = true;
+            stopVoting();
+            timer.cancel();
+            locks.failAll(RaftOperationErrors.LEFT);
+            client.stop();
+        }
+        if (gracefulLeave != null) {
+            gracefulLeave.done.complete(null);
+        }
+    }
+}

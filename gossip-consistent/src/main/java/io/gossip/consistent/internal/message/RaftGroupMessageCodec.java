@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.message;
+
+import io.gossip.consistent.internal.state.CommandResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes and decodes group messages. Each is a type code followed by its fields in order. The format is compatible
+ * with 0.2.0.
+ */
+@SuppressWarnings("EnumOrdinal") // the ordinals are the codes on the wire
+public final class RaftGroupMessageCodec {
+    private static final RaftGroupMessage.Outcome[] OUTCOMES = RaftGroupMessage.Outcome.values();
+
+    private RaftGroupMessageCodec() {}
+
+    /** {@return the encoded message} */
+    public static byte[] write(RaftGroupMessage message) {
+        ByteWriter out = new ByteWriter();
+        write(out, message);
+        return out.bytes();
+    }
+
+    private static void write(ByteWriter out, RaftGroupMessage message) {
+        if (message instanceof RaftGroupMessage.Raft raft) {
+            out.code(0);
+            out.number(raft.admission());
+            MicroRaftMessageCodec.write(out, raft.message());
+        } else if (message instanceof RaftGroupMessage.Call call) {
+            out.code(1);
+            out.text(call.group());
+            StateMachineCodec.write(out, call.request());
+        } else if (message instanceof RaftGroupMessage.Reply reply) {
+            out.code(2);
+            out.number(reply.number());
+            out.code(reply.outcome().ordinal());
+            out.textOrNull(reply.leader());
+            CommandResponse response = reply.response();
+            out.flag(response != null);
+            if (response != null) {
+                StateMachineCodec.write(out, response);
+            }
+        } else if (message instanceof RaftGroupMessage.LockGranted granted) {
+            out.code(3);
+            out.number(granted.session());
+            out.number(granted.requestId());
+            out.number(granted.token());
+        } else if (message instanceof RaftGroupMessage.Prepare prepare) {
+            out.code(4);
+            write(out, prepare.ballot());
+        } else if (message instanceof RaftGroupMessage.Promise promise) {
+            out.code(5);
+            write(out, promise.ballot());
+            write(out, promise.accepted());
+            InitialVoters initialVoters = promise.initialVoters();
+            out.flag(initialVoters != null);
+            if (initialVoters != null) {
+                write(out, initialVoters);
+            }
+        } else if (message instanceof RaftGroupMessage.Accept accept) {
+            out.code(6);
+            write(out, accept.ballot());
+            write(out, accept.initialVoters());
+        } else if (message instanceof RaftGroupMessage.Accepted accepted) {
+            out.code(7);
+            write(out, accepted.ballot());
+        } else if (message instanceof RaftGroupMessage.GroupExists existing) {
+            out.code(8);
+            out.text(existing.group());
+        } else if (message instanceof RaftGroupMessage.StartReplica start) {
+            out.code(9);
+            write(out, start.initialVoters());
+            out.number(start.admission());
+        } else if (message instanceof RaftGroupMessage.Forward forward) {
+            out.code(10);
+            out.text(forward.target());
+            write(out, forward.message());
+        } else if (message instanceof RaftGroupMessage.Forwarded forwarded) {
+            out.code(11);
+            out.text(forwarded.origin());
+            write(out, forwarded.message());
+        } else {
+            throw new AssertionError("Unknown message: " + message);
+        }
+    }
+
+    /** {@return the decoded message, or null if the bytes are malformed} */
+    public static @Nullable RaftGroupMessage read(byte[] bytes) {
+        ByteReader in = new ByteReader(bytes);
+        try {
+            int code = in.code();
+            RaftGroupMessage message = switch (code) {
+                case 0 -> new RaftGroupMessage.Raft(in.number(), MicroRaftMessageCodec.read(in));
+                case 4 -> new RaftGroupMessage.Prepare(readBallot(in));
+                case 5 ->
+                    new RaftGroupMessage.Promise(
+                            readBallot(in), readBallot(in), in.flag() ? readInitialVoters(in) : null);
+                case 6 -> new RaftGroupMessage.Accept(readBallot(in), readInitialVoters(in));
+                case 7 -> new RaftGroupMessage.Accepted(readBallot(in));
+                case 8 -> new RaftGroupMessage.GroupExists(in.text());
+                case 9 -> new RaftGroupMessage.StartReplica(readInitialVoters(in), in.number());
+                case 10 -> new RaftGroupMessage.Forward(in.text(), readClientMessage(in.code(), in));
+                case 11 -> new RaftGroupMessage.Forwarded(in.text(), readClientMessage(in.code(), in));
+                default -> readClientMessage(code, in);
+            };
+            return in.isAtEnd() ? message : null;
+        } catch (IllegalArgumentException malformed) {
+            return null;
+        }
+    }
+
+    /** Reads one of the messages between a client and the leader, which are the only ones that can be forwarded. */
+    private static RaftGroupMessage readClientMessage(int code, ByteReader in) {
+        return switch (code) {
+            case 1 -> new RaftGroupMessage.Call(in.text(), StateMachineCodec.readRequest(in));
+            case 2 ->
+                new RaftGroupMessage.Reply(
+                        in.number(),
+                        in.code(OUTCOMES),
+                        in.textOrNull(),
+                        in.flag() ? StateMachineCodec.readResponse(in) : null);
+            case 3 -> new RaftGroupMessage.LockGranted(in.number(), in.number(), in.number());
+            default -> throw new IllegalArgumentException("Unknown code " + code);
+        };
+    }
+
+    private static void write(ByteWriter out, PaxosBallot ballot) {
+        out.number(ballot.round());
+        out.text(ballot.member());
+    }
+
+    private static PaxosBallot readBallot(ByteReader in) {
+        return new PaxosBallot(in.number(), in.text());
+    }
+
+    private static void write(ByteWriter out, InitialVoters initialVoters) {
+        out.text(initialVoters.group());
+        out.all(initialVoters.members(), out::text);
+    }
+
+    private static InitialVoters readInitialVoters(ByteReader in) {
+        return new InitialVoters(in.text(), in.all(in::text));
+    }
+}

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.microraft;
+
+import io.gossip.transport.internal.timer.TimerScheduler;
+import io.microraft.MembershipChangeMode;
+import io.microraft.RaftEndpoint;
+import io.microraft.RaftNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts a leader's membership changes, one at a time.
+ *
+ * <p><b>Upstream behaviour:</b> a leader that removes itself is missed only after an election timeout, during which
+ * no request is served. The future of a leadership transfer may never complete.
+ *
+ * <p><b>Correction:</b> once per term, the leader tries to hand the leadership over instead, so that its successor
+ * removes it.
+ *
+ * <p><b>Threads:</b> not thread-safe.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a change that fails is decided again by the caller
+public final class MembershipChangeStarter {
+    private static final long TRANSFER_MILLIS = 1_500;
+
+    private final RaftNode node;
+    private final TimerScheduler timers;
+    private final Runnable committed;
+    private boolean isChanging;
+    private int transferTerm = -1;
+
+    /** Creates an idle instance. {@code committed} is run after each change that succeeds. */
+    public MembershipChangeStarter(RaftNode node, TimerScheduler timers, Runnable committed) {
+        this.node = node;
+        this.timers = timers;
+        this.committed = committed;
+    }
+
+    /** {@return whether a change is under way, so that no other may start} */
+    public boolean isPending() {
+        return isChanging || index() != node.getEffectiveMembers().getLogIndex();
+    }
+
+    /** {@return the log index of the committed configuration} */
+    public long index() {
+        return node.getCommittedMembers().getLogIndex();
+    }
+
+    /** Adds a member that receives the log but does not vote. */
+    public void addLearner(RaftEndpoint member) {
+        change(member, MembershipChangeMode.ADD_LEARNER);
+    }
+
+    /** Makes a learner a voter. */
+    public void promote(RaftEndpoint member) {
+        change(member, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
+    }
+
+    /** Removes a member. {@code successor} is a voter that could lead, in case the member is this one. */
+    public void remove(RaftEndpoint member, @Nullable RaftEndpoint successor) {
+        int term = node.getTerm().getTerm();
+        if (member.equals(node.getLocalEndpoint()) && successor != null && transferTerm != term) {
+            transferTerm = term;
+            isChanging = true;
+            timers.setTimer(TRANSFER_MILLIS, () -> isChanging = false);
+            node.transferLeadership(successor);
+        } else {
+            change(member, MembershipChangeMode.REMOVE_MEMBER);
+        }
+    }
+
+    private void change(RaftEndpoint member, MembershipChangeMode mode) {
+        isChanging = true;
+        node.changeMembership(member, mode, index()).whenComplete((done, failure) -> {
+            isChanging = false;
+            if (failure == null) {
+                committed.run();
+            }
+        });
+    }
+}

@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.node;
+
+import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.address.StartupAddresses;
+import io.gossip.transport.internal.node.NodeInternals;
+import java.util.List;
+
+/**
+ * Prevents the seedless member of a cluster with {@code expectedMembers=1} from bootstrapping a second group when it is
+ * restarted.
+ *
+ * <p>That member has no seed nodes to ask, and gossip rounds reach it only by chance. The voters therefore keep
+ * contacting their seed nodes, and the member waits for such a contact before it bootstraps.
+ *
+ * <p>Confined to the node's context.
+ */
+final class SeedlessDuplicateBootstrapGuard {
+    /**
+     * The interval between calls of {@link #step}. Waits are counted in steps, because a paused process receives
+     * nothing.
+     */
+    static final long STEP_MILLIS = 200;
+
+    private static final int DISCOVERY_STEPS = 5;
+
+    /** The wait if gossip mentions members of an existing group, so that they can be seen to be live. */
+    private static final int EXTENDED_DISCOVERY_STEPS = 20;
+
+    private final GossipNode node;
+    private final List<GossipAddress> lowerPorts;
+    private final GossipRaftMemberTracker membership;
+    private final boolean hasLifeLine;
+    private final PortOrderedBootstrapDelay turn = new PortOrderedBootstrapDelay();
+    private int steps;
+
+    SeedlessDuplicateBootstrapGuard(GossipNode node, GossipRaftMemberTracker membership) {
+        this.node = node;
+        this.membership = membership;
+        this.lowerPorts = NodeInternals.of(node).extension(StartupAddresses.class).orElseThrow().localRange().stream()
+                .filter(address -> address.port() < node.listenAddress().port())
+                .toList();
+        this.hasLifeLine = node.options().isLifeLine();
+        boolean hasEphemeralPort = node.options().getListenAddress().endsWith(":0");
+        this.steps = hasEphemeralPort ? DISCOVERY_STEPS : 0;
+    }
+
+    /** {@return whether it is too early to bootstrap a group} */
+    boolean mustWait() {
+        return turn.mustWait(liveLowerPorts())
+                || steps < (membership.knowsOfGroup() ? EXTENDED_DISCOVERY_STEPS : DISCOVERY_STEPS);
+    }
+
+    private int liveLowerPorts() {
+        return (int) lowerPorts.stream().filter(membership::isLiveAt).count();
+    }
+
+    void step(boolean isVoter) {
+        steps = Math.min(steps + 1, EXTENDED_DISCOVERY_STEPS);
+        turn.step(liveLowerPorts());
+        if (isVoter) {
+            // Without the liveness connection, a seed node may restart before its failure is detected.
+            node.withState(ClusterAccess::seedAddresses)
+                    .onSuccess(seedNodes -> seedNodes.stream()
+                            .filter(seedNode -> !hasLifeLine || !membership.isLiveAt(seedNode))
+                            .forEach(node::gossip));
+        }
+    }
+}

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.node;
+
+import io.gossip.consistent.internal.singleton.SingletonScheduler;
+import io.gossip.core.engine.RefusedWriteException;
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.singleton.SingletonAnnouncement;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+
+/** Connects a member's {@link SingletonScheduler} to gossip. Confined to the node's context, except for {@link #execute}. */
+public final class SingletonGossipAdapter {
+    private final GossipNode node;
+    private final RaftMemberGossipAdapter environment;
+    private final SingletonScheduler scheduler;
+    private boolean isObserving;
+    private boolean isRefreshDue;
+
+    public SingletonGossipAdapter(GossipNode node, RaftMemberGossipAdapter environment) {
+        this.node = node;
+        this.environment = environment;
+        this.scheduler = new SingletonScheduler(node.self(), environment.member(), environment, this::announce);
+    }
+
+    /** {@return the scheduler, which follows gossip from the first call on} */
+    public SingletonScheduler scheduler() {
+        if (!isObserving) {
+            isObserving = true;
+            node.observe(first -> refresh(), changes -> {
+                if (SingletonAnnouncement.areAffectedBy(changes)) {
+                    refresh();
+                }
+            });
+        }
+        return scheduler;
+    }
+
+    public CompletableFuture<Void> close() {
+        return scheduler.close();
+    }
+
+    /** Runs a task on the node's context, unless that has ended. */
+    public void execute(Runnable task) {
+        try {
+            environment.context().runOnContext(now -> task.run());
+        } catch (RejectedExecutionException closed) {
+            // Nothing is left to schedule.
+        }
+    }
+
+    /** Merges bursts, because every candidate announces every singleton again when the plan changes. */
+    private void refresh() {
+        if (!isRefreshDue) {
+            isRefreshDue = true;
+            environment.setTimer(50, () -> {
+                isRefreshDue = false;
+                node.withState(SingletonAnnouncement::readAll).onSuccess(scheduler::update);
+            });
+        }
+    }
+
+    private void announce(String name, Optional<String> value) {
+        node.withState(access -> access.setReserved(ReservedKeys.SINGLETONS + name, value))
+                .onFailure(failure -> {
+                    if (failure instanceof RefusedWriteException) { // otherwise the node is closed
+                        environment.warn("Cannot announce the singleton '" + name + "': " + failure.getMessage());
+                    }
+                });
+    }
+}

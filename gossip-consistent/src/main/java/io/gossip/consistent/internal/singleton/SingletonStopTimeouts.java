@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.singleton;
+
+/**
+ * The time limits for stopping a singleton instance.
+ *
+ * @param timeoutMillis the limit while the lease is being renewed
+ * @param marginMillis the part of the lease that is reserved for stopping when it cannot be renewed
+ */
+public record SingletonStopTimeouts(long timeoutMillis, long marginMillis) {
+    /** The silence that a holder must tolerate: a keep-alive interval, a Raft election, and finding the new leader. */
+    public static final long ELECTION_MILLIS = 2_500;
+
+    /** {@return the largest margin with which a lease outlasts an election} A holder counts on nine tenths of its lease. */
+    public static long maxMarginMillis(long leaseMillis) {
+        return leaseMillis - leaseMillis / 10 - ELECTION_MILLIS;
+    }
+
+    /** {@return the margin for a user who has not set one} */
+    public static long defaultMarginMillis(long leaseMillis) {
+        return Math.min(leaseMillis * 3 / 10, maxMarginMillis(leaseMillis));
+    }
+}

@@ -1,0 +1,398 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.state;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replicated state machine, with maps, counters, locks and client sessions. Every replica applies the same log
+ * entries in the same order.
+ *
+ * <p>A client retries a request until it has a response. The responses that it may still need are cached in its
+ * session, so that no request is applied twice. A session's id is the index of the entry that opened it. A retried open
+ * therefore creates a second session, and a session that has ended can never come back.
+ *
+ * <p>Indexes, which also serve as fencing tokens, are offset by the time of the group's bootstrap in microseconds.
+ * Tokens therefore keep growing even if a new group knows nothing about the previous one.
+ *
+ * <p>Not thread-safe.
+ */
+public final class RaftStateMachine {
+    /** The heap that an entry, a counter or a map takes beside its text, in the state and in a snapshot, roughly. */
+    public static final long ENTRY_OVERHEAD_BYTES = 200;
+
+    /** The approximate size of a snapshot chunk, in characters. */
+    private static final int CHUNK_LENGTH = 128 * 1024;
+
+    /**
+     * More entries than a group can commit in a millisecond, so a later group starts above all indexes of earlier ones.
+     */
+    private static final long INDEXES_PER_MILLI = 1_000;
+
+    /**
+     * A bound on the entries that a surviving voter may lack. It keeps tokens growing even if the clocks show no
+     * elapsed time.
+     */
+    private static final long MAX_MISSING = 1_000_000;
+
+    private static final class Session {
+        private final String member;
+        private final long leaseMillis;
+        private final TreeMap<Long, CommandResponse> responses = new TreeMap<>();
+        private long settledBelow;
+
+        Session(String member, long leaseMillis, long settledBelow) {
+            this.member = member;
+            this.leaseMillis = leaseMillis;
+            this.settledBelow = settledBelow;
+        }
+
+        void settleBelow(long number) {
+            if (number > settledBelow) {
+                settledBelow = number;
+                while (!responses.isEmpty() && responses.firstKey() < number) {
+                    responses.pollFirstEntry();
+                }
+            }
+        }
+    }
+
+    /** A listener that is notified when a waiting request is granted its lock. */
+    public interface GrantListener {
+        /** Handles a grant. It is called while an entry is being applied, and must not change the state. */
+        void granted(String member, long session, long requestId, long token);
+    }
+
+    private final GrantListener listener;
+    private ReplicatedMapTable maps = new ReplicatedMapTable();
+    private LockTable locks = newLocks();
+    private final Map<String, Long> counters = new LinkedHashMap<>();
+    private final Map<Long, Session> sessions = new LinkedHashMap<>();
+    /** The session to which the following response records of a snapshot belong. */
+    private Session restored = new Session("", 0, 0);
+
+    private long nowMillis;
+    /** The offset that is added to each log index, or 0 before the first entry. */
+    private long offset;
+
+    private long lastIndex;
+    private long counterBytes;
+
+    /** Creates an empty state machine. */
+    public RaftStateMachine(GrantListener listener) {
+        this.listener = listener;
+    }
+
+    private LockTable newLocks() {
+        return new LockTable((session, requestId, token) -> {
+            Session owner = sessions.get(session);
+            if (owner != null) {
+                listener.granted(owner.member, session, requestId, token);
+            }
+        });
+    }
+
+    /**
+     * Applies a log entry.
+     *
+     * @param index the index of the entry, which is greater than all earlier ones
+     * @return the response, or null if the session has ended and the entry had no effect
+     */
+    public @Nullable CommandResponse apply(long index, RaftLogRequest entry) {
+        if (offset == 0) {
+            offset = entry.timeMillis() * INDEXES_PER_MILLI;
+        }
+        lastIndex = offset + index;
+        return applyAt(lastIndex, entry);
+    }
+
+    private @Nullable CommandResponse applyAt(long index, RaftLogRequest entry) {
+        nowMillis = Math.max(nowMillis, entry.timeMillis()); // a new leader's clock may be behind
+        maps.expire(nowMillis);
+        ClientRequest request = entry.request();
+        StateMachineCommand command = request.command();
+        if (command.verb().needsSession()) {
+            Session session = sessions.get(request.session());
+            return session == null ? null : applyOnce(index, request, session);
+        }
+        return switch (command.verb()) {
+            case OPEN_SESSION -> {
+                sessions.put(index, new Session(command.name(), command.number(), 0));
+                yield CommandResponse.of(true, index);
+            }
+            case END_SESSION -> {
+                if (sessions.remove(command.number()) != null) {
+                    locks.releaseAll(command.number(), index);
+                }
+                yield CommandResponse.DONE;
+            }
+            default -> CommandResponse.DONE;
+        };
+    }
+
+    private CommandResponse applyOnce(long index, ClientRequest request, Session session) {
+        CommandResponse known = session.responses.get(request.number());
+        if (known != null) {
+            return known;
+        }
+        if (request.number() < session.settledBelow) {
+            return CommandResponse.DONE; // a late duplicate, whose response the client ignores
+        }
+        session.settleBelow(request.settledBelow());
+        CommandResponse response = perform(index, request);
+        session.responses.put(request.number(), response);
+        return response;
+    }
+
+    private CommandResponse perform(long index, ClientRequest request) {
+        StateMachineCommand command = request.command();
+        String name = command.name();
+        return switch (command.verb()) {
+            case PUT, PUT_IF_ABSENT, PUT_IF_PRESENT, PUT_IF_EQUAL -> maps.put(command, nowMillis);
+            case CLEAR -> {
+                maps.clear(name);
+                yield CommandResponse.DONE;
+            }
+            case ADD -> CommandResponse.of(true, setCounter(name, counters.getOrDefault(name, 0L) + command.number()));
+            case SET_IF_EQUAL -> {
+                boolean isEqual = Long.toString(counters.getOrDefault(name, 0L)).equals(command.expected());
+                if (isEqual) {
+                    setCounter(name, command.number());
+                }
+                yield CommandResponse.of(isEqual, 0);
+            }
+            case ACQUIRE -> CommandResponse.of(true, locks.acquire(name, request.session(), command.number(), index));
+            case RELEASE -> {
+                locks.release(name, request.session(), command.number(), index);
+                yield CommandResponse.DONE;
+            }
+            case GET, SIZE, ENTRIES, GET_COUNTER, LOCK_STATUS, KEEP_ALIVE, OPEN_SESSION, END_SESSION, TICK ->
+                throw new IllegalArgumentException("Not a session command: " + command.verb());
+        };
+    }
+
+    private long setCounter(String name, long value) {
+        if (counters.put(name, value) == null) {
+            counterBytes += ENTRY_OVERHEAD_BYTES + name.length();
+        }
+        return value;
+    }
+
+    /** {@return the response to a read-only command} */
+    public CommandResponse read(ClientRequest request) {
+        StateMachineCommand command = request.command();
+        String name = command.name();
+        return switch (command.verb()) {
+            case GET -> CommandResponse.ofText(true, maps.get(name, command.key()));
+            case SIZE -> CommandResponse.of(true, maps.size(name));
+            case ENTRIES -> {
+                Map<String, String> entries = new LinkedHashMap<>();
+                maps.forEach(name, entries::put);
+                yield new CommandResponse(true, 0, null, entries);
+            }
+            case GET_COUNTER -> CommandResponse.of(true, counters.getOrDefault(name, 0L));
+            case LOCK_STATUS -> CommandResponse.of(true, locks.token(name, request.session(), command.number()));
+            default -> {
+                long held = command.heldLocks();
+                Map<String, String> tokens = held < 0 ? Map.of() : locks.tokensUnlessCountIs(request.session(), held);
+                yield new CommandResponse(sessions.containsKey(request.session()), 0, null, tokens);
+            }
+        };
+    }
+
+    /** Passes each key and value of a map to an action. */
+    public void forEachEntry(String map, BiConsumer<String, String> action) {
+        maps.forEach(map, action);
+    }
+
+    /** {@return the number of entries in a map} */
+    public int size(String map) {
+        return maps.size(map);
+    }
+
+    /** {@return whether a session holds a lock} */
+    public boolean isHeld(String lock) {
+        return locks.isHeld(lock);
+    }
+
+    /** {@return whether a request would change nothing, because it was applied before or its session has ended} */
+    public boolean isSettled(ClientRequest request) {
+        Session session = sessions.get(request.session());
+        return session == null
+                || request.number() < session.settledBelow
+                || session.responses.containsKey(request.number());
+    }
+
+    /** {@return the approximate size of all maps and counters, counting one byte per character} */
+    public long bytes() {
+        return maps.bytes() + counterBytes;
+    }
+
+    /** {@return by how much a command would increase {@link #bytes()} now, or 0 if it would not} */
+    public long growth(StateMachineCommand command) {
+        return switch (command.verb()) {
+            case PUT, PUT_IF_ABSENT, PUT_IF_PRESENT, PUT_IF_EQUAL -> Math.max(0, maps.growth(command));
+            case ADD, SET_IF_EQUAL ->
+                counters.containsKey(command.name())
+                        ? 0
+                        : ENTRY_OVERHEAD_BYTES + command.name().length();
+            default -> 0;
+        };
+    }
+
+    /** {@return the time of the latest entry} */
+    public long timeMillis() {
+        return nowMillis;
+    }
+
+    /** {@return a number that no token granted so far exceeds} */
+    public long highestToken() {
+        return lastIndex;
+    }
+
+    /** {@return a bound on all tokens of this group, also those of entries that this replica lacks} */
+    public long tokenBound() {
+        return lastIndex + MAX_MISSING;
+    }
+
+    /** {@return a chunk that sets the time, and makes all later tokens greater than {@code floor}} */
+    public static List<SnapshotRecord> raiseTokens(long timeMillis, long floor) {
+        return List.of(new SnapshotRecord(SnapshotRecord.Kind.TIME, "", "", null, timeMillis, floor));
+    }
+
+    /** {@return the lease with which a session was opened, or 0 if 0.2.0 opened it or took a snapshot of it} */
+    public long leaseMillis(long session) {
+        Session known = sessions.get(session);
+        return known == null ? 0 : known.leaseMillis;
+    }
+
+    /**
+     * {@return whether an entry has expired by the leader's time, so that the state's time must advance before a read}
+     */
+    public boolean isBehind(long leaderMillis) {
+        return maps.hasExpired(leaderMillis);
+    }
+
+    /** {@return whether any entry has a time to live} */
+    public boolean hasExpiringEntries() {
+        return maps.hasExpiringEntries();
+    }
+
+    /** {@return the ids of all sessions, as a live view that the caller must not change} */
+    public Set<Long> sessions() {
+        return sessions.keySet();
+    }
+
+    /** {@return the member that owns a session, or null if the session has ended} */
+    public @Nullable String owner(long session) {
+        Session known = sessions.get(session);
+        return known == null ? null : known.member;
+    }
+
+    /**
+     * {@return the chunks from which a new group continues} Its tokens are greater than those of this group. Sessions and locks
+     * are included, so that their leases run out in the new group.
+     *
+     * @param timeMillis the time at which the new group continues
+     */
+    public List<List<SnapshotRecord>> exportedState(long timeMillis) {
+        List<SnapshotRecord> all = new ArrayList<>(raiseTokens(timeMillis, tokenBound()));
+        addValues(all);
+        addSessions(all);
+        return chunks(all);
+    }
+
+    /** Applies a log entry that holds a chunk of a {@link #exportedState} or of {@link #raiseTokens}. */
+    public void importChunk(long index, List<SnapshotRecord> chunk) {
+        restore(chunk);
+        lastIndex = offset + index;
+    }
+
+    private void addValues(List<SnapshotRecord> all) {
+        maps.snapshot(all::add);
+        counters.forEach(
+                (name, value) -> all.add(new SnapshotRecord(SnapshotRecord.Kind.COUNTER, name, "", null, value, 0)));
+    }
+
+    /** {@return the whole state in chunks, which are equal on all replicas and unaffected by later entries} */
+    public List<List<SnapshotRecord>> snapshot() {
+        List<SnapshotRecord> all = new ArrayList<>();
+        all.add(new SnapshotRecord(SnapshotRecord.Kind.TIME, "", "", null, nowMillis, offset));
+        addValues(all);
+        addSessions(all);
+        return chunks(all);
+    }
+
+    private void addSessions(List<SnapshotRecord> all) {
+        sessions.forEach((number, session) -> {
+            String lease = Long.toString(session.leaseMillis);
+            all.add(new SnapshotRecord(
+                    SnapshotRecord.Kind.SESSION, session.member, lease, null, number, session.settledBelow));
+            session.responses.forEach((request, response) -> all.add(new SnapshotRecord(
+                    SnapshotRecord.Kind.RESPONSE,
+                    "",
+                    Boolean.toString(response.isDone()),
+                    response.text(),
+                    request,
+                    response.number())));
+        });
+        locks.snapshot(all::add);
+    }
+
+    private static List<List<SnapshotRecord>> chunks(List<SnapshotRecord> all) {
+        List<List<SnapshotRecord>> chunks = new ArrayList<>();
+        int begin = 0;
+        int length = 0;
+        for (int i = 0; i < all.size(); i++) {
+            length += all.get(i).length();
+            if (length >= CHUNK_LENGTH || i == all.size() - 1) {
+                chunks.add(all.subList(begin, i + 1));
+                begin = i + 1;
+                length = 0;
+            }
+        }
+        return chunks;
+    }
+
+    /** Replaces the state with a snapshot that was taken at a log index. */
+    public void install(long index, List<List<SnapshotRecord>> chunks) {
+        offset = 0;
+        maps = new ReplicatedMapTable();
+        locks = newLocks();
+        counters.clear();
+        counterBytes = 0;
+        sessions.clear();
+        chunks.forEach(this::restore);
+        lastIndex = offset + index;
+    }
+
+    private void restore(List<SnapshotRecord> chunk) {
+        for (SnapshotRecord item : chunk) {
+            switch (item.kind()) {
+                case TIME -> {
+                    nowMillis = item.number();
+                    offset = Math.max(offset, item.second());
+                }
+                case ENTRY -> maps.restore(item);
+                case COUNTER -> setCounter(item.name(), item.number());
+                case LOCK_REQUEST -> locks.restore(item);
+                case SESSION -> {
+                    restored = new Session(
+                            item.name(), item.key().isEmpty() ? 0 : Long.parseLong(item.key()), item.second());
+                    sessions.put(item.number(), restored);
+                }
+                case RESPONSE ->
+                    restored.responses.put(
+                            item.number(),
+                            new CommandResponse(
+                                    Boolean.parseBoolean(item.key()), item.second(), item.text(), Map.of()));
+            }
+        }
+    }
+}

@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.state;
+
+import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replicated maps, whose entries may expire. They iterate in insertion order, which is the same on every replica.
+ * Not thread-safe.
+ */
+final class ReplicatedMapTable {
+    private record Value(String text, long expiresAtMillis) {}
+
+    private record Expiry(long atMillis, String map, String key) implements Comparable<Expiry> {
+        @Override
+        public int compareTo(Expiry other) {
+            int order = Long.compare(atMillis, other.atMillis);
+            order = order == 0 ? map.compareTo(other.map) : order;
+            return order == 0 ? key.compareTo(other.key) : order;
+        }
+    }
+
+    private final Map<String, Map<String, Value>> maps = new LinkedHashMap<>();
+    private final TreeSet<Expiry> expiries = new TreeSet<>();
+    private long bytes;
+
+    long bytes() {
+        return bytes;
+    }
+
+    private static long bytes(String key, @Nullable String text) {
+        return text == null ? 0 : RaftStateMachine.ENTRY_OVERHEAD_BYTES + key.length() + text.length();
+    }
+
+    /** {@return by how much a write would change {@link #bytes()}} */
+    long growth(StateMachineCommand command) {
+        String former = get(command.name(), command.key());
+        long name = maps.containsKey(command.name()) ? 0 : bytes(command.name(), "");
+        return !matches(command, former) || command.value() == null
+                ? 0
+                : name + bytes(command.key(), command.value()) - bytes(command.key(), former);
+    }
+
+    boolean hasExpiringEntries() {
+        return !expiries.isEmpty();
+    }
+
+    boolean hasExpired(long nowMillis) {
+        return !expiries.isEmpty() && expiries.first().atMillis <= nowMillis;
+    }
+
+    void expire(long nowMillis) {
+        while (hasExpired(nowMillis)) {
+            Expiry due = expiries.first();
+            set(due.map, due.key, null);
+        }
+    }
+
+    @Nullable
+    String get(String map, String key) {
+        Value value = maps.getOrDefault(map, Map.of()).get(key);
+        return value == null ? null : value.text;
+    }
+
+    int size(String map) {
+        return maps.getOrDefault(map, Map.of()).size();
+    }
+
+    void forEach(String map, BiConsumer<String, String> action) {
+        maps.getOrDefault(map, Map.of()).forEach((key, value) -> action.accept(key, value.text));
+    }
+
+    private static boolean matches(StateMachineCommand command, @Nullable String former) {
+        return command.verb() == Verb.PUT
+                || (command.verb() == Verb.PUT_IF_ABSENT && former == null)
+                || (command.verb() == Verb.PUT_IF_PRESENT && former != null)
+                || (command.verb() == Verb.PUT_IF_EQUAL && former != null && former.equals(command.expected()));
+    }
+
+    CommandResponse put(StateMachineCommand command, long nowMillis) {
+        String former = get(command.name(), command.key());
+        boolean matches = matches(command, former);
+        if (matches) {
+            String text = command.value();
+            long ttlMillis = Math.min(command.number(), Long.MAX_VALUE - nowMillis);
+            long expiresAtMillis = ttlMillis == 0 ? 0 : nowMillis + ttlMillis;
+            set(command.name(), command.key(), text == null ? null : new Value(text, expiresAtMillis));
+        }
+        return CommandResponse.ofText(matches, former);
+    }
+
+    void clear(String map) {
+        Map<String, Value> cleared = maps.remove(map);
+        if (cleared != null) {
+            bytes -= bytes(map, "");
+            cleared.forEach((key, value) -> {
+                bytes -= bytes(key, value.text);
+                expiries.remove(new Expiry(value.expiresAtMillis, map, key));
+            });
+        }
+    }
+
+    private void set(String map, String key, @Nullable Value value) {
+        Map<String, Value> entries = maps.computeIfAbsent(map, added -> new LinkedHashMap<>());
+        bytes += entries.isEmpty() ? bytes(map, "") : 0;
+        Value former = value == null ? entries.remove(key) : entries.put(key, value);
+        bytes += bytes(key, value == null ? null : value.text) - bytes(key, former == null ? null : former.text);
+        if (former != null && former.expiresAtMillis != 0) {
+            expiries.remove(new Expiry(former.expiresAtMillis, map, key));
+        }
+        if (value != null && value.expiresAtMillis != 0) {
+            expiries.add(new Expiry(value.expiresAtMillis, map, key));
+        }
+        if (entries.isEmpty()) {
+            maps.remove(map);
+            bytes -= bytes(map, "");
+        }
+    }
+
+    void snapshot(Consumer<SnapshotRecord> listener) {
+        maps.forEach((map, entries) -> entries.forEach((key, value) -> listener.accept(
+                new SnapshotRecord(SnapshotRecord.Kind.ENTRY, map, key, value.text, value.expiresAtMillis, 0))));
+    }
+
+    void restore(SnapshotRecord entry) {
+        String text = entry.text();
+        set(entry.name(), entry.key(), text == null ? null : new Value(text, entry.number()));
+    }
+}

@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.vertx;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.deployment.DeploymentContext;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * Undeploys a singleton's verticle with its descendants.
+ *
+ * <p>Vert.x never stops a verticle whose child fails or hangs in {@code stop()}, so its timers, consumers and servers would outlive
+ * the lock. This class therefore undeploys each verticle itself, children first. No API lists the children, and Vert.x detaches a
+ * child before it calls its {@code stop()}. So they are found by their private reference to the parent.
+ */
+public final class VerticleTreeUndeployer {
+    private final String name;
+    private final Logger log;
+    private final DeploymentContext root;
+    private final ContextInternal caller;
+
+    /**
+     * Creates the tree whose root runs on {@code verticle}. Undeployments complete on {@code caller}, which must
+     * outlive the root.
+     */
+    public VerticleTreeUndeployer(String name, Context verticle, Context caller, Logger log) {
+        this.name = name;
+        this.log = log;
+        this.root = ((ContextInternal) verticle).deployment();
+        this.caller = (ContextInternal) caller;
+    }
+
+    /**
+     * Undeploys the tree. The future completes when all verticles have stopped, including those whose undeployment had
+     * already begun.
+     */
+    public Future<?> undeploy() {
+        return undeploy(root);
+    }
+
+    /** Stops the descendants of a root that failed to start, and closes its resources. */
+    public Future<?> rollBack() {
+        return undeployChildren(root).transform(done -> close(root));
+    }
+
+    /** Calls each {@code stop()} that has not been called, and closes all resources without waiting for any. */
+    public void abort() {
+        abort(root);
+    }
+
+    private Future<?> undeploy(DeploymentContext deployment) {
+        return undeployChildren(deployment)
+                .transform(done -> deployment.undeploy(caller))
+                .recover(failure -> {
+                    if (!"Already undeployed".equals(failure.getMessage())) {
+                        log.log(Level.WARNING, "stop() of a child of the singleton '" + name + "' failed", failure);
+                    }
+                    deployment.undeploy(caller); // has an effect only if a child that was not listed caused the failure
+                    return Future.join(resources(deployment).stream()
+                                    .map(CloseFuture::future)
+                                    .toList())
+                            .mapEmpty();
+                });
+    }
+
+    private Future<?> undeployChildren(DeploymentContext parent) {
+        return Future.join(children(parent).stream().map(this::undeploy).toList());
+    }
+
+    private void abort(DeploymentContext deployment) {
+        children(deployment).forEach(this::abort);
+        if (deployment.undeploy(caller).failed()) { // its stop() has been called, and may block its thread
+            close(deployment);
+            return;
+        }
+        for (Context context : deployment.deployment().contexts()) {
+            CloseFuture resources = ((ContextInternal) context).closeFuture();
+            try {
+                context.runOnContext(afterStop -> resources.close());
+            } catch (RejectedExecutionException closed) {
+                resources.close();
+            }
+        }
+    }
+
+    private static Future<?> close(DeploymentContext deployment) {
+        return Future.join(
+                resources(deployment).stream().map(CloseFuture::close).toList());
+    }
+
+    private static List<CloseFuture> resources(DeploymentContext deployment) {
+        return deployment.deployment().contexts().stream()
+                .map(context -> ((ContextInternal) context).closeFuture())
+                .toList();
+    }
+
+    private List<DeploymentContext> children(DeploymentContext parent) {
+        List<DeploymentContext> children = new ArrayList<>();
+        try {
+            for (DeploymentContext other : caller.owner().deploymentManager().deployments()) {
+                if (other.isChild() && parent.equals(parentOf(other))) {
+                    children.add(other);
+                }
+            }
+        } catch (ReflectiveOperationException | InaccessibleObjectException failure) {
+            log.log(
+                    Level.WARNING,
+                    "Cannot find the children of the singleton '" + name + "', so one that fails or hangs in stop() may"
+                            + " keep running. On the module path, open io.vertx.core/io.vertx.core.impl.deployment to"
+                            + " this module with --add-opens: " + failure);
+        }
+        return children;
+    }
+
+    private static Object parentOf(DeploymentContext child) throws ReflectiveOperationException {
+        Field parent = child.getClass().getDeclaredField("parent");
+        parent.setAccessible(true);
+        return parent.get(child);
+    }
+}

@@ -1,0 +1,159 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.voters;
+
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.message.VoterEndpoint;
+import io.gossip.consistent.internal.microraft.MembershipChangeStarter;
+import io.gossip.consistent.internal.microraft.MicroRaftNodeAdapter;
+import io.gossip.consistent.internal.voters.VoterChangeRules.Change;
+import io.gossip.consistent.internal.voters.VoterChangeRules.ReplicaStatus;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Carries out the membership changes that {@link VoterChangeRules} decide on the leader, one at a time. Not thread-safe. */
+public final class VoterChangeExecutor {
+    private static final long LEARNER_POLL_MILLIS = 20;
+
+    /** A member replaces a working voter only after it has been live for this long, so that a crash loop causes no churn. */
+    private static final long STABLE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long UNREACHABLE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final MicroRaftNodeAdapter raft;
+    private final MembershipChangeStarter changes;
+    private final RaftMemberEnvironment environment;
+    private final VoterChangeRules rules;
+    private final Runnable review;
+    private final Set<String> leaving = new HashSet<>();
+    private final Map<String, Long> liveSinceNanos = new HashMap<>();
+    private final Map<String, Long> unreachableSinceNanos = new HashMap<>();
+    private boolean isReviewDue;
+    private boolean isConfirmingQuorum;
+    private boolean isQuorumConfirmed;
+
+    /**
+     * Creates a manager. {@code review} is run when the next change may be due, and {@code afterChange} when one was
+     * committed.
+     */
+    public VoterChangeExecutor(
+            MicroRaftNodeAdapter raft,
+            int wantedVoters,
+            RaftMemberEnvironment environment,
+            Runnable review,
+            Runnable afterChange) {
+        this.raft = raft;
+        this.changes = new MembershipChangeStarter(raft.node(), environment, () -> {
+            afterChange.run();
+            reviewAfter(1);
+        });
+        this.environment = environment;
+        this.rules = new VoterChangeRules(
+                (VoterEndpoint) raft.node().getLocalEndpoint(),
+                wantedVoters,
+                new VoterSpreadScorer(environment::describe));
+        this.review = review;
+    }
+
+    public void memberIsLeaving(String member) {
+        leaving.add(member);
+    }
+
+    /**
+     * Notes the live members. Followers do so too, so that they know which members are stable when they are elected.
+     */
+    public void observe(Set<String> live) {
+        long nowNanos = environment.nanoTime();
+        liveSinceNanos.keySet().retainAll(live);
+        live.forEach(member -> liveSinceNanos.putIfAbsent(member, nowNanos));
+        unreachableSinceNanos.values().removeIf(since -> nowNanos - since > UNREACHABLE_NANOS);
+    }
+
+    /** Begins the next change, unless one is under way. */
+    public void manage(List<ReplicaStatus> group, Set<String> gone) {
+        if (changes.isPending() || isConfirmingQuorum) {
+            return;
+        }
+        VoterChangeRules.Members members = members(group, gone);
+        // The admission is greater than every earlier one, because each of them moved the index.
+        Change change = rules.next(group, members, changes.index() + 1);
+        VoterEndpoint voter = change.voter();
+        if (voter == null) {
+            return;
+        }
+        switch (change.step()) {
+            case ADD_LEARNER -> changes.addLearner(voter);
+            case PROMOTE -> changes.promote(voter);
+            case REMOVE -> {
+                if (isQuorumConfirmed) {
+                    changes.remove(voter, successorOf(voter, group, members));
+                } else {
+                    confirmQuorumAndReview();
+                }
+            }
+            case AWAIT_LEARNER -> reviewAfter(LEARNER_POLL_MILLIS);
+            case NOTHING -> {}
+        }
+    }
+
+    /** A removal takes effect when it is appended. If it left a voter that has just died in the quorum, the group would be lost. */
+    @SuppressWarnings("FutureReturnValueIgnored") // after a failure, the next review decides again
+    private void confirmQuorumAndReview() {
+        isConfirmingQuorum = true;
+        raft.read(() -> true).whenComplete((confirmed, failure) -> {
+            isConfirmingQuorum = false;
+            if (failure == null) {
+                isQuorumConfirmed = true;
+                review.run();
+                isQuorumConfirmed = false;
+            }
+        });
+    }
+
+    private VoterChangeRules.Members members(List<ReplicaStatus> group, Set<String> gone) {
+        long nowNanos = environment.nanoTime();
+        leaving.removeIf(member -> !liveSinceNanos.containsKey(member)
+                && group.stream().noneMatch(replica -> replica.member().equals(member)));
+        for (ReplicaStatus replica : group) {
+            if (replica.silentMillis() >= VoterChangeRules.SILENCE_MILLIS
+                    && liveSinceNanos.containsKey(replica.member())) {
+                unreachableSinceNanos.put(replica.member(), nowNanos);
+            }
+        }
+        Set<String> staying = new HashSet<>();
+        Set<String> stable = new HashSet<>();
+        liveSinceNanos.forEach((member, since) -> {
+            if (!gone.contains(member) && !leaving.contains(member)) {
+                staying.add(member);
+                if (nowNanos - since >= STABLE_NANOS) {
+                    stable.add(member);
+                }
+            }
+        });
+        return new VoterChangeRules.Members(staying, stable, unreachableSinceNanos.keySet(), gone, leaving);
+    }
+
+    private static @Nullable VoterEndpoint successorOf(
+            VoterEndpoint voter, List<ReplicaStatus> group, VoterChangeRules.Members members) {
+        return group.stream()
+                .filter(other -> other.votes() && other.responds() && other.hasCaughtUp() && members.isLive(other))
+                .map(ReplicaStatus::voter)
+                .filter(other -> !other.equals(voter))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void reviewAfter(long millis) {
+        if (!isReviewDue) {
+            isReviewDue = true;
+            environment.setTimer(millis, () -> {
+                isReviewDue = false;
+                review.run();
+            });
+        }
+    }
+}

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.consistent.internal.group.GossipedMemberInfo;
+import io.gossip.consistent.internal.message.InitialVoters;
+import io.gossip.consistent.internal.message.PaxosBallot;
+import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.voters.VoterSpreadScorer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** At most one value is chosen, although all members propose at once and messages are lost, delayed and reordered. */
+class InitialVotersPaxosTest {
+    private static final VoterSpreadScorer ANYWHERE =
+            new VoterSpreadScorer(member -> new GossipedMemberInfo("", member, true, false));
+
+    private record Envelope(String from, String to, RaftGroupMessage message) {}
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    void neverChoosesTwoValues(int expected) {
+        int bootstrapped = 0;
+        for (int seed = 0; seed < 300; seed++) {
+            Set<InitialVoters> chosen = run(expected, new SplittableRandom(seed));
+            assertThat(chosen).as("random seed %d", seed).hasSizeLessThanOrEqualTo(1);
+            bootstrapped += chosen.size();
+        }
+        assertThat(bootstrapped).isGreaterThan(150);
+    }
+
+    @Test
+    void choosesAThirdVoterThatHasNotRespondedYet() {
+        InitialVotersPaxos paxos = new InitialVotersPaxos("a", 3, 3, ANYWHERE, (to, message) -> {});
+        paxos.startRound(Set.of("a", "b", "c"), "group");
+        PaxosBallot ballot = new PaxosBallot(1, "a");
+        for (String member : List.of("a", "b")) {
+            paxos.onPromise(member, new RaftGroupMessage.Promise(ballot, PaxosBallot.NONE, null));
+        }
+
+        assertThat(paxos.onAccepted("a", new RaftGroupMessage.Accepted(ballot))).isNull();
+        assertThat(paxos.onAccepted("b", new RaftGroupMessage.Accepted(ballot)))
+                .isEqualTo(new InitialVoters("group", List.of("a", "b", "c")));
+    }
+
+    private static Set<InitialVoters> run(int expected, SplittableRandom random) {
+        List<Envelope> inFlight = new ArrayList<>();
+        Map<String, InitialVotersPaxos> members = new TreeMap<>();
+        for (int i = 0; i < expected; i++) {
+            String name = "m" + i;
+            members.put(
+                    name,
+                    new InitialVotersPaxos(
+                            name,
+                            expected,
+                            3,
+                            ANYWHERE,
+                            (to, message) -> inFlight.add(new Envelope(name, to, message))));
+        }
+        Set<InitialVoters> chosen = new HashSet<>();
+        List<String> names = List.copyOf(members.keySet());
+        for (int step = 0; step < 400; step++) {
+            if (inFlight.isEmpty() || random.nextInt(30) == 0) {
+                Objects.requireNonNull(members.get(names.get(random.nextInt(expected))))
+                        .startRound(members.keySet(), "group " + step);
+            }
+            if (inFlight.isEmpty()) {
+                continue;
+            }
+            Envelope envelope = inFlight.remove(random.nextInt(inFlight.size()));
+            if (random.nextInt(10) != 0) {
+                InitialVoters initialVoters = deliver(Objects.requireNonNull(members.get(envelope.to)), envelope);
+                if (initialVoters != null) {
+                    chosen.add(initialVoters);
+                }
+            }
+        }
+        return chosen;
+    }
+
+    private static @Nullable InitialVoters deliver(InitialVotersPaxos receiver, Envelope envelope) {
+        if (envelope.message instanceof RaftGroupMessage.Prepare prepare) {
+            receiver.onPrepare(envelope.from, prepare);
+        } else if (envelope.message instanceof RaftGroupMessage.Promise promise) {
+            receiver.onPromise(envelope.from, promise);
+        } else if (envelope.message instanceof RaftGroupMessage.Accept propose) {
+            receiver.onAccept(envelope.from, propose);
+        } else if (envelope.message instanceof RaftGroupMessage.Accepted agree) {
+            return receiver.onAccepted(envelope.from, agree);
+        }
+        return null;
+    }
+}

@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.state.RaftLogRequest;
+import io.gossip.consistent.internal.state.SnapshotRecord;
+import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.microraft.MembershipChangeMode;
+import io.microraft.RaftEndpoint;
+import io.microraft.model.RaftModelFactory;
+import io.microraft.model.impl.DefaultRaftModelFactory;
+import io.microraft.model.log.RaftGroupMembersView;
+import io.microraft.model.message.RaftMessage;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class RaftGroupMessageCodecTest {
+    private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
+    private static final VoterEndpoint VOTER = new VoterEndpoint("1/ä", 77);
+    private static final List<RaftEndpoint> VOTERS = List.of(VOTER, new VoterEndpoint("b", 0));
+    private static final ClientRequest REQUEST = new ClientRequest(
+            5,
+            6,
+            4,
+            StateMachineCommand.put(StateMachineCommand.Verb.PUT_IF_EQUAL, "map", "k", "old", "new", Long.MAX_VALUE));
+
+    static Stream<RaftGroupMessage> messages() {
+        InitialVoters initialVoters = new InitialVoters("group", List.of("a", "b"));
+        PaxosBallot ballot = new PaxosBallot(3, "a");
+        return Stream.concat(
+                raft().map(message -> new RaftGroupMessage.Raft(77, message)),
+                Stream.of(
+                        new RaftGroupMessage.Prepare(ballot),
+                        new RaftGroupMessage.Promise(ballot, PaxosBallot.NONE, null),
+                        new RaftGroupMessage.Promise(ballot, ballot, initialVoters),
+                        new RaftGroupMessage.Accept(ballot, initialVoters),
+                        new RaftGroupMessage.Accepted(ballot),
+                        new RaftGroupMessage.GroupExists("group"),
+                        new RaftGroupMessage.StartReplica(initialVoters, 12),
+                        new RaftGroupMessage.Call("group", REQUEST),
+                        new RaftGroupMessage.Reply(6, RaftGroupMessage.Outcome.RETRY, "b", null),
+                        new RaftGroupMessage.Reply(
+                                6,
+                                RaftGroupMessage.Outcome.SUCCESS,
+                                null,
+                                new CommandResponse(true, -1, "text", Map.of("key", "value"))),
+                        new RaftGroupMessage.LockGranted(1, 2, 3),
+                        new RaftGroupMessage.Forward("b", new RaftGroupMessage.Call("group", REQUEST)),
+                        new RaftGroupMessage.Forwarded("a", new RaftGroupMessage.LockGranted(1, 2, 3))));
+    }
+
+    private static Stream<RaftMessage> raft() {
+        RaftGroupMembersView view = MODEL.createRaftGroupMembersViewBuilder()
+                .setLogIndex(9)
+                .setMembers(VOTERS)
+                .setVotingMembers(VOTERS)
+                .build();
+        return Stream.of(
+                MODEL.createAppendEntriesRequestBuilder()
+                        .setGroupId("g")
+                        .setSender(VOTER)
+                        .setTerm(2)
+                        .setPreviousLogTerm(1)
+                        .setPreviousLogIndex(1_000)
+                        .setCommitIndex(999)
+                        .setQuerySequenceNumber(8)
+                        .setFlowControlSequenceNumber(9)
+                        .setLogEntries(List.of(
+                                MODEL.createLogEntryBuilder()
+                                        .setIndex(1_001)
+                                        .setTerm(2)
+                                        .setOperation(new RaftLogRequest(123, REQUEST))
+                                        .build(),
+                                MODEL.createLogEntryBuilder()
+                                        .setIndex(1_002)
+                                        .setTerm(2)
+                                        .setOperation(MODEL.createUpdateRaftGroupMembersOpBuilder()
+                                                .setMembers(VOTERS)
+                                                .setVotingMembers(VOTERS)
+                                                .setEndpoint(VOTER)
+                                                .setMode(MembershipChangeMode.REMOVE_MEMBER)
+                                                .build())
+                                        .build()))
+                        .build(),
+                MODEL.createInstallSnapshotRequestBuilder()
+                        .setGroupId("g")
+                        .setSender(VOTER)
+                        .setTerm(2)
+                        .setSenderLeader(true)
+                        .setSnapshotTerm(1)
+                        .setSnapshotIndex(1_000)
+                        .setTotalSnapshotChunkCount(3)
+                        .setSnapshotChunk(MODEL.createSnapshotChunkBuilder()
+                                .setIndex(1_000)
+                                .setTerm(1)
+                                .setSnapshotChunkIndex(2)
+                                .setSnapshotChunkCount(3)
+                                .setGroupMembersView(view)
+                                .setOperation(List.of(
+                                        new SnapshotRecord(SnapshotRecord.Kind.ENTRY, "map", "key", "value", 0, 0)))
+                                .build())
+                        .setSnapshottedMembers(VOTERS)
+                        .setGroupMembersView(view)
+                        .setQuerySequenceNumber(1)
+                        .setFlowControlSequenceNumber(2)
+                        .build(),
+                MODEL.createVoteRequestBuilder()
+                        .setGroupId("g")
+                        .setSender(VOTER)
+                        .setTerm(3)
+                        .setLastLogTerm(2)
+                        .setLastLogIndex(5)
+                        .setSticky(true)
+                        .build());
+    }
+
+    @ParameterizedTest
+    @MethodSource("messages")
+    void decodesEachEncodedMessage(RaftGroupMessage message) {
+        byte[] bytes = RaftGroupMessageCodec.write(message);
+
+        // MicroRaft's messages have no equals, but toString shows all their fields.
+        assertThat(RaftGroupMessageCodec.read(bytes)).hasToString(message.toString());
+    }
+
+    @ParameterizedTest
+    @MethodSource("messages")
+    void rejectsTruncatedInputAndSurvivesCorruption(RaftGroupMessage message) {
+        byte[] bytes = RaftGroupMessageCodec.write(message);
+        SplittableRandom random = new SplittableRandom(1);
+
+        for (int length = 0; length < bytes.length; length++) {
+            assertThat(RaftGroupMessageCodec.read(Arrays.copyOf(bytes, length))).isNull();
+        }
+        for (int i = 0; i < 2_000; i++) {
+            byte[] damaged = bytes.clone();
+            damaged[random.nextInt(bytes.length)] = (byte) random.nextInt();
+            damaged[random.nextInt(bytes.length)] = (byte) random.nextInt();
+            RaftGroupMessageCodec.read(damaged); // may be another message, but must not throw
+        }
+    }
+
+    @Test
+    void keepsTheOrderOfConstantsWhoseOrdinalsAreOnTheWire() {
+        assertThat(Arrays.toString(StateMachineCommand.Verb.values()))
+                .isEqualTo(
+                        "[GET, SIZE, ENTRIES, GET_COUNTER, LOCK_STATUS, KEEP_ALIVE, OPEN_SESSION, END_SESSION, TICK, PUT,"
+                                + " PUT_IF_ABSENT, PUT_IF_PRESENT, PUT_IF_EQUAL, CLEAR, ADD, SET_IF_EQUAL, ACQUIRE, RELEASE]");
+        assertThat(Arrays.toString(SnapshotRecord.Kind.values()))
+                .isEqualTo("[TIME, ENTRY, COUNTER, LOCK_REQUEST, SESSION, RESPONSE]");
+        assertThat(Arrays.toString(RaftGroupMessage.Outcome.values()))
+                .isEqualTo("[SUCCESS, RETRY, SESSION_ENDED, DECLINED, STATE_FULL, LOCK_HELD]");
+    }
+}

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Checks configuration values, and names the setting and its value in the exception. */
+final class ConfigValueChecks {
+    private ConfigValueChecks() {}
+
+    static Duration between(String name, Duration value, Duration min, Duration max) {
+        require(
+                value.compareTo(min) >= 0 && value.compareTo(max) <= 0,
+                name + " must be between " + min + " and " + max + ", was " + value);
+        return value;
+    }
+
+    static long between(String name, long value, long min, long max) {
+        require(value >= min && value <= max, name + " must be between " + min + " and " + max + ", was " + value);
+        return value;
+    }
+
+    static void requireSame(String name, @Nullable Object now, @Nullable Object wanted) {
+        if (!Objects.equals(now, wanted)) {
+            throw new IllegalArgumentException(name + " cannot change from " + now + " to " + wanted
+                    + " while the node is running; restart it instead");
+        }
+    }
+
+    static void require(boolean holds, String message) {
+        if (!holds) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+}

@@ -1,0 +1,324 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.admission.MemberAdmissionPolicy;
+import io.gossip.core.internal.admission.SolicitedResponseFilter;
+import io.gossip.core.internal.catchup.CatchUpDriver;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.memberliveness.MemberLivenessEvaluator;
+import io.gossip.core.internal.memberliveness.SuspectProbeSelector;
+import io.gossip.core.internal.membership.LiveNodesPublisher;
+import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.TrackedMember;
+import io.gossip.core.internal.negotiation.ProtocolNegotiator;
+import io.gossip.core.internal.sending.OutgoingMessageEncoder;
+import io.gossip.core.internal.statelimit.StateSizeLimiter;
+import io.gossip.core.selection.PeerSelection;
+import io.gossip.core.selection.PeerSelector;
+import io.gossip.core.selection.Peers;
+import io.gossip.core.state.ClusterState;
+import io.gossip.core.wire.ProtocolVersion;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs gossip rounds: selects the targets, increments the heartbeat, collects garbage, sends SYNs and evaluates
+ * liveness.
+ */
+final class GossipRoundRunner {
+    private static final int MAX_ACK_BEATS_PER_ROUND = 128;
+
+    /** The first rounds run ten times as fast, because they mostly serve to discover the members. */
+    private static final int QUICK_ROUNDS = 10;
+
+    private static final int TIMES_AS_FAST = 10;
+
+    /**
+     * Bounds the liveness checks between two rounds, because the clock on which silence is measured may stand still.
+     */
+    private static final double MAX_CHECKS_PER_ROUND = 10;
+
+    /** Faster rounds would only add traffic. */
+    private static final long SHORTEST_QUICK_NANOS = 100_000_000;
+
+    private final MemberRegistry members;
+    private final LocalState localState;
+    private final OutgoingMessageEncoder outgoing;
+    private final EffectBuffer effects;
+    private final EngineCounters counters;
+    private final MemberAdmissionPolicy admission;
+    private final MemberLivenessEvaluator liveness;
+    private final SuspectProbeSelector suspects;
+    private final LiveNodesPublisher liveNodes;
+    private final StateSizeLimiter limiter;
+    private final SolicitedResponseFilter solicited;
+    private final ProtocolNegotiator versions;
+    private final CatchUpDriver catchUp;
+    private final JoinContactSelector joinAnnouncer;
+    private final RandomGenerator random;
+    private final PeerSelector selector = new PeerSelector();
+    /** The encoded SYNs of the current round. They can be shared, because nothing changes between them. */
+    private final Map<ProtocolVersion, byte[]> syns = new EnumMap<>(ProtocolVersion.class);
+
+    private Set<GossipAddress> seedNodes = Set.of();
+    private @Nullable Peers peers;
+    private long peersVersion;
+    private boolean isVerdictAwaited;
+    private long verdictAtNanos;
+    private long announcesUntilRound = -1;
+    private long messagesInRound;
+    private long acksInRound;
+
+    GossipRoundRunner(
+            MemberRegistry members,
+            LocalState localState,
+            OutgoingMessageEncoder outgoing,
+            EffectBuffer effects,
+            EngineCounters counters,
+            MemberAdmissionPolicy admission,
+            MemberLivenessEvaluator liveness,
+            StateSizeLimiter limiter,
+            SolicitedResponseFilter solicited,
+            ProtocolNegotiator versions,
+            CatchUpDriver catchUp,
+            RandomGenerator random) {
+        this.members = members;
+        this.localState = localState;
+        this.outgoing = outgoing;
+        this.effects = effects;
+        this.counters = counters;
+        this.admission = admission;
+        this.liveness = liveness;
+        this.suspects = liveness.suspects();
+        this.liveNodes = new LiveNodesPublisher(members, effects);
+        this.limiter = limiter;
+        this.solicited = solicited;
+        this.versions = versions;
+        this.catchUp = catchUp;
+        this.joinAnnouncer = new JoinContactSelector(members, versions);
+        this.random = random;
+    }
+
+    void seedNodes(Set<GossipAddress> addresses) {
+        seedNodes = new TreeSet<>(addresses); // sorted, because the order of a hash set can differ between runs
+        seedNodes.remove(members.config().self().gossipAddress());
+        members.trust.seedNodes(Set.copyOf(seedNodes));
+        peers = null;
+    }
+
+    List<GossipAddress> seedNodes() {
+        return List.copyOf(seedNodes);
+    }
+
+    void run(long nowNanos) {
+        counters.rounds++;
+        messagesInRound = 0;
+        acksInRound = 0;
+        catchUp.roundBegins();
+        Peers peers = peers();
+        PeerSelection targets = selector.select(peers, members.config().fanout(), random);
+        members.hearing().roundBegan(nowNanos, peers.live().size());
+        localState.beat();
+        collectExpired(nowNanos);
+        GossipAddress v1ProbeTarget = versions.roundBegins();
+        syns.clear();
+        sendSyns(targets, nowNanos);
+        announceJoin(targets.live(), nowNanos);
+        if (v1ProbeTarget != null) {
+            send(syn(ProtocolVersion.V1, v1ProbeTarget), v1ProbeTarget, Effect.Purpose.LIVE, nowNanos);
+        }
+        evaluateLiveness(nowNanos);
+        probeSuspects(targets, nowNanos);
+        admission.sweep(nowNanos);
+        limiter.roundEnds();
+        liveNodes.check();
+    }
+
+    /**
+     * Increments the heartbeat for a message, but not for each of the many responses that a joining node receives. A
+     * jump by hundreds is relayed only in small steps, so peers would receive few new heartbeats for many seconds, and
+     * would detect a crash late.
+     */
+    void beatForMessage() {
+        if (++messagesInRound <= usualMessages() || counters.rounds > announcesUntilRound) {
+            localState.beat();
+        }
+    }
+
+    /** Increments the heartbeat for an ACK, but not for each of the thousands in a transfer with small datagrams. */
+    void beatForAck() {
+        if (++acksInRound <= MAX_ACK_BEATS_PER_ROUND || !members.config().adaptive()) {
+            beatForMessage();
+        }
+    }
+
+    private int usualMessages() {
+        return 2 * Math.max(1, members.config().fanout());
+    }
+
+    /**
+     * Evaluates liveness. If a member's timeout ends before the next round, another evaluation is scheduled for that
+     * time.
+     */
+    private void evaluateLiveness(long nowNanos) {
+        liveness.run(nowNanos);
+        long nextNanos = nextNanos();
+        double leftNanos = Math.max(suspects.earliestTimeoutNanos(), nextNanos / MAX_CHECKS_PER_ROUND);
+        isVerdictAwaited = members.config().quickStart() && leftNanos < nextNanos;
+        if (isVerdictAwaited) {
+            verdictAtNanos = nowNanos + (long) leftNanos;
+            effects.wakeWithin((long) leftNanos);
+        }
+    }
+
+    /** Evaluates liveness if the scheduled time has come. */
+    void due(long nowNanos) {
+        if (isVerdictAwaited && nowNanos - verdictAtNanos >= 0) {
+            evaluateLiveness(nowNanos);
+        } else if (isVerdictAwaited) {
+            effects.wakeWithin(verdictAtNanos - nowNanos);
+        }
+    }
+
+    long nextNanos() {
+        long intervalNanos = members.config().gossipInterval().toNanos();
+        return isQuick()
+                ? Math.min(intervalNanos, Math.max(SHORTEST_QUICK_NANOS, intervalNanos / TIMES_AS_FAST))
+                : intervalNanos;
+    }
+
+    private boolean isQuick() {
+        return members.config().quickStart() && counters.rounds <= QUICK_ROUNDS;
+    }
+
+    void watchLiveNodes() {
+        liveNodes.begin();
+    }
+
+    /** Announces the graceful leave to as many members as a round would contact. */
+    void announceLeave(long nowNanos) {
+        PeerSelection targets = selector.select(peers(), members.config().fanout(), random);
+        syns.clear();
+        for (GossipAddress target : targets.live()) {
+            ProtocolVersion version = versions.towards(target);
+            send(
+                    version == ProtocolVersion.V2 ? outgoing.synAboutSelf() : syn(version, target),
+                    target,
+                    Effect.Purpose.FAREWELL,
+                    nowNanos);
+        }
+    }
+
+    void request(GossipAddress target, long nowNanos) {
+        if (target.equals(members.config().self().gossipAddress())) {
+            return;
+        }
+        send(outgoing.syn(versions.towards(target), target), target, Effect.Purpose.REQUESTED, nowNanos);
+    }
+
+    private void collectExpired(long nowNanos) {
+        List<ClusterState.Collected> collected = members.cluster.collectExpired(
+                nowNanos,
+                members.config().tombstoneGrace().toNanos(),
+                members.self,
+                members.config().ownCollectionInterval().toNanos());
+        for (ClusterState.Collected one : collected) {
+            TrackedMember member = members.find(one.node().identity());
+            if (member == null || !member.isUnlisted()) {
+                effects.changed(new ClusterEvent.KeysChanged(
+                        one.node().identity(),
+                        false,
+                        one.node().maxVersion(),
+                        one.node().lastGcVersion(),
+                        one.changes()));
+            }
+        }
+    }
+
+    /**
+     * Probes suspects in the round that finds them. With a timeout of four rounds, the next round could be too late.
+     */
+    private void probeSuspects(PeerSelection targets, long nowNanos) {
+        for (TrackedMember suspect : suspects.toProbe()) {
+            GossipAddress target = suspect.identity().gossipAddress();
+            boolean reachable = suspect.isLive() && members.isPeerAddress(target);
+            if (reachable && !targets.live().contains(target)) {
+                sendRoundSyn(target, Effect.Purpose.LIVE, nowNanos);
+            }
+        }
+    }
+
+    private void sendSyns(PeerSelection targets, long nowNanos) {
+        for (GossipAddress target : targets.live()) {
+            send(syn(versions.forLiveTarget(target), target), target, Effect.Purpose.LIVE, nowNanos);
+        }
+        if (targets.dead() != null) {
+            sendRoundSyn(targets.dead(), Effect.Purpose.DEAD, nowNanos);
+        }
+        if (targets.seed() != null) {
+            sendRoundSyn(targets.seed(), Effect.Purpose.SEED, nowNanos);
+        }
+    }
+
+    private void announceJoin(List<GossipAddress> written, long nowNanos) {
+        List<GossipAddress> due = joinAnnouncer.due(isQuick(), written);
+        if (due.size() > usualMessages()) {
+            // A JVM that has just started needs several fast rounds to read the responses.
+            announcesUntilRound = Math.max(counters.rounds, QUICK_ROUNDS);
+        }
+        for (GossipAddress address : due) {
+            send(syn(versions.towards(address), address), address, Effect.Purpose.LIVE, nowNanos);
+        }
+    }
+
+    private void sendRoundSyn(GossipAddress target, Effect.Purpose purpose, long nowNanos) {
+        send(syn(versions.forRound(target), target), target, purpose, nowNanos);
+    }
+
+    private byte[] syn(ProtocolVersion version, GossipAddress target) {
+        return members.evicted.mayHaveOwnerAt(target)
+                ? outgoing.syn(version, target)
+                : syns.computeIfAbsent(version, outgoing::syn);
+    }
+
+    private void send(byte[] syn, GossipAddress target, Effect.Purpose purpose, long nowNanos) {
+        solicited.asked(target, nowNanos);
+        catchUp.asked(target);
+        effects.send(new Effect.Send(syn, target, purpose, EngineStats.DatagramType.SYN));
+    }
+
+    /** Returns the candidates for peer selection. They are rebuilt after a change of membership or liveness. */
+    private Peers peers() {
+        if (peers == null || peersVersion != members.peersVersion()) {
+            peersVersion = members.peersVersion();
+            peers = collectPeers();
+        }
+        return peers;
+    }
+
+    private Peers collectPeers() {
+        Set<GossipAddress> known = new LinkedHashSet<>();
+        Set<GossipAddress> live = new LinkedHashSet<>();
+        Set<GossipAddress> dead = new LinkedHashSet<>();
+        for (TrackedMember member : members.inOrder()) {
+            GossipAddress address = member.identity().gossipAddress();
+            if (members.isPeerAddress(address) && !member.isUnlisted()) {
+                known.add(address);
+                (member.isLive() ? live : dead).add(address);
+            }
+        }
+        dead.removeAll(live); // a predecessor at a live member's address needs no SYN of its own
+        return new Peers(
+                new ArrayList<>(known), new ArrayList<>(live), new ArrayList<>(dead), new ArrayList<>(seedNodes));
+    }
+}

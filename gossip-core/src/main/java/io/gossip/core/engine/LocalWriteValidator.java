@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import io.gossip.core.engine.RefusedWriteException.Reason;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.sending.DeltaContentPolicy;
+
+/** Rejects local writes that could not be replicated or would stop a Rust member. */
+final class LocalWriteValidator {
+    // The header, the end of the stream, three block headers, and the node and key-value operations without their
+    // strings.
+    private static final int OVERHEAD_BYTES = 4 + 1 + 3 * 3 + 17 + 14 + 12;
+
+    private final int maxEntryBytes;
+    private final int maxBytes;
+    private final boolean protectsRustPeers;
+
+    LocalWriteValidator(GossipConfig config) {
+        this.maxBytes = maxBytes(config, config.self());
+        this.maxEntryBytes = Math.max(1, Math.min(config.maxEntryBytes(), maxBytes));
+        this.protectsRustPeers = config.profile() == Profile.INTEROP;
+    }
+
+    /** Returns the maximum bytes of a key and its value that this node can send for an owner. */
+    static int maxBytes(GossipConfig config, NodeIdentity owner) {
+        return config.maxDatagramBytes() - OVERHEAD_BYTES - owner.wireLength();
+    }
+
+    static void checkUserKey(String key, GossipConfig config) {
+        if (ReservedKeys.isReserved(key)) {
+            throw new RefusedWriteException(
+                    Reason.RESERVED,
+                    "key '" + shown(key) + "' starts with '" + ReservedKeys.PREFIX + "', which is reserved");
+        }
+        if (key.equals(config.signatures().form().key())) {
+            throw new RefusedWriteException(Reason.RESERVED, "key '" + key + "' is reserved for the node's signature");
+        }
+    }
+
+    void checkEntry(String key, String value) {
+        if (!Utf8.isWellFormed(key) || !Utf8.isWellFormed(value)) {
+            throw new RefusedWriteException(
+                    Reason.NOT_TEXT,
+                    "the name or value of " + describe(key)
+                            + " contains an unpaired surrogate, which UTF-8 cannot encode");
+        }
+        long bytes = (long) Utf8.length(key) + Utf8.length(value);
+        // Reserved keys are small and must always be writable, because the graceful leave is one of them.
+        int limit = ReservedKeys.isReserved(key) ? maxBytes : maxEntryBytes;
+        if (bytes > limit) {
+            throw new RefusedWriteException(
+                    Reason.TOO_LARGE,
+                    describe(key) + " and its value take " + bytes + " bytes, the maximum is " + limit
+                            + "; shorten the value, or raise max-entry-bytes and max-datagram");
+        }
+        if (protectsRustPeers && DeltaContentPolicy.harmsRustPeers(key)) {
+            throw new RefusedWriteException(
+                    Reason.HARMS_PEERS,
+                    "key '" + shown(key) + "' starts with a character outside ASCII, which stops Rust peers; "
+                            + "choose another first character, or set profile to jvm if the cluster has no Rust members");
+        }
+    }
+
+    /** Names a key in a message, unless it is secret. */
+    static String describe(String key) {
+        return ReservedKeys.isSecret(key) ? "an entry of a shared map or of the bus" : "key '" + shown(key) + "'";
+    }
+
+    private static String shown(String key) {
+        return Utf8.shortened(key, 80);
+    }
+}

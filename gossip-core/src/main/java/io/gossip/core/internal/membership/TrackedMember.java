@@ -1,0 +1,442 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.membership;
+
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.event.MemberState;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.state.NodeState;
+import io.gossip.core.wire.ProtocolVersion;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The engine's record of another member: its lifecycle state, how it became known, and whether it may be relayed.
+ *
+ * <p>Lifecycle transitions are package-private. {@link MemberRegistry} performs them, because each one must also update the
+ * index and emit an event. The public mutators record per-member progress of a single feature, and affect nothing else.
+ */
+public final class TrackedMember {
+    /** The way in which a member became known. It decides which sources may update the member; see {@link SourceAddressTrustPolicy}. */
+    public enum Origin {
+        /** A live member or a seed node listed it, or its direct heartbeats made it live. */
+        VERIFIED,
+        /** It sent a datagram from its advertised address, and is not verified yet. */
+        SELF_ANNOUNCED,
+        /** Only unverified senders listed it, and its heartbeat increased. */
+        RELAYED
+    }
+
+    /** The state of probing whether a member that announces no protocol versions can read V1. */
+    public static final class V1Probe {
+        private long confirmedUntilRound;
+        private long nextRound;
+        private int pauseRounds;
+
+        /** Records that the member sent a V1 message, which counts as support until the given round. */
+        public void confirmUntil(long round) {
+            confirmedUntilRound = round;
+        }
+
+        /** Records a probe, and doubles the pause before the next one within the given bounds. */
+        public void sent(long round, int minPauseRounds, int maxPauseRounds) {
+            pauseRounds = Math.min(maxPauseRounds, Math.max(minPauseRounds, 2 * pauseRounds));
+            nextRound = round + pauseRounds;
+        }
+
+        /** Returns the first round in which the member may be probed again. */
+        public long nextRound() {
+            return nextRound;
+        }
+    }
+
+    /** The unsigned version at which a member announced its leave, and the time at which this node learned of it. */
+    private record Leave(long version, long learnedNanos) {}
+
+    /** The replicated copy of the member's state. Readers see {@link #shown()} instead. */
+    public final NodeState node;
+
+    private MemberState state = MemberState.DEAD;
+    private boolean everLive;
+    private long deadSinceNanos;
+    private boolean retired;
+    private boolean unlisted;
+    private boolean leaving;
+    /** The last leave that was learned. It is kept after it expires, so that it is not learned again. */
+    private @Nullable Leave leave;
+
+    private boolean gone;
+    private long goneSinceNanos;
+    private boolean scheduledForDeletion;
+
+    private Origin origin;
+    private boolean relayable;
+    private int directHeartbeats;
+    private int unverifiedPosition = -1;
+
+    private int position;
+    private boolean sharesNodeId;
+
+    /** The state that a trusted signer signed last, or null if signatures are not required. */
+    private @Nullable NodeState verifiedState;
+
+    private @Nullable String signer;
+    private @Nullable String verificationFailure;
+
+    /** The empty state that readers see while the keys are evicted, and null otherwise. */
+    private @Nullable NodeState placeholder;
+
+    private long nextRescanRound;
+
+    private @Nullable V1Probe v1Probe;
+    private @Nullable ProtocolVersion announcedVersion;
+    private String capabilitiesText = "";
+    private MemberCapabilities capabilities = MemberCapabilities.NONE;
+
+    private boolean contactedOnJoin;
+    private boolean warnedOfLongEntry;
+    private long probedInSweep;
+
+    public TrackedMember(NodeState node, Origin origin, long nowNanos) {
+        this.node = node;
+        this.origin = origin;
+        this.relayable = origin == Origin.VERIFIED;
+        this.deadSinceNanos = nowNanos;
+    }
+
+    public NodeIdentity identity() {
+        return node.identity();
+    }
+
+    /** Returns the member's row in the tables that are indexed by slot. */
+    public int slot() {
+        return node.slot();
+    }
+
+    /** Returns the state that readers may see. */
+    public NodeState shown() {
+        NodeState shown = verifiedState != null ? verifiedState : placeholder;
+        if (shown == null) {
+            return node;
+        }
+        shown.heartbeat(node.heartbeat());
+        return shown;
+    }
+
+    /**
+     * Returns whether the member is live, verified, listed, in the digest, and the only one with its node id, as almost all are.
+     * A heartbeat of such a member changes only numbers in tables. {@link MemberIndex} caches the result.
+     */
+    public boolean isOrdinary() {
+        return isLive() && !isUnverified() && isInDigest() && !unlisted && !leaving && !retired && !sharesNodeId;
+    }
+
+    public boolean isInDigest() {
+        return relayable && !scheduledForDeletion;
+    }
+
+    // Lifecycle
+
+    public MemberState state() {
+        return state;
+    }
+
+    public boolean isLive() {
+        return state == MemberState.LIVE;
+    }
+
+    public boolean wasEverLive() {
+        return everLive;
+    }
+
+    /** Returns since when the member has not been live. The value is meaningless while it is live. */
+    public long deadSinceNanos() {
+        return deadSinceNanos;
+    }
+
+    void markLive() {
+        state = MemberState.LIVE;
+        everLive = true;
+    }
+
+    /** Changes the state to dead or left. */
+    void markNotLive(MemberState next, long nowNanos) {
+        if (isLive()) {
+            deadSinceNanos = nowNanos;
+        }
+        state = next;
+    }
+
+    /**
+     * Returns whether a live successor with the same node id keeps the member dead. Its digest entry stays, because peers that
+     * still list it would otherwise send its full state in every handshake.
+     */
+    public boolean isRetired() {
+        return retired;
+    }
+
+    void retire() {
+        retired = true;
+    }
+
+    void reinstate() {
+        retired = false;
+    }
+
+    /** Returns whether the member is hidden from readers, for example by an operator. Its digest entry stays. */
+    public boolean isUnlisted() {
+        return unlisted;
+    }
+
+    void unlist() {
+        unlisted = true;
+    }
+
+    void relist() {
+        unlisted = false;
+    }
+
+    /** Returns whether the member has announced a graceful leave that has not expired. */
+    public boolean isLeaving() {
+        return leaving;
+    }
+
+    /** Returns when this node learned of the leave. Call it only while {@link #isLeaving()}. */
+    public long leavingSinceNanos() {
+        return Objects.requireNonNull(leave).learnedNanos();
+    }
+
+    /** Records a graceful leave that was announced at a version. Returns false if it was already known. */
+    boolean startLeaving(long version, long nowNanos) {
+        if (leave != null && leave.version() == version) {
+            return false;
+        }
+        leave = new Leave(version, nowNanos);
+        leaving = true;
+        return true;
+    }
+
+    void cancelLeave() {
+        leaving = false;
+        state = MemberState.DEAD;
+    }
+
+    /** Returns whether the member's process is known to have ended, and nothing has disproved that since. */
+    public boolean isGone() {
+        return gone;
+    }
+
+    public long goneSinceNanos() {
+        return goneSinceNanos;
+    }
+
+    void markGone(long nowNanos) {
+        gone = true;
+        goneSinceNanos = nowNanos;
+    }
+
+    void markReturned() {
+        gone = false;
+    }
+
+    /** Returns whether the member has been dead for more than half of the grace period, and is no longer relayed. */
+    public boolean isScheduledForDeletion() {
+        return scheduledForDeletion;
+    }
+
+    void scheduleForDeletion() {
+        scheduledForDeletion = true;
+    }
+
+    void cancelDeletion() {
+        scheduledForDeletion = false;
+    }
+
+    // Admission
+
+    public Origin origin() {
+        return origin;
+    }
+
+    /** Returns whether only unverified senders have reported the member. */
+    public boolean isUnverified() {
+        return origin != Origin.VERIFIED;
+    }
+
+    void markSelfAnnounced() {
+        origin = Origin.SELF_ANNOUNCED;
+    }
+
+    void markVerified() {
+        origin = Origin.VERIFIED;
+        relayable = true;
+    }
+
+    /** Returns whether the member may appear in digests and deltas for any peer. */
+    boolean isRelayable() {
+        return relayable;
+    }
+
+    void allowRelaying() {
+        relayable = true;
+    }
+
+    /** Returns how often a direct heartbeat increased while the member was unverified. */
+    int directHeartbeats() {
+        return directHeartbeats;
+    }
+
+    void countDirectHeartbeat() {
+        directHeartbeats++;
+    }
+
+    /** Returns the position in {@link UnverifiedMemberLimiter}, or -1. */
+    int unverifiedPosition() {
+        return unverifiedPosition;
+    }
+
+    void moveToUnverifiedPosition(int newPosition) {
+        unverifiedPosition = newPosition;
+    }
+
+    // Index
+
+    /** Returns the position in {@link MemberIndex#inOrder()} when that list was last built. */
+    int position() {
+        return position;
+    }
+
+    /** Returns whether another identity, possibly the local one, had the same node id when the order was last built. */
+    public boolean sharesNodeId() {
+        return sharesNodeId;
+    }
+
+    void reindex(int newPosition, boolean nodeIdIsShared) {
+        position = newPosition;
+        sharesNodeId = nodeIdIsShared;
+    }
+
+    // Signed state
+
+    public boolean requiresSignature() {
+        return verifiedState != null;
+    }
+
+    /** Starts an empty verified state. From then on, readers see only what is applied to it. */
+    public void resetVerifiedState() {
+        verifiedState = new NodeState(identity());
+    }
+
+    /** Returns the public key that signed the verified state, or null if nothing is verified. */
+    public @Nullable String signer() {
+        return signer;
+    }
+
+    public void acceptSigner(String publicKey) {
+        signer = publicKey;
+    }
+
+    public void revokeSigner() {
+        signer = null;
+    }
+
+    /** Returns the reason for a lasting verification failure, or null if there is none. */
+    public @Nullable String verificationFailure() {
+        return verificationFailure;
+    }
+
+    public void reportVerificationFailure(@Nullable String reason) {
+        verificationFailure = reason;
+    }
+
+    /** Returns whether the member may retire its predecessors. Anyone can claim a greater generation, so it may have to sign. */
+    public boolean maySucceed() {
+        return verifiedState == null || signer != null;
+    }
+
+    // State limit
+
+    /** Returns whether the keys were evicted. The versions of {@link #node} then say nothing about what is stored. */
+    public boolean isEvicted() {
+        return placeholder != null;
+    }
+
+    void markEvicted() {
+        placeholder = new NodeState(identity());
+    }
+
+    void endEviction() {
+        placeholder = null;
+    }
+
+    /** Returns whether an incomplete copy may be scanned from the start again, and if so delays the next rescan. */
+    public boolean tryRescan(long round, int pauseRounds) {
+        if (round < nextRescanRound) {
+            return false;
+        }
+        nextRescanRound = round + pauseRounds;
+        return true;
+    }
+
+    // Announced features
+
+    /** Returns the optional features that the member announces. */
+    public MemberCapabilities capabilities() {
+        String text = node.value(ReservedKeys.CAN).orElse("");
+        if (!text.equals(capabilitiesText)) {
+            capabilitiesText = text;
+            capabilities = MemberCapabilities.of(text);
+        }
+        return capabilities;
+    }
+
+    /** Returns the highest version that the member announces in {@link ReservedKeys#PROTOCOL}, or null while none is known. */
+    public @Nullable ProtocolVersion announcedVersion() {
+        return announcedVersion;
+    }
+
+    public void recordAnnouncedVersion(@Nullable ProtocolVersion version) {
+        announcedVersion = version;
+    }
+
+    /** Returns the probe state. It is created on demand, because members that announce their versions need none. */
+    public V1Probe v1Probe() {
+        if (v1Probe == null) {
+            v1Probe = new V1Probe();
+        }
+        return v1Probe;
+    }
+
+    /** Returns whether the member has recently sent a V1 message. */
+    public boolean spokeV1(long round) {
+        return v1Probe != null && v1Probe.confirmedUntilRound > round;
+    }
+
+    // Actions that are taken once, or in turn
+
+    /** Returns whether this node has contacted the member while joining the cluster. */
+    public boolean wasContactedOnJoin() {
+        return contactedOnJoin;
+    }
+
+    public void markContactedOnJoin() {
+        contactedOnJoin = true;
+    }
+
+    /** Returns whether a notice has reported that one of the member's entries is too long for this node's datagrams. */
+    public boolean wasWarnedOfLongEntry() {
+        return warnedOfLongEntry;
+    }
+
+    public void markWarnedOfLongEntry() {
+        warnedOfLongEntry = true;
+    }
+
+    /** Returns the liveness sweep in which the member was last probed as a suspect, or 0 if it never was. */
+    public long probedInSweep() {
+        return probedInSweep;
+    }
+
+    public void markProbed(long sweep) {
+        probedInSweep = sweep;
+    }
+}

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.json;
+
+import io.gossip.core.engine.EngineStats;
+import io.gossip.core.engine.MemberVitals;
+import io.gossip.eventbus.NodeStatus;
+import io.gossip.eventbus.Readiness;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Writes a node's status as JSON. */
+public final class NodeStatusJsonWriter {
+    private NodeStatusJsonWriter() {}
+
+    public static JsonObject write(NodeStatus status) {
+        EngineStats stats = status.stats();
+
+        return header(status)
+                .put("protocol_version", JsonFieldCodec.enumName(status.protocolVersion()))
+                .put(
+                        "transport",
+                        health(status.transport().state(), status.transport().lastError()))
+                .put("store", health(status.store().state(), status.store().lastError()))
+                .put("members", write(stats.members()))
+                .put("readiness", write(status.readiness()))
+                .put("rounds", stats.rounds())
+                .put("answered", stats.answered())
+                .put("superseded", stats.superseded())
+                .put("vitals", vitals(status));
+    }
+
+    /** Writes the fields that identify the node and the sequence number. */
+    public static JsonObject header(NodeStatus status) {
+        return new JsonObject()
+                .put("sequence", JsonFieldCodec.unsigned(status.sequence()))
+                .put("cluster_id", status.clusterId())
+                .put("self", JsonFieldCodec.identity(status.self()));
+    }
+
+    public static JsonArray vitals(NodeStatus status) {
+        return new JsonArray(
+                status.vitals().stream().map(NodeStatusJsonWriter::write).toList());
+    }
+
+    public static JsonObject health(Enum<?> state, Optional<String> lastError) {
+        return new JsonObject().put("state", JsonFieldCodec.enumName(state)).put("last_error", lastError.orElse(null));
+    }
+
+    private static JsonObject write(EngineStats.Members members) {
+        return new JsonObject()
+                .put("live", members.live())
+                .put("dead", members.dead())
+                .put("left", members.left());
+    }
+
+    public static JsonObject write(Readiness readiness) {
+        return new JsonObject().put("ready", readiness.ready()).put("reason", readiness.reason());
+    }
+
+    private static JsonObject write(MemberVitals member) {
+        JsonObject json = new JsonObject()
+                .put("id", JsonFieldCodec.identity(member.identity()))
+                .put("state", JsonFieldCodec.enumName(member.state()))
+                .put("phi", finite(member.phi()))
+                .put("silence_ms", millis(member.silenceNanos()))
+                .put("detection_timeout_ms", millis(member.detectionTimeoutNanos()))
+                .put("removed_in_ms", millis(member.removedInNanos()))
+                .put("heartbeat", JsonFieldCodec.unsigned(member.heartbeat()));
+        member.notBelieved().ifPresent(why -> json.put("not_believed", why));
+        return json;
+    }
+
+    // JSON cannot represent infinity.
+    private static @Nullable Double finite(OptionalDouble value) {
+        return value.isPresent() && Double.isFinite(value.getAsDouble()) ? value.getAsDouble() : null;
+    }
+
+    private static @Nullable Long millis(OptionalLong nanos) {
+        return nanos.isPresent() ? TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong()) : null;
+    }
+}

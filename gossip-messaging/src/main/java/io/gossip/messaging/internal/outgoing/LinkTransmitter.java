@@ -1,0 +1,160 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.messaging.internal.outgoing;
+
+import io.gossip.messaging.frame.PeerId;
+import io.gossip.messaging.internal.connection.FrameConnection;
+import io.gossip.messaging.internal.connection.ReconnectingLink;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Transmits messages on one link to the peers that are routed through it. The messages and the transmission progress
+ * are stored in the queues of those peers.
+ *
+ * <p>Confined to one event loop.
+ */
+public final class LinkTransmitter {
+    private final ReconnectingLink link;
+    private final MessageSource source;
+    private final Set<PeerId> busy = new LinkedHashSet<>(); // the peers that may have messages to transmit
+    private final List<PeerSendQueue> candidates = new ArrayList<>(); // reused by next() to avoid allocation
+    private Set<PeerId> peers = Set.of();
+
+    /** Supplies the messages to transmit. */
+    public interface MessageSource {
+        /** Returns the queue of a peer, or null if it has none. */
+        @Nullable
+        PeerSendQueue queue(PeerId peer);
+
+        /** Returns whether one frame with this predecessor is valid for all receivers of a broadcast. */
+        boolean canShareFrame(InFlightMessage message, long previous);
+
+        /** Returns the encoded broadcast frame without a target. */
+        Buffer broadcastFrame(InFlightMessage message, long previous);
+    }
+
+    /** Creates a path without peers. */
+    public LinkTransmitter(ReconnectingLink link, MessageSource source) {
+        this.link = link;
+        this.source = source;
+    }
+
+    public ReconnectingLink link() {
+        return link;
+    }
+
+    /** Sets the peers that are routed through this path, and retransmits all unacknowledged messages to new ones. */
+    public void setPeers(Set<PeerId> newPeers) {
+        Set<PeerId> added = new LinkedHashSet<>(newPeers);
+        added.removeAll(peers);
+        peers = Set.copyOf(newPeers);
+        busy.retainAll(peers);
+        added.forEach(this::rewind);
+        drain();
+    }
+
+    /** Notes that a peer has messages to transmit at the next {@link #transmit}. */
+    public void add(PeerId peer) {
+        busy.add(peer);
+    }
+
+    /** Transmits the pending messages, and connects if necessary. */
+    public void transmit() {
+        if (!busy.isEmpty()) {
+            link.enable();
+            drain();
+        }
+    }
+
+    /** Retransmits the unacknowledged messages of all peers on this path. */
+    public void retransmitAll() {
+        peers.forEach(this::rewind);
+        drain();
+    }
+
+    /** Retransmits the unacknowledged messages of one peer. */
+    public void retransmitAll(PeerId peer) {
+        rewind(peer);
+        drain();
+    }
+
+    private void rewind(PeerId peer) {
+        PeerSendQueue queue = source.queue(peer);
+        if (queue != null) {
+            queue.rewind();
+            if (queue.size() > 0) {
+                busy.add(peer);
+                link.enable();
+            }
+        }
+    }
+
+    /** Transmits messages, oldest first, until the write queue of the connection is full. */
+    public void drain() {
+        FrameConnection open = link.open();
+        while (open != null && !open.isWriteQueueFull() && !busy.isEmpty()) {
+            List<PeerSendQueue> next = next();
+            if (!next.isEmpty()) {
+                send(next, open);
+            }
+        }
+    }
+
+    /** Returns the queues whose next message is the oldest, and removes idle peers from the busy set. */
+    private List<PeerSendQueue> next() {
+        List<PeerSendQueue> next = candidates;
+        next.clear();
+        long oldest = Long.MAX_VALUE;
+        for (Iterator<PeerId> some = busy.iterator(); some.hasNext(); ) {
+            PeerSendQueue queue = source.queue(some.next());
+            InFlightMessage message = queue == null ? null : queue.next();
+            if (queue == null || message == null) {
+                some.remove();
+            } else if (message.sequence() <= oldest) {
+                if (message.sequence() < oldest) {
+                    oldest = message.sequence();
+                    next.clear();
+                }
+                next.add(queue);
+            }
+        }
+        return next;
+    }
+
+    private void send(List<PeerSendQueue> to, FrameConnection open) {
+        InFlightMessage message = to.get(0).next();
+        if (message == null) {
+            return;
+        }
+        long previous = to.get(0).predecessorOf(message.sequence());
+        if (to.size() > 1 && source.canShareFrame(message, previous)) {
+            open.send(source.broadcastFrame(message, previous));
+        } else {
+            to.forEach(queue -> send(message, queue, open));
+        }
+        to.forEach(queue -> queue.sent(message.sequence()));
+    }
+
+    // A broadcast needs no target on a direct connection, so all direct receivers can share one encoded frame.
+    private void send(InFlightMessage message, PeerSendQueue queue, FrameConnection open) {
+        long previous = queue.predecessorOf(message.sequence());
+        if (message.isBroadcast() && open.peer().equals(queue.peer())) {
+            open.send(source.broadcastFrame(message, previous));
+        } else {
+            open.send(message.frame(queue.peer(), previous));
+        }
+    }
+
+    /** Returns whether any peer on this path has unacknowledged messages. */
+    public boolean hasUnacknowledged() {
+        return peers.stream().anyMatch(peer -> {
+            PeerSendQueue queue = source.queue(peer);
+            return queue != null && queue.size() > 0;
+        });
+    }
+}

@@ -1,0 +1,366 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.simulator.run;
+
+import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.engine.Effect;
+import io.gossip.core.engine.GossipConfig;
+import io.gossip.core.engine.Gossiper;
+import io.gossip.core.engine.Input;
+import io.gossip.core.engine.RefusedWriteException;
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.engine.Step;
+import io.gossip.core.event.ClusterSnapshot;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.state.NodeSnapshot;
+import io.gossip.core.wire.ProtocolVersion;
+import io.gossip.simulator.law.LawBook;
+import io.gossip.simulator.run.ScheduledEventEncoding.Kind;
+import io.gossip.simulator.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Drives the engines of a simulated cluster. It owns the members, the network, the event queue and the virtual time.
+ */
+final class SimulatedClusterDriver {
+    private static final Input ROUND_DUE = new Input.RoundDue();
+    private static final Input WOKEN = new Input.Woken();
+
+    final Scenario scenario;
+    final SimulatedMember[] members;
+    final SimulatedNetwork network;
+    final ScheduledEventQueue queue = new ScheduledEventQueue();
+    final LawBook invariants;
+    final RunStatistics statistics;
+    final RandomGenerator random;
+    final SentDatagramRingBuffer recent = new SentDatagramRingBuffer();
+    long nowNanos;
+
+    private long lastArrivalNanos;
+    private final SimulatedMemberFactory factory;
+    private final Map<GossipAddress, SimulatedMember> byAddress = new HashMap<>();
+
+    SimulatedClusterDriver(Scenario scenario) {
+        this.scenario = scenario;
+        this.factory = new SimulatedMemberFactory(scenario);
+        this.random = random(1, 0);
+        this.members = factory.members(random(2, 0));
+        this.network = new SimulatedNetwork(members, scenario.network(), random(3, 0));
+        int watchEvery = Math.max(1, (scenario.members() + 63) / 64);
+        this.invariants = new LawBook(
+                scenario.members(),
+                watchEvery,
+                scenario.engine().datagramBytes(),
+                scenario.engine().maxMembers(),
+                scenario.excused(),
+                scenario.excusedWhereAffected());
+        this.statistics = new RunStatistics(scenario);
+        for (SimulatedMember member : members) {
+            byAddress.put(member.address, member);
+        }
+    }
+
+    /**
+     * Creates a separate random generator for each purpose, so that a change in one place does not affect the others.
+     */
+    RandomGenerator random(int purpose, int detail) {
+        long mixed = scenario.randomSeed() * 0x9e3779b97f4a7c15L + purpose * 0xbf58476d1ce4e5b9L + detail;
+        return new SplittableRandom(new SplittableRandom(mixed).nextLong());
+    }
+
+    void plan(long atNanos, Kind kind, SimulatedMember member, int detail) {
+        queue.add(atNanos, ScheduledEventEncoding.of(kind, member.number, detail), null);
+    }
+
+    void planDelivery(long atNanos, SimulatedMember receiver, SimulatedDatagram datagram) {
+        lastArrivalNanos = Math.max(lastArrivalNanos, atNanos);
+        queue.add(atNanos, ScheduledEventEncoding.of(Kind.DELIVER, receiver.number, 0), datagram);
+    }
+
+    void planTask(long atNanos, Runnable task) {
+        queue.add(atNanos, ScheduledEventEncoding.of(Kind.TASK, 0, 0), task);
+    }
+
+    // Member life cycle
+
+    void start(SimulatedMember member, boolean sameGeneration) {
+        stop(member);
+        NodeIdentity before = member.identity;
+        long generation = before != null && sameGeneration ? before.generation() : member.clock.wallMillis(nowNanos);
+        NodeIdentity identity = before != null && before.generation() == generation
+                ? before
+                : new NodeIdentity(member.nodeId, generation, member.address);
+        member.identity = identity;
+        member.run++;
+        long localNanos = member.clock.localNanos(nowNanos);
+        RandomGenerator own = random(16 + member.run, member.number);
+        GossipConfig config = factory.config(member.number, identity);
+        member.engine = new Gossiper(config, factory.initialKeys(), own, localNanos);
+        ClusterSnapshot snapshot =
+                member.engine().withState(ClusterAccess::snapshot, localNanos).value();
+        if (snapshot == null) {
+            throw new IllegalStateException("no snapshot of " + identity);
+        }
+        invariants.started(member.number, snapshot.members().get(0).node(), snapshot);
+        statistics.started(member, nowNanos);
+        if (factory.hasExtensions(member.number)) {
+            with(member, access -> access.setReserved(ReservedKeys.CAN, Optional.of(config.abilities())));
+            if (factory.speaksV2()) {
+                with(member, access -> access.setReserved(ReservedKeys.PROTOCOL, Optional.of(ProtocolVersion.codes())));
+            }
+        }
+        handle(member, new Input.SeedNodesResolved(factory.seedNodes()));
+        round(member, member.run);
+    }
+
+    void stop(SimulatedMember member) {
+        if (member.engine != null) {
+            long lifeLineNanos = scenario.engine().lifeLine().toNanos();
+            if (lifeLineNanos > 0 && factory.hasExtensions(member.number)) {
+                NodeIdentity ended = member.identity(); // a restart replaces it before the task runs
+                planTask(nowNanos + lifeLineNanos, () -> processGone(member, ended));
+            }
+            member.engine = null;
+
+            member.paused = false;
+            member.leaving = false;
+            member.draining = false;
+            member.pushMissed = false;
+            member.inbox.clear();
+            invariants.stopped(member.identity());
+            statistics.stopped(member, nowNanos);
+        }
+    }
+
+    /**
+     * Simulates the life line: each member that considers the process live and can reach its host learns that it has
+     * ended.
+     */
+    private void processGone(SimulatedMember gone, NodeIdentity identity) {
+        if (gone.isRunning() && gone.identity().equals(identity)) {
+            return;
+        }
+        for (SimulatedMember other : members) {
+            boolean isConnected = other.isRunning()
+                    && !other.paused
+                    && factory.hasExtensions(other.number)
+                    && network.connects(other.number, gone.number);
+            if (isConnected
+                    && Boolean.TRUE.equals(
+                            with(other, access -> access.liveNodes().contains(identity)))) {
+                invariants.processGone(other.number, identity, other.clock.localNanos(nowNanos));
+                handle(other, new Input.ProcessGone(identity));
+            }
+        }
+    }
+
+    void round(SimulatedMember member, int run) {
+        if (!member.isRunning() || member.run != run || member.leaving) {
+            return;
+        }
+        if (member.paused) {
+            member.roundMissed = true;
+            return;
+        }
+        handle(member, ROUND_DUE);
+        if (member.isRunning()) {
+            plan(nowNanos + member.clock.trueDelay(member.engine().nextRoundNanos()), Kind.ROUND, member, run);
+        }
+    }
+
+    void push(SimulatedMember member, int run) {
+        if (member.isRunning() && member.run == run) {
+            if (member.paused) {
+                member.pushMissed = true;
+            } else {
+                handle(member, WOKEN);
+            }
+        }
+    }
+
+    void leave(SimulatedMember member) {
+        if (member.isStaying() && !member.paused) {
+            statistics.leaving(member);
+            handle(member, new Input.LeaveRequested());
+            member.leaving = true;
+            plan(nowNanos + 2_000_000_000L, Kind.STOP, member, member.run);
+        }
+    }
+
+    /**
+     * Resumes a paused member. It handles the timers that fired during the pause first, and then the queued datagrams.
+     */
+    void resume(SimulatedMember member) {
+        if (!member.paused) {
+            return;
+        }
+        member.paused = false;
+        statistics.resumed(member, nowNanos);
+        if (member.roundMissed) {
+            member.roundMissed = false;
+            round(member, member.run);
+        }
+        if (member.pushMissed) {
+            member.pushMissed = false;
+            push(member, member.run);
+        }
+        if (member.datagramsPerSecond > 0) {
+            drainLater(member);
+            return;
+        }
+        while (member.isRunning() && !member.inbox.isEmpty()) {
+            SimulatedDatagram next = member.inbox.remove();
+            receive(member, next);
+        }
+    }
+
+    // Datagrams
+
+    void deliver(SimulatedMember member, SimulatedDatagram datagram) {
+        if (!member.isRunning() || !factory.reads(member.number, datagram.bytes())) {
+            return;
+        }
+        if (member.paused || member.datagramsPerSecond > 0) {
+            if (member.inbox.size() < member.queueLimit) {
+                member.inbox.add(datagram);
+            } else {
+                statistics.overflowed++;
+            }
+            drainLater(member);
+            return;
+        }
+        receive(member, datagram);
+    }
+
+    private void receive(SimulatedMember member, SimulatedDatagram datagram) {
+        invariants.heard(member.number, datagram.source());
+        invariants.receiving(member.number, member.identity(), datagram.source(), datagram.sender());
+        handle(member, new Input.Received(datagram.bytes(), datagram.source()));
+    }
+
+    private void drainLater(SimulatedMember member) {
+        if (!member.paused && !member.draining && !member.inbox.isEmpty()) {
+            member.draining = true;
+            plan(nowNanos + (long) (1e9 / member.datagramsPerSecond), Kind.DRAIN, member, member.run);
+        }
+    }
+
+    void drain(SimulatedMember member, int run) {
+        if (member.run != run || !member.isRunning()) {
+            return;
+        }
+        member.draining = false;
+        SimulatedDatagram next = member.paused ? null : member.inbox.poll();
+        if (next != null) {
+            receive(member, next);
+        }
+        if (member.datagramsPerSecond > 0) {
+            drainLater(member);
+        }
+    }
+
+    /** Passes a datagram to the network. */
+    void send(SimulatedMember from, GossipAddress target, byte[] datagram) {
+        SimulatedMember to = byAddress.get(target);
+        int copies = to == null ? 0 : network.copies(from.number, to.number, datagram.length);
+        statistics.sent(nowNanos, from.number, target, datagram, copies);
+        if (to != null && to.number != 0) {
+            for (int i = 0; i < copies; i++) {
+                planDelivery(
+                        nowNanos + network.delayNanos(),
+                        to,
+                        new SimulatedDatagram(datagram, from.address, from.identity()));
+            }
+        }
+    }
+
+    // Engine steps
+
+    void handle(SimulatedMember member, Input input) {
+
+        List<Effect> effects;
+        try {
+            effects = member.engine().handle(input, member.clock.localNanos(nowNanos));
+        } catch (RuntimeException | AssertionError e) {
+            threw(member, input.getClass().getSimpleName(), e);
+            return;
+        }
+
+        perform(member, effects);
+    }
+
+    <T> @Nullable T with(SimulatedMember member, Function<? super ClusterAccess, ? extends T> function) {
+        Step<T> step = member.engine().withState(function, member.clock.localNanos(nowNanos));
+        perform(member, step.effects());
+        boolean isFull = step.failure() instanceof RefusedWriteException refused
+                && refused.reason() == RefusedWriteException.Reason.STATE_FULL;
+        if (isFull) {
+            invariants.rejectedWrite(
+                    member.engine().config(), Objects.requireNonNull(with(member, ClusterAccess::snapshot)));
+        } else if (step.failure() != null) {
+            threw(member, "access", step.failure());
+        }
+        return step.value();
+    }
+
+    void reviewWaivers() {
+        // Nobody knows when a paused or slow member will have emptied its queue.
+        boolean isAnyQueued = Stream.of(members).anyMatch(member -> !member.inbox.isEmpty());
+        invariants.reviewWaivers(this::copiesOf, isAnyQueued ? Long.MAX_VALUE : lastArrivalNanos);
+    }
+
+    private List<NodeSnapshot> copiesOf(NodeIdentity owner) {
+        List<NodeSnapshot> copies = new ArrayList<>();
+        for (SimulatedMember member : members) {
+            if (member.isRunning()) {
+                Objects.requireNonNull(this.<Optional<NodeSnapshot>>with(member, access -> access.node(owner)))
+                        .ifPresent(copies::add);
+            }
+        }
+        return copies;
+    }
+
+    private void threw(SimulatedMember member, String what, Throwable failure) {
+        StackTraceElement[] trace = failure.getStackTrace();
+        invariants.broken(
+                LawBook.TOTAL,
+                member.identity() + " threw " + failure + " at " + what + (trace.length == 0 ? "" : " in " + trace[0]));
+        stop(member);
+    }
+
+    private void perform(SimulatedMember member, List<Effect> effects) {
+        NodeIdentity self = member.identity();
+        for (int i = 0; i < effects.size(); i++) {
+            Effect effect = effects.get(i);
+            if (effect instanceof Effect.Send send) {
+                invariants.sent(self, send);
+                recent.add(member.number, send.datagram());
+                send(member, send.target(), send.datagram());
+            } else if (effect instanceof Effect.WakeLater later) {
+                plan(nowNanos + member.clock.trueDelay(later.delayNanos()), Kind.PUSH, member, member.run);
+            } else if (effect instanceof Effect.KnowledgeSettled settled) {
+                invariants.settled(settled);
+            } else if (effect instanceof Effect.Changed changed) {
+                invariants.changed(member.number, self, changed.event());
+                statistics.changed(member, changed.event(), nowNanos, this);
+            }
+        }
+        invariants.stepped(member.number, member.engine().config(), member.clock.localNanos(nowNanos), effects);
+    }
+
+    /** {@return the member with this address, or null if there is none} */
+    @Nullable
+    SimulatedMember at(GossipAddress address) {
+        return byAddress.get(address);
+    }
+}

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.simulator.run;
+
+import io.gossip.core.detection.DetectorRule;
+import io.gossip.core.engine.GossipConfig;
+import io.gossip.core.engine.ProtocolChoice;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.state.SharedInstances;
+import io.gossip.core.wire.ProtocolVersion;
+import io.gossip.simulator.scenario.Scenario;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/** Creates the members of a scenario, with their node ids, addresses and configurations. */
+final class SimulatedMemberFactory {
+    private static final int PORT = 7_946;
+
+    private final Scenario scenario;
+    private final Map<String, String> initialKeys = new LinkedHashMap<>();
+    private final SharedInstances shared;
+    private final BitSet older;
+    private final BitSet rustLike;
+
+    SimulatedMemberFactory(Scenario scenario) {
+        this.scenario = scenario;
+        // Four times the required capacity makes evictions by hash collision rare.
+        this.shared = new SharedInstances(Math.min(1 << 18, 4 * scenario.members() * (1 + scenario.initialKeys())));
+        this.older = SimulatedNetwork.bits(scenario.engine().older());
+        this.rustLike = SimulatedNetwork.bits(scenario.engine().rustLike());
+        String value = "x".repeat(scenario.initialValueBytes());
+        for (int i = 1; i <= scenario.initialKeys(); i++) {
+            initialKeys.put("key" + i, value);
+        }
+    }
+
+    /** {@return the members, indexed by number} Index 0 provides the attacker's address. */
+    SimulatedMember[] members(RandomGenerator random) {
+        SimulatedMember[] members = new SimulatedMember[scenario.members() + 1];
+        for (int number = 0; number < members.length; number++) {
+            // A monotonic clock has an arbitrary origin.
+            SimulatedMemberClock clock = new SimulatedMemberClock(1 + (random.nextLong() >>> 20));
+            members[number] = new SimulatedMember(number, nodeId(number), address(number), clock);
+        }
+        return members;
+    }
+
+    private String nodeId(int number) {
+        String name = "n" + number;
+        int missing = scenario.nodeIdBytes() - name.length();
+        return missing > 0 ? name + "-".repeat(missing) : name;
+    }
+
+    static GossipAddress address(int number) {
+        byte[] ip = {10, (byte) (number >> 16), (byte) (number >> 8), (byte) number};
+        return GossipAddress.of(ip, PORT);
+    }
+
+    Map<String, String> initialKeys() {
+        return initialKeys;
+    }
+
+    Set<GossipAddress> seedNodes() {
+        Set<GossipAddress> addresses = new LinkedHashSet<>();
+        for (int number : scenario.seedNodes().numbers()) {
+            addresses.add(address(number));
+        }
+        return addresses;
+    }
+
+    GossipConfig config(int number, NodeIdentity identity) {
+        GossipConfig.Builder config = scenario.engine().config(identity).sharedInstances(shared);
+        if (!hasExtensions(number)) {
+            config.pushPause(Duration.ZERO).quickStart(false).adaptive(false);
+        }
+        if (speaksV2()) {
+            // Each kind of member uses a different protocol version, so that all three versions meet.
+            config.protocolVersion(
+                    hasExtensions(number)
+                            ? ProtocolChoice.AUTO
+                            : older.get(number) ? ProtocolChoice.V1 : ProtocolChoice.V0);
+        }
+        if (rustLike.get(number)) {
+            config.detector(config.build().detector().with(DetectorRule.REFERENCE));
+        }
+        return config.build();
+    }
+
+    boolean speaksV2() {
+        return scenario.engine().protocol() == ProtocolVersion.V2;
+    }
+
+    /** {@return whether a member would read beyond the header of the datagram} */
+    boolean reads(int number, byte[] datagram) {
+        return hasExtensions(number) || datagram.length < 3 || datagram[2] != ProtocolVersion.V2.code();
+    }
+
+    /** {@return whether a member has eager push, quick start and the life line} */
+    boolean hasExtensions(int number) {
+        return !older.get(number) && !rustLike.get(number);
+    }
+}

@@ -1,0 +1,273 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport;
+
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.transport.AddressSelectionRules.Choice;
+import io.gossip.transport.AddressSelectionRules.Seed;
+import io.gossip.transport.internal.address.AddressSelectionContext;
+import io.gossip.transport.internal.address.HostRoutingTable;
+import io.gossip.transport.internal.dns.HostResolver;
+import io.gossip.transport.internal.seeds.SeedDnsResolver;
+import io.gossip.transport.internal.seeds.SeedSourcePoller;
+import io.gossip.transport.internal.vertx.NodeEventLoopContext;
+import io.gossip.transport.option.OptionException;
+import io.vertx.core.Future;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens the socket of a starting node and finds its advertised address. It looks up the input of
+ * {@link AddressSelectionRules}, but only if the options leave something to choose or to check. Confined to the node's
+ * context.
+ */
+final class BindAndAdvertiseAddressSelector {
+    private static final GossipAddress DEFAULT = GossipAddress.parse(GossipNodeOptions.DEFAULT_LISTEN_ADDRESS);
+    private static final List<GossipAddress> LOCAL_RANGE = IntStream.range(0, 10)
+            .mapToObj(offset -> GossipAddress.of(DEFAULT.ip(), DEFAULT.port() + offset))
+            .toList();
+
+    /** A slow name server must not block the start. */
+    private static final long CHOICE_TIMEOUT_MILLIS = 5_000;
+
+    /** Shorter, because the start does not need the result of a check. */
+    private static final long CHECK_TIMEOUT_MILLIS = 1_000;
+
+    /** The network as a node sees it. Tests replace it. */
+    record Network(HostResolver resolver, HostRoutingTable routes) {}
+
+    private final NodeEventLoopContext context;
+    private final GossipNodeOptions options;
+    private final AddressSelectionContext environment;
+    private final Network network;
+    private final @Nullable SeedSourcePoller seedPoller;
+    private @Nullable String reason;
+    private boolean isAutomatic;
+    private List<GossipAddress> localRange = List.of();
+    private List<String> warnings = List.of();
+
+    BindAndAdvertiseAddressSelector(
+            NodeEventLoopContext context,
+            GossipNodeOptions options,
+            AddressSelectionContext environment,
+            Network network,
+            @Nullable SeedSourcePoller seedPoller) {
+        this.context = context;
+        this.options = options;
+        this.environment = environment;
+        this.network = network;
+        this.seedPoller = seedPoller;
+    }
+
+    /** Rejects options that cannot work on any network. */
+    static void check(GossipNodeOptions options) {
+        HostPort advertise = advertised(options);
+        OptionException.unless(
+                advertise == null
+                        || advertise.literal().filter(GossipAddress::isWildcard).isEmpty(),
+                "advertiseAddress",
+                "must not be a wildcard, was '" + advertise + "'");
+    }
+
+    private static @Nullable HostPort advertised(GossipNodeOptions options) {
+        String text = options.advertiseAddressAsSet();
+        return text == null ? null : HostPort.parse("advertiseAddress", text);
+    }
+
+    /** {@return how the address was chosen; null if there is nothing to explain} */
+    @Nullable
+    String reason() {
+        return reason;
+    }
+
+    /** {@return whether the node has an address that its options do not name} */
+    boolean isAutomatic() {
+        return isAutomatic;
+    }
+
+    /** {@return the addresses of local discovery; empty if the node does not use it} */
+    List<GossipAddress> localRange() {
+        return localRange;
+    }
+
+    /** {@return problems that were found while the address was chosen} */
+    List<String> warnings() {
+        return warnings;
+    }
+
+    /**
+     * Opens the socket. The routes of the machine apply only to a transport that {@linkplain Transport#hasTcp uses its
+     * network}.
+     */
+    Future<GossipSocket> open(Transport transport) {
+        if (options.values.isSet(NodeOptionTable.LISTEN_ADDRESS) || !transport.hasTcp()) {
+            return resolve(
+                            "listenAddress",
+                            HostPort.parse("listenAddress", options.getListenAddress()),
+                            network.resolver())
+                    .compose(address -> transport.hasTcp() ? checked(address) : Future.succeededFuture(address))
+                    .compose(address -> transport.open(context.vertx(), address));
+        }
+        isAutomatic = true;
+        return choose().compose(choice -> {
+            reason = choice.reason();
+            return bind(transport, choice.addresses(), 0);
+        });
+    }
+
+    private Future<Choice> choose() {
+        if (options.getSeedNodes().isEmpty() && seedPoller == null) {
+            return Future.succeededFuture(loopback(false));
+        }
+        HostPort advertise = advertised(options);
+        Future<Optional<Seed>> own = advertise == null
+                ? Future.succeededFuture(Optional.empty())
+                : lookUp(advertise, CHOICE_TIMEOUT_MILLIS).map(Optional::of);
+        return rules().compose(rules -> {
+            warnings = rules.warnings();
+            return own.compose(known -> context.callBlocking(() -> rules.listen(known.orElse(null))))
+                    .map(choice -> choice.orElseGet(() -> loopback(rules.needsIpv6())));
+        });
+    }
+
+    private boolean mayUseLocalRange() {
+        return environment.isClusterManager() && options.isLocalDiscovery() && options.advertiseAddressAsSet() == null;
+    }
+
+    /** A member that takes a port of the range also probes it, because its seeds may name none of those ports. */
+    private Choice loopback(boolean isIpv6) {
+        List<GossipAddress> ports = (mayUseLocalRange() ? LOCAL_RANGE : List.of(DEFAULT))
+                .stream()
+                        .map(address -> isIpv6 ? GossipAddress.parse("[::1]:" + address.port()) : address)
+                        .toList();
+        localRange = mayUseLocalRange() ? ports : List.of();
+        return new Choice(ports, "reachable from this machine only");
+    }
+
+    private Future<GossipSocket> bind(Transport transport, List<GossipAddress> candidates, int index) {
+        return transport.open(context.vertx(), candidates.get(index)).recover(failure -> {
+            if (!(failure instanceof BindException) || candidates.size() == 1) {
+                return Future.failedFuture(failure);
+            }
+            if (index + 1 < candidates.size()) {
+                return bind(transport, candidates, index + 1);
+            }
+            BindException all =
+                    new BindException("Cannot listen on any of the " + candidates.size() + " UDP addresses from "
+                            + candidates.get(0) + " to " + candidates.get(index)
+                            + "; stop a member, or set listenAddress (GOSSIP_GOSSIP_ADDR) and a seed");
+            all.initCause(failure);
+            return Future.failedFuture(all);
+        });
+    }
+
+    private Future<GossipAddress> checked(GossipAddress listen) {
+        List<HostPort> seeds = configuredSeeds();
+        if (seeds.isEmpty() || seedPoller != null) {
+            return Future.succeededFuture(listen);
+        }
+        boolean needsNames = AddressSelectionRules.ip(listen).isLoopbackAddress();
+        if (!needsNames && seeds.stream().anyMatch(seed -> seed.literal().isEmpty())) {
+            return Future.succeededFuture(listen);
+        }
+        return lookUp(seeds, CHECK_TIMEOUT_MILLIS)
+                .compose(known -> context.callBlocking(() -> {
+                    new AddressSelectionRules(known, null, network.routes()).requireReachableFrom(listen);
+                    return listen;
+                }));
+    }
+
+    /**
+     * Finds the advertised address.
+     *
+     * @param bound the address of the socket, whose port replaces port 0
+     * @param resolver resolves a configured name
+     */
+    Future<GossipAddress> advertise(GossipAddress bound, HostResolver resolver) {
+        HostPort advertise = advertised(options);
+        if (advertise != null) {
+            return resolve("advertiseAddress", advertise, resolver)
+                    .map(address -> address.port() != 0 ? address : GossipAddress.of(address.ip(), bound.port()));
+        }
+        if (!bound.isWildcard()) {
+            return Future.succeededFuture(bound);
+        }
+        isAutomatic = true;
+        return rules().compose(rules -> context.callBlocking(() -> rules.advertise(bound)))
+                .map(choice -> {
+                    reason = choice.reason();
+                    return choice.addresses().get(0);
+                });
+    }
+
+    private Future<AddressSelectionRules> rules() {
+        Future<List<HostPort>> more = seedPoller == null ? Future.succeededFuture(List.of()) : seedPoller.refresh();
+        return more.map(found -> Stream.concat(configuredSeeds().stream(), found.stream())
+                        .toList())
+                .compose(all -> lookUp(all, CHOICE_TIMEOUT_MILLIS))
+                .map(seeds -> seeds.isEmpty() && seedPoller != null
+                        ? List.of(new Seed("the seed source", DEFAULT.port(), List.of()))
+                        : seeds)
+                .compose(seeds -> clusterHost()
+                        .map(host -> new AddressSelectionRules(seeds, host.orElse(null), network.routes())));
+    }
+
+    private Future<Optional<InetAddress>> clusterHost() {
+        String text = environment.clusterHost();
+        if (text == null) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        HostPort host = new HostPort(HostPort.canonicalHost(text).orElse(text), 0);
+        return resolve("-cluster-host", host, network.resolver())
+                .map(address -> Optional.of(AddressSelectionRules.ip(address)));
+    }
+
+    private List<HostPort> configuredSeeds() {
+        return options.getSeedNodes().stream()
+                .map(seed -> HostPort.parse("seedNodes", seed))
+                .toList();
+    }
+
+    private Future<List<Seed>> lookUp(List<HostPort> seeds, long timeoutMillis) {
+        List<Future<Seed>> lookups = new ArrayList<>();
+        seeds.forEach(seed -> lookups.add(lookUp(seed, timeoutMillis)));
+        return Future.all(lookups).map(all -> all.<Seed>list());
+    }
+
+    /** Never fails. {@link SeedDnsResolver} reports a name that does not resolve. */
+    private Future<Seed> lookUp(HostPort seed, long timeoutMillis) {
+        Optional<GossipAddress> literal = seed.literal();
+        if (literal.isPresent()) {
+            return Future.succeededFuture(new Seed(seed.toString(), seed.port(), List.of(literal.get())));
+        }
+        // A slow lookup of this name must not open the node to the network.
+        boolean isLocalhost = seed.host().toLowerCase(Locale.ROOT).equals("localhost");
+        return network.resolver()
+                .resolve(seed.host())
+                .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
+                .otherwise(isLocalhost ? List.of(DEFAULT.ip()) : List.of())
+                .map(ips -> new Seed(
+                        seed.toString(),
+                        seed.port(),
+                        ips.stream()
+                                .map(ip -> GossipAddress.of(ip, seed.port()))
+                                .toList()));
+    }
+
+    private static Future<GossipAddress> resolve(String setting, HostPort address, HostResolver resolver) {
+        return address.literal()
+                .map(Future::succeededFuture)
+                .orElseGet(() -> resolver.resolve(address.host())
+                        .map(ips -> GossipAddress.of(ips.get(0), address.port()))
+                        .recover(failure -> Future.failedFuture(new UnknownHostException(setting + " " + address
+                                + ": unknown host '" + address.host() + "'; set another " + setting))));
+    }
+}

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.address;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+
+/** The addresses and the routing table of a machine. Its methods may block. */
+public interface HostRoutingTable {
+    /** {@return the local address that datagrams to the target are sent from; empty if there is no route} */
+    Optional<InetAddress> sourceFor(InetAddress target);
+
+    /** {@return the local addresses of the default routes, IPv4 before IPv6} */
+    List<InetAddress> defaultSources();
+
+    /** {@return the addresses of all interfaces that are up} */
+    List<InetAddress> localAddresses();
+}

@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.address;
+
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.DatagramChannel;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The routes of this machine. Java cannot read the routing table, but connecting a UDP socket makes the kernel choose a
+ * source address, and sends nothing.
+ *
+ * <p><b>Threads:</b> immutable.
+ */
+public final class SystemRoutingTable implements HostRoutingTable {
+    private static final int DISCARD_PORT = 9;
+
+    @Override
+    public Optional<InetAddress> sourceFor(InetAddress target) {
+        StandardProtocolFamily family =
+                target instanceof Inet4Address ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6;
+        try (DatagramChannel channel = DatagramChannel.open(family)) {
+            channel.connect(new InetSocketAddress(target, DISCARD_PORT));
+            return Optional.of(((InetSocketAddress) channel.getLocalAddress()).getAddress())
+                    .filter(source -> !source.isAnyLocalAddress());
+        } catch (IOException | UnsupportedOperationException noRouteOrNoIpv6) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public List<InetAddress> defaultSources() {
+        // Addresses that are reserved for documentation (RFC 5737, RFC 3849) usually match only the default route.
+        return Stream.of("203.0.113.1", "2001:db8:ffff::1")
+                .map(NetUtil::createInetAddressFromIpAddressString)
+                .flatMap(target -> sourceFor(target).stream())
+                .toList();
+    }
+
+    @Override
+    public List<InetAddress> localAddresses() {
+        List<InetAddress> addresses = new ArrayList<>();
+        try {
+            for (NetworkInterface device : Collections.list(NetworkInterface.getNetworkInterfaces())) {
+                if (isUp(device)) {
+                    addresses.addAll(Collections.list(device.getInetAddresses()));
+                }
+            }
+        } catch (SocketException failure) {
+            throw new UncheckedIOException("Cannot list the network interfaces: " + failure.getMessage(), failure);
+        }
+        return addresses;
+    }
+
+    private static boolean isUp(NetworkInterface device) {
+        try {
+            return device.isUp();
+        } catch (SocketException removedMeanwhile) { // as happens all the time on a container host
+            return false;
+        }
+    }
+}

@@ -1,0 +1,292 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.liveness;
+
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.peer.GreetingFrame;
+import io.gossip.transport.internal.peer.PeerPortConnection;
+import io.gossip.transport.internal.timer.ExponentialBackoff;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.timer.TimerScheduler;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects crashed processes immediately. Each member keeps idle TCP connections to its two neighbours in identity
+ * order, and accepts theirs. The operating system closes these connections when a process ends, whatever the cause.
+ *
+ * <p>A closed connection is not a proof, but only triggers the {@link CrashVerifier}. A member that confirms a crash
+ * announces it in a reserved key. Every other member then runs its own check, and decides for itself. Confined to the
+ * node's context.
+ */
+public final class TcpConnectionCrashDetector {
+    private static final long FIRST_RETRY_MILLIS = 100;
+    private static final long MAX_RETRY_MILLIS = 30_000;
+
+    /**
+     * An incoming connection is closed at this interval unless its peer is a live member. That also removes connections
+     * whose peer vanished without closing them.
+     */
+    private static final long REVIEW_MILLIS = 10_000;
+
+    /** Far below the idle timeouts of firewalls, NAT and proxies, which start at some tens of seconds. */
+    private static final long KEEP_ALIVE_MILLIS = 5_000;
+
+    /** After this many unanswered keep-alives, a connection is replaced, because a firewall may have lost its state. */
+    private static final int MAX_UNANSWERED = 2;
+
+    /** The maximum random delay before checking a reported crash, because all members connect to the same port. */
+    private static final int MAX_JITTER_MILLIS = 20;
+
+    /** The actions that the monitor requests from its node. */
+    public interface Node {
+        /** Sends a SYN to an address. */
+        void sendSyn(GossipAddress member);
+
+        /** Reports that the process of a member has ended. */
+        void gone(NodeIdentity member);
+
+        /** Writes a reserved key. */
+        void write(String key, String value);
+    }
+
+    private final PeerPortConnection.Network network;
+    private final TimerScheduler timers;
+    private final LongSupplier nanoTime;
+    private final RandomGenerator random;
+    private final Node node;
+    private final LivenessNeighbourRing ring;
+    private final CrashVerifier verifier;
+    private final Deque<String> reportedCrashes = new ArrayDeque<>();
+    private final Set<Incoming> incoming = new HashSet<>();
+    private final Map<NodeIdentity, Outgoing> outgoing = new HashMap<>();
+    private boolean neighbourJustCrashed;
+    private boolean isStopped;
+
+    /** Creates a monitor. {@code network} is already listening, and is closed when the monitor stops. */
+    public TcpConnectionCrashDetector(
+            NodeIdentity self,
+            PeerPortConnection.Network network,
+            TimerScheduler timers,
+            LongSupplier nanoTime,
+            RandomGenerator random,
+            Node node) {
+        this.network = network;
+        this.timers = timers;
+        this.nanoTime = nanoTime;
+        this.random = random;
+        this.node = node;
+        this.ring = new LivenessNeighbourRing(self);
+        this.verifier =
+                new CrashVerifier(network, timers, nanoTime, ring, node::sendSyn, this::isConnected, this::gone);
+    }
+
+    /** Starts to accept connections, and announces the port. */
+    public void begin() {
+        node.write(ReservedKeys.LIFE_LINE, Integer.toString(network.acceptWith(this::accepted)));
+    }
+
+    /** Checks reported crashes, and updates the connections to the neighbours. */
+    public void changed(List<ClusterEvent> events) {
+        if (isStopped) {
+            return;
+        }
+        for (NodeIdentity reported : ring.changed(events)) {
+            timers.setTimer(1 + random.nextInt(MAX_JITTER_MILLIS), () -> verify(reported, false));
+        }
+        Set<NodeIdentity> neighbours = ring.neighbours();
+        outgoing.values().removeIf(link -> {
+            boolean isObsolete = !neighbours.contains(link.neighbour);
+            if (isObsolete) {
+                link.stop(true);
+            }
+            return isObsolete;
+        });
+        for (NodeIdentity neighbour : neighbours) {
+            outgoing.computeIfAbsent(neighbour, added -> new Outgoing(added, neighbourJustCrashed));
+        }
+    }
+
+    /** Records that a datagram has arrived from an address. */
+    public void datagramReceived(GossipAddress source) {
+        verifier.datagramReceived(source);
+    }
+
+    /** Closes all connections: with a release frame after a graceful leave, and otherwise as a crash would. */
+    public void stop(boolean hasLeft) {
+        isStopped = true;
+        network.close();
+        verifier.stop();
+        outgoing.values().forEach(link -> link.stop(hasLeft));
+        incoming.forEach(accepted -> accepted.stop(hasLeft));
+    }
+
+    private void verify(NodeIdentity member, boolean witnessed) {
+        if (!isStopped) {
+            verifier.begin(member, witnessed);
+        }
+    }
+
+    /** A connection without recent keep-alives proves nothing, because its end may have gone unnoticed. */
+    private boolean isConnected(NodeIdentity member) {
+        long sinceNanos = nanoTime.getAsLong() - TimeUnit.MILLISECONDS.toNanos(MAX_UNANSWERED * KEEP_ALIVE_MILLIS);
+        return incoming.stream()
+                .anyMatch(accepted ->
+                        Objects.equals(member, accepted.other) && accepted.lastKeepAliveNanos - sinceNanos > 0);
+    }
+
+    private void gone(NodeIdentity member, boolean witnessed) {
+        // Several members may have crashed together. If the next neighbour refuses too, a firewall is not the likely
+        // cause.
+        neighbourJustCrashed = outgoing.containsKey(member);
+        node.gone(member);
+        neighbourJustCrashed = false;
+        if (witnessed) {
+            reportedCrashes.addFirst(member.toString());
+            if (reportedCrashes.size() > LivenessNeighbourRing.MAX_REPORTED) {
+                reportedCrashes.removeLast();
+            }
+            node.write(ReservedKeys.GONE, String.join("\n", reportedCrashes));
+        }
+    }
+
+    /** Takes over an incoming connection. */
+    PeerPortConnection.Listener accepted(PeerPortConnection connection) {
+        Incoming accepted = new Incoming(connection);
+        incoming.add(accepted);
+        accepted.reviewLater();
+        return accepted;
+    }
+
+    /** The connection to a neighbour, which is reopened for as long as that member is a neighbour. */
+    private final class Outgoing implements PeerPortConnection.Listener {
+        final NodeIdentity neighbour;
+        private final ExponentialBackoff backoff = new ExponentialBackoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
+        private boolean suspectsOnRefusedConnect;
+        private int unanswered;
+        private @Nullable PeerPortConnection connection;
+        private TimerHandle timer = TimerHandle.NONE;
+
+        Outgoing(NodeIdentity neighbour, boolean suspectsOnRefusedConnect) {
+            this.neighbour = neighbour;
+            this.suspectsOnRefusedConnect = suspectsOnRefusedConnect;
+            connect();
+        }
+
+        private void connect() {
+            GossipAddress target = ring.livenessAddressOf(neighbour);
+            if (target != null) {
+                connection = network.connect(target, GreetingFrame.Purpose.LIVENESS, this);
+            }
+        }
+
+        @Override
+        public void identified(NodeIdentity other) {
+            suspectsOnRefusedConnect = false;
+            backoff.reset();
+            unanswered = 0;
+            keepAliveLater();
+            if (!other.equals(neighbour)) {
+                verify(neighbour, true);
+            }
+        }
+
+        private void keepAliveLater() {
+            timer.cancel();
+            timer = timers.setTimer(KEEP_ALIVE_MILLIS, this::keepAlive);
+        }
+
+        private void keepAlive() {
+            PeerPortConnection open = Objects.requireNonNull(connection, "the timer ends with the connection");
+            if (unanswered++ < MAX_UNANSWERED) {
+                open.keepAlive();
+                keepAliveLater();
+            } else {
+                open.release();
+                connection = null;
+                connect();
+            }
+        }
+
+        @Override
+        public void ended(PeerPortConnection.End how) {
+            connection = null;
+            timer.cancel();
+            timer = timers.setTimer(backoff.nextMillis(), this::connect);
+            boolean isSuspicious = how == PeerPortConnection.End.CLOSED
+                    || (how == PeerPortConnection.End.REFUSED && suspectsOnRefusedConnect);
+            suspectsOnRefusedConnect = false;
+            if (isSuspicious) {
+                verify(neighbour, true);
+            }
+        }
+
+        void stop(boolean hasLeft) {
+            timer.cancel();
+            end(connection, hasLeft);
+        }
+    }
+
+    private static void end(@Nullable PeerPortConnection connection, boolean hasLeft) {
+        if (connection != null && hasLeft) {
+            connection.release();
+        } else if (connection != null) {
+            connection.close();
+        }
+    }
+
+    /** The connection of another member to this node. */
+    private final class Incoming implements PeerPortConnection.Listener {
+        final PeerPortConnection connection;
+        private @Nullable NodeIdentity other;
+        private long lastKeepAliveNanos;
+        private TimerHandle timer = TimerHandle.NONE;
+
+        Incoming(PeerPortConnection connection) {
+            this.connection = connection;
+        }
+
+        void reviewLater() {
+            timer = timers.setTimer(REVIEW_MILLIS, () -> {
+                if (other != null && ring.isLive(other)) {
+                    reviewLater();
+                } else {
+                    incoming.remove(this);
+                    connection.close();
+                }
+            });
+        }
+
+        @Override
+        public void identified(NodeIdentity other) {
+            this.other = other;
+            lastKeepAliveNanos = nanoTime.getAsLong();
+        }
+
+        @Override
+        public void ended(PeerPortConnection.End how) {
+            timer.cancel();
+            incoming.remove(this);
+            if (how == PeerPortConnection.End.CLOSED && other != null) {
+                verify(other, true);
+            }
+        }
+
+        void stop(boolean hasLeft) {
+            timer.cancel();
+            end(connection, hasLeft);
+        }
+    }
+}

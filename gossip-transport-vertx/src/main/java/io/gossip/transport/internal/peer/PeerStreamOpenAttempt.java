@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.peer;
+
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
+import io.netty.channel.Channel;
+
+/** One attempt to open a {@link ReliablePeerStream}, which reports its result exactly once. Confined to the context of the node. */
+@SuppressWarnings("FutureReturnValueIgnored") // closing fails only if the channel is already closed
+final class PeerStreamOpenAttempt implements PeerPortConnection.Listener, NettyPeerConnection.Upgrade {
+    /** A proxy may accept the connection and then forward nothing. */
+    private static final long GREETING_TIMEOUT_MILLIS = 10_000;
+
+    private final NettyChannelContextBridge context;
+    private final NodeIdentity target;
+    private final PeerStreamConnector.Acceptor acceptor;
+    private TimerHandle timeout = TimerHandle.NONE;
+    private boolean isOver;
+
+    PeerStreamOpenAttempt(
+            NettyChannelContextBridge context, NodeIdentity target, PeerStreamConnector.Acceptor acceptor) {
+        this.context = context;
+        this.target = target;
+        this.acceptor = acceptor;
+    }
+
+    void begin(PeerPortConnection connection) {
+        timeout = context.setTimer(GREETING_TIMEOUT_MILLIS, () -> {
+            connection.close();
+            ended(PeerPortConnection.End.FAILED);
+        });
+    }
+
+    @Override
+    public void take(GreetingFrame.Purpose purpose, Channel channel, NodeIdentity peer) {
+        if (isOver || !peer.equals(target)) {
+            channel.close(); // a later process has the address; closing ends the attempt
+            return;
+        }
+        isOver = true;
+        timeout.cancel();
+        context.dispatch(new ReliablePeerStream(channel, context), stream -> acceptor.opened(peer, stream, true));
+    }
+
+    @Override
+    public void identified(NodeIdentity other) {
+        // The response has another purpose than the request, so the attempt runs into its timeout.
+    }
+
+    @Override
+    public void ended(PeerPortConnection.End how) {
+        if (!isOver) {
+            isOver = true;
+            timeout.cancel();
+            acceptor.connectFailed(target);
+        }
+    }
+}

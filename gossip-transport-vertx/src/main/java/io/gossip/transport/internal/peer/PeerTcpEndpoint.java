@@ -1,0 +1,254 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.peer;
+
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
+import io.gossip.transport.tls.ConnectionSecurity;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The TCP port of a node, and its connections to the peer ports of other members. They are Netty channels rather than
+ * Vert.x sockets, so that the application's metrics and limits do not apply to them. Confined to the node's event loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // closing or writing fails only if the channel is already closed
+public final class PeerTcpEndpoint implements PeerPortConnection.Network {
+    /**
+     * The maximum number of incoming connections, not counting channels and streams. Two are usual, but after a crash
+     * all members may probe the same port.
+     */
+    private static final int MAX_ACCEPTED = 256;
+
+    /** Shorter than the connect timeout of any operating system. */
+    private static final int CONNECT_MILLIS = 1_000;
+
+    private static final long GREETING_SECONDS = 10;
+
+    /**
+     * The listener for incoming liveness connections if this node has that feature disabled, and so has not invited
+     * any.
+     */
+    private static final PeerPortConnection.Listener IGNORE = new PeerPortConnection.Listener() {
+        @Override
+        public void identified(NodeIdentity other) {}
+
+        @Override
+        public void ended(PeerPortConnection.End how) {}
+    };
+
+    private final NettyChannelContextBridge context;
+    private final NodeIdentity self;
+    private final ConnectionSecurity security;
+    private @Nullable Channel serverChannel;
+    private @Nullable Function<PeerPortConnection, PeerPortConnection.Listener> acceptor;
+    private @Nullable BestEffortPeerChannel messages;
+    private PeerStreamConnector.@Nullable Acceptor streams;
+    /** The incoming connections that count towards the limit, oldest first. */
+    private final Set<Channel> accepted = new LinkedHashSet<>();
+
+    private PeerTcpEndpoint(NettyChannelContextBridge context, NodeIdentity self, ConnectionSecurity security) {
+        this.context = context;
+        this.self = self;
+        this.security = security;
+    }
+
+    /** Binds the port on the event loop of the current context. Port 0 binds any free port. */
+    public static Future<PeerTcpEndpoint> open(
+            Vertx vertx, NodeIdentity self, GossipAddress address, ConnectionSecurity security) {
+        NettyChannelContextBridge context = NettyChannelContextBridge.current(vertx);
+        PeerTcpEndpoint port = new PeerTcpEndpoint(context, self, security);
+        Promise<PeerTcpEndpoint> opened = context.promise();
+        new ServerBootstrap()
+                .group(context.eventLoop())
+                .channelFactory(context.tcpServerChannelFactory())
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .childOption(ChannelOption.SO_KEEPALIVE, true)
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        port.accept(channel);
+                    }
+                })
+                .bind(socketAddress(address))
+                .addListener((io.netty.channel.ChannelFuture bound) -> {
+                    if (bound.isSuccess()) {
+                        port.serverChannel = bound.channel();
+                        opened.complete(port);
+                    } else {
+                        opened.fail(bound.cause());
+                    }
+                });
+        return opened.future();
+    }
+
+    /** {@return the port that was actually bound, or 0 if it is closed} */
+    public int number() {
+        return serverChannel != null && serverChannel.localAddress() instanceof InetSocketAddress bound
+                ? bound.getPort()
+                : 0;
+    }
+
+    @Override
+    public int acceptWith(Function<PeerPortConnection, PeerPortConnection.Listener> function) {
+        acceptor = function;
+        return number();
+    }
+
+    /** Opens the message channel, and starts to accept connections for it. */
+    public BestEffortPeerChannel openChannel(BestEffortPeerChannel.Receiver receiver) {
+        if (acceptor == null) {
+            acceptor = liveness -> IGNORE;
+        }
+        BestEffortPeerChannel opened = new BestEffortPeerChannel(context, System::nanoTime, this, receiver, number());
+        messages = opened;
+        return opened;
+    }
+
+    /** Starts to accept streams. Their acceptor closes them before the node stops. */
+    public PeerStreamConnector openStreams(PeerStreamConnector.Acceptor streamAcceptor) {
+        if (acceptor == null) {
+            acceptor = liveness -> IGNORE;
+        }
+        streams = streamAcceptor;
+        return new PeerStreamConnector() {
+            @Override
+            public int port() {
+                return number();
+            }
+
+            @Override
+            public void connect(NodeIdentity peer, int port) {
+                PeerStreamOpenAttempt attempt = new PeerStreamOpenAttempt(context, peer, streamAcceptor);
+                GossipAddress target = GossipAddress.of(peer.gossipAddress().ip(), port);
+                attempt.begin(open(
+                        NettyPeerConnection.outgoing(context, self, attempt, attempt),
+                        target,
+                        GreetingFrame.Purpose.STREAM));
+            }
+        };
+    }
+
+    private void receive(GreetingFrame.Purpose purpose, Channel channel, NodeIdentity sender) {
+        PeerStreamConnector.Acceptor streamAcceptor = streams;
+        if (purpose == GreetingFrame.Purpose.CHANNEL && messages != null) {
+            accepted.remove(channel);
+            messages.receive(channel, sender);
+        } else if (purpose == GreetingFrame.Purpose.STREAM && streamAcceptor != null) {
+            accepted.remove(channel);
+            context.dispatch(
+                    new ReliablePeerStream(channel, context), stream -> streamAcceptor.opened(sender, stream, false));
+        } else {
+            channel.close();
+        }
+    }
+
+    /**
+     * {@return whether another connection fits} At the limit, the oldest one that is not a liveness connection is
+     * closed, so that idle sockets cannot lock members out.
+     */
+    private boolean ensureCapacity() {
+        if (accepted.size() >= MAX_ACCEPTED) {
+            accepted.stream()
+                    .filter(incoming -> !isLivenessConnection(incoming))
+                    .findFirst()
+                    .ifPresent(oldest -> {
+                        accepted.remove(oldest); // with TLS, closing takes a while
+                        oldest.close();
+                    });
+        }
+        return accepted.size() < MAX_ACCEPTED;
+    }
+
+    private static boolean isLivenessConnection(Channel incoming) {
+        NettyPeerConnection connection = incoming.pipeline().get(NettyPeerConnection.class);
+        return connection != null && connection.hasListener();
+    }
+
+    private void accept(Channel channel) {
+        Function<PeerPortConnection, PeerPortConnection.Listener> current = acceptor;
+        if (current == null || !ensureCapacity()) {
+            channel.close();
+            return;
+        }
+        accepted.add(channel);
+        channel.closeFuture().addListener(closed -> accepted.remove(channel));
+        NettyPeerConnection connection = NettyPeerConnection.incoming(context, self, current, this::receive);
+        connection.addTo(channel);
+        security.incoming(channel);
+        var deadline = channel.eventLoop()
+                .schedule(
+                        () -> {
+                            if (!connection.hasListener() && accepted.contains(channel)) {
+                                channel.close();
+                            }
+                        },
+                        GREETING_SECONDS,
+                        TimeUnit.SECONDS);
+        // A pending timer would keep the connection in memory, and through it a closed node.
+        channel.closeFuture().addListener(closed -> deadline.cancel(false));
+    }
+
+    @Override
+    public PeerPortConnection connect(
+            GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnection.Listener listener) {
+        return open(
+                NettyPeerConnection.outgoing(context, self, listener, (other, channel, peer) -> channel.close()),
+                target,
+                purpose);
+    }
+
+    @Override
+    public PeerPortConnection.PortProbe probe(GossipAddress target) {
+        return UdpPortProbe.start(socketAddress(target));
+    }
+
+    private PeerPortConnection open(
+            NettyPeerConnection connection, GossipAddress target, GreetingFrame.Purpose purpose) {
+        new Bootstrap()
+                .group(context.eventLoop())
+                .channelFactory(context.tcpChannelFactory())
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+                .option(ChannelOption.SO_KEEPALIVE, true)
+                .handler(connection.initializer(security))
+                .connect(socketAddress(target))
+                .addListener(connected -> connection.attempted(connected.cause(), purpose));
+        return connection;
+    }
+
+    /** Closes the port, which becomes free in the next iteration of the event loop. */
+    @Override
+    public void close() {
+        acceptor = null;
+        streams = null;
+        if (messages != null) {
+            messages.close();
+        }
+        if (serverChannel != null) {
+            serverChannel.close();
+            serverChannel = null;
+        }
+    }
+
+    private static InetSocketAddress socketAddress(GossipAddress address) {
+        try {
+            return new InetSocketAddress(InetAddress.getByAddress(address.ip()), address.port());
+        } catch (UnknownHostException e) {
+            throw new AssertionError("4 or 16 bytes are always an address", e);
+        }
+    }
+}

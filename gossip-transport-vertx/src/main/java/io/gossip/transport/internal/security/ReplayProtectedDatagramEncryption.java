@@ -1,0 +1,200 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.security;
+
+import io.gossip.core.identity.GossipAddress;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encrypts the datagrams of one session (one run of a member), and decrypts those of other sessions. Without the
+ * secret, they cannot be read, modified or replayed.
+ *
+ * <p>The first message of an unknown session may be a replay, and a message from a new source address may have been
+ * meant for another member. Such a message is held while a challenge is sent to its source, and is delivered when the
+ * correct response arrives. The same exchange verifies this session to the peer. {@code docs/reference/protocol.md}
+ * specifies the format.
+ *
+ * <p><b>Threads:</b> not thread-safe. {@link #decrypt} must always be called on the same thread.
+ */
+public final class ReplayProtectedDatagramEncryption {
+    /** The number of bytes that encryption adds to each message. */
+    public static final int BYTES = EncryptionHeader.BYTES + EncryptionHeader.TAG_BYTES;
+
+    private static final byte MESSAGE = 0;
+    private static final byte GREETING = 1;
+
+    /** More than any cluster has members. Each session takes about 150 bytes. */
+    private static final int MAX_SESSIONS = 16_384;
+
+    private static final int MAX_UNVERIFIED_BYTES = 1 << 20;
+
+    private static final int MAX_TARGETS = 8;
+    private static final int WARM_UP_ROUNDS = 2_000;
+
+    /** Receives the results of decrypting a datagram. */
+    public interface Sink {
+        /** Delivers an authenticated message. */
+        void decrypted(byte[] message, GossipAddress source);
+
+        /** Sends an already encrypted challenge or response. */
+        void send(byte[] encrypted, GossipAddress target);
+
+        /** Reports that the datagram was dropped. */
+        void rejected(DatagramRejectionReason reason);
+    }
+
+    private final DatagramCipher cipher;
+    private final Random128 self;
+    private final PeerEncryptionSessionTable sessions;
+    private final ChallengePendingMessageQueue unverified = new ChallengePendingMessageQueue(MAX_UNVERIFIED_BYTES);
+    private final List<GossipAddress> lastTargets = new ArrayList<>();
+    private byte @Nullable [] lastMessage;
+    private byte[] lastEncrypted = {};
+
+    /**
+     * Starts a session.
+     *
+     * @param clusterId an input of the key derivation, so that members of another cluster cannot decrypt
+     * @param secrets at least one; the first encrypts, and all decrypt
+     * @param random a cryptographically secure generator
+     */
+    public ReplayProtectedDatagramEncryption(String clusterId, List<SharedSecret> secrets, RandomGenerator random) {
+        this(clusterId, secrets, random, MAX_SESSIONS);
+    }
+
+    ReplayProtectedDatagramEncryption(
+            String clusterId, List<SharedSecret> secrets, RandomGenerator random, int maxSessions) {
+        this.self = Random128.of(random);
+        this.cipher = new DatagramCipher(clusterId, self, secrets);
+        this.sessions = new PeerEncryptionSessionTable(maxSessions, random);
+    }
+
+    /**
+     * Makes the JVM compile the encryption code. Otherwise the first datagrams would take a hundred times as long as
+     * later ones. The first call blocks for about 100 ms.
+     */
+    public static void warmUp() {
+        SecureRandom random = new SecureRandom();
+        DatagramCipher cipher =
+                new DatagramCipher("", Random128.of(random), List.of(SharedSecret.of(SharedSecret.create(random))));
+        PeerEncryptionSession sender =
+                new PeerEncryptionSession(Random128.NONE, 0, GossipAddress.of(new byte[Integer.BYTES], 0));
+        for (int i = 0; i < WARM_UP_ROUNDS; i++) {
+            byte[] encrypted = cipher.encrypt(MESSAGE, new byte[EncryptionHeader.BYTES]);
+            cipher.decrypt(EncryptionHeader.read(encrypted), encrypted, sender);
+        }
+    }
+
+    /** Switches to other secrets. The first encrypts, and all decrypt. */
+    public void rotateKeys(List<SharedSecret> secrets) {
+        cipher.rotateKeys(secrets);
+        lastMessage = null;
+    }
+
+    /** {@return whether a datagram starts with the magic number of an encrypted one} */
+    public static boolean isEncrypted(byte[] datagram) {
+        return EncryptionHeader.hasMagic(datagram);
+    }
+
+    /** {@return the name of the secret that the header of an encrypted datagram claims} */
+    public static String secretOf(byte[] datagram) {
+        return SharedSecret.name(EncryptionHeader.read(datagram).secret());
+    }
+
+    /** {@return the encrypted message} */
+    public byte[] encrypt(byte[] message) {
+        return cipher.encrypt(MESSAGE, message);
+    }
+
+    /**
+     * {@return the encrypted message for a target} The SYN of a round and an eager push go to several targets in a row.
+     * They share one ciphertext, which no target gets twice. The caller must not change the message afterwards.
+     */
+    public byte[] encrypt(byte[] message, GossipAddress target) {
+        if (message != lastMessage || lastTargets.size() == MAX_TARGETS || lastTargets.contains(target)) {
+            lastEncrypted = encrypt(message);
+            lastMessage = message;
+            lastTargets.clear();
+        }
+        lastTargets.add(target);
+        return lastEncrypted;
+    }
+
+    /** Decrypts a datagram that {@linkplain #isEncrypted is encrypted}. */
+    public void decrypt(byte[] datagram, GossipAddress source, Sink sink) {
+        if (datagram.length < BYTES) {
+            sink.rejected(DatagramRejectionReason.NOT_OPENED);
+            return;
+        }
+        EncryptionHeader header = EncryptionHeader.read(datagram);
+        PeerEncryptionSession sender = sessions.find(header.session());
+        // These fields are read before decryption, so that the cache misses for the session and the cipher overlap.
+        boolean isVerifiedSource = sender != null && sender.source.equals(source);
+        boolean isReplay = sender != null && !sender.replayWindow.isNew(header.counter());
+        byte[] content = cipher.decrypt(header, datagram, sender);
+        if (content == null) {
+            sink.rejected(
+                    cipher.knows(header.secret())
+                            ? DatagramRejectionReason.NOT_OPENED
+                            : DatagramRejectionReason.UNKNOWN_SECRET);
+        } else if (isReplay || header.session().equals(self)) {
+            sink.rejected(DatagramRejectionReason.REPLAYED);
+        } else if (header.kind() == MESSAGE && sender != null && isVerifiedSource) {
+            deliver(sender, header.counter(), content, source, sink);
+        } else if (header.kind() == MESSAGE) {
+            unverified.add(
+                    new ChallengePendingMessageQueue.Message(header.session(), header.counter(), content, source));
+            sink.send(greeting(sessions.challengeFor(header.session(), source), Random128.NONE), source);
+        } else if (header.kind() == GREETING && content.length == 2 * Random128.BYTES) {
+            handleGreeting(header, sender, ByteBuffer.wrap(content), source, sink);
+        } else {
+            sink.rejected(DatagramRejectionReason.NOT_OPENED); // a kind of datagram from a later release
+        }
+    }
+
+    private static void deliver(
+            PeerEncryptionSession sender, long counter, byte[] content, GossipAddress source, Sink sink) {
+        if (sender.replayWindow.markSeen(counter)) {
+            sink.decrypted(content, source);
+        } else {
+            sink.rejected(DatagramRejectionReason.REPLAYED);
+        }
+    }
+
+    /** Handles a challenge, a response or both. {@code sender} is null if the session is not verified yet. */
+    private void handleGreeting(
+            EncryptionHeader header,
+            @Nullable PeerEncryptionSession sender,
+            ByteBuffer content,
+            GossipAddress source,
+            Sink sink) {
+        Random128 challenge = Random128.read(content);
+        Random128 response = Random128.read(content);
+        if (sender != null) {
+            sender.replayWindow.markSeen(header.counter());
+        }
+        Random128 expected = sessions.challengeFor(header.session(), source);
+        PeerEncryptionSession verified =
+                response.equals(expected) ? sessions.verified(header.session(), header.counter(), source) : null;
+        if (!challenge.equals(Random128.NONE)) {
+            boolean isVerifiedSource = verified != null || (sender != null && sender.source.equals(source));
+            sink.send(greeting(isVerifiedSource ? Random128.NONE : expected, challenge), source);
+        }
+        if (verified != null) {
+            for (ChallengePendingMessageQueue.Message message : unverified.take(header.session(), source)) {
+                deliver(verified, message.counter(), message.content(), source, sink);
+            }
+        }
+    }
+
+    /** Builds a greeting. Any authenticated challenge gets a response, because it is useful only to the challenger. */
+    private byte[] greeting(Random128 challenge, Random128 response) {
+        ByteBuffer content = ByteBuffer.allocate(2 * Random128.BYTES);
+        return cipher.encrypt(
+                GREETING, response.writeTo(challenge.writeTo(content)).array());
+    }
+}

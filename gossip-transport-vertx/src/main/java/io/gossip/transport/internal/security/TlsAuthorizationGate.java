@@ -1,0 +1,171 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.security;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslClosedEngineException;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
+import java.security.cert.X509Certificate;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the bytes of one connection only while its peer is authorized. The client chooses between TLS and plaintext,
+ * and the server detects the choice from the first byte. Confined to the channel's event loop, except for the two
+ * {@code recheck} methods.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // closing fails only if the channel is already closed
+final class TlsAuthorizationGate extends ChannelInboundHandlerAdapter {
+    /** The first byte of TLS. Plaintext connections start with an ASCII letter, or with the high byte of a length. */
+    private static final byte HANDSHAKE_RECORD = 0x16;
+
+    private static final long FIRST_BYTE_SECONDS = 10;
+
+    private enum State {
+        UNDECIDED,
+        PLAIN,
+        HANDSHAKE,
+        AUTHENTICATED,
+        CLOSED
+    }
+
+    private final SharedSecretTls tls;
+    private final Channel channel;
+    private final boolean isOutgoing;
+    private State state = State.UNDECIDED;
+    private @Nullable X509Certificate peer;
+
+    TlsAuthorizationGate(SharedSecretTls tls, Channel channel, boolean isOutgoing) {
+        this.tls = tls;
+        this.channel = channel;
+        this.isOutgoing = isOutgoing;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        if (!isOutgoing) {
+            Future<?> timer = context.executor().schedule(this::closeIfSilent, FIRST_BYTE_SECONDS, TimeUnit.SECONDS);
+            channel.closeFuture().addListener(closed -> timer.cancel(false));
+        } else if (tls.sendsPlaintext()) {
+            state = State.PLAIN;
+        } else {
+            beginHandshake();
+        }
+    }
+
+    private void closeIfSilent() {
+        if (state == State.UNDECIDED) {
+            close();
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (state == State.PLAIN || state == State.AUTHENTICATED) {
+            context.fireChannelRead(message);
+        } else if (state == State.UNDECIDED && message instanceof ByteBuf first && first.isReadable()) {
+            decide(first.getByte(first.readerIndex()));
+            channel.pipeline().fireChannelRead(first); // again, now through the TLS handler if one was added
+        } else {
+            ReferenceCountUtil.release(message);
+        }
+    }
+
+    private void decide(byte first) {
+        if (first == HANDSHAKE_RECORD) {
+            beginHandshake();
+        } else if (tls.acceptsPlaintext()) {
+            state = State.PLAIN;
+        } else {
+            reject("it is not encrypted; give the peer the secret file, or set plain=accept during a rollout");
+        }
+    }
+
+    private void beginHandshake() {
+        state = State.HANDSHAKE;
+        SslHandler handler = tls.handler(isOutgoing);
+        TlsHandshakeReadLimiter limit = new TlsHandshakeReadLimiter(channel);
+        handler.handshakeFuture().addListener(done -> {
+            if (done.isSuccess()) {
+                limit.lift();
+                admit(handler);
+            } else if (done.cause() instanceof SSLException failure
+                    && channel.isActive()
+                    && !(failure instanceof SslClosedEngineException)) {
+                // The message of NotSslRecordException would quote all received bytes.
+                reject(
+                        failure instanceof NotSslRecordException
+                                ? "the peer does not use TLS"
+                                : String.valueOf(failure.getMessage()));
+            } else {
+                close();
+            }
+        });
+        channel.pipeline().addFirst(limit, handler);
+    }
+
+    private void admit(SslHandler handler) {
+        try {
+            peer = (X509Certificate) handler.engine().getSession().getPeerCertificates()[0];
+        } catch (SSLPeerUnverifiedException aborted) {
+            close(); // Netty also reports success if the peer sends close_notify during the handshake
+            return;
+        }
+        state = State.AUTHENTICATED;
+        // The secrets may have changed during the handshake, and a resumed session skips the trust manager.
+        checkPeer(Set.of());
+    }
+
+    void recheckPlaintext() {
+        channel.eventLoop().execute(() -> {
+            if (state == State.PLAIN && !tls.acceptsPlaintext()) {
+                close();
+            }
+        });
+    }
+
+    void recheckPeer(Set<String> serials) {
+        channel.eventLoop().execute(() -> checkPeer(serials));
+    }
+
+    private void checkPeer(Set<String> serials) {
+        if (peer != null && !tls.credentials().stillTrusts(peer, serials)) {
+            reject("the peer has only secrets that were removed from this member");
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (state == State.AUTHENTICATED && cause.getCause() instanceof SSLException failure) {
+            reject(String.valueOf(
+                    failure.getMessage())); // in TLS 1.3, a client learns of its rejection only after its handshake
+        } else if (state == State.PLAIN || state == State.AUTHENTICATED) {
+            context.fireExceptionCaught(cause);
+        } else {
+            close(); // Vert.x would log each exception, so unauthenticated clients could flood the log
+        }
+    }
+
+    private void reject(String reason) {
+        tls.logRejection(channel, reason);
+        close();
+    }
+
+    // Closes at the head of the pipeline. Vert.x and TLS would first flush pending writes to a peer that is not
+    // authorized.
+    private void close() {
+        state = State.CLOSED;
+        ChannelHandlerContext front = channel.pipeline().firstContext();
+        if (front != null) {
+            front.close();
+        }
+    }
+}

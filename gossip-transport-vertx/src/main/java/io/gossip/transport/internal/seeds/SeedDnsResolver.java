@@ -1,0 +1,242 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.seeds;
+
+import io.gossip.config.internal.text.ErrorText;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.transport.HostPort;
+import io.gossip.transport.internal.dns.HostResolver;
+import io.gossip.transport.internal.timer.ExponentialBackoff;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.timer.TimerScheduler;
+import io.vertx.core.Future;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Polls the seed source and resolves the seed names, before the first round and then periodically. While the node is
+ * alone, it retries sooner with exponential backoff, because it may have no other way to find the cluster. Confined to
+ * the node's context.
+ */
+public final class SeedDnsResolver {
+    private static final long FIRST_RETRY_MILLIS = 1_000;
+    private static final long MAX_RETRY_MILLIS = 60_000;
+
+    /** The addresses of each seed: the literal, or the last successful result for its name. */
+    private Map<HostPort, Set<GossipAddress>> known;
+
+    private List<HostPort> configured;
+    private final @Nullable SeedSourcePoller seedPoller;
+
+    /** Numbers the lookups, so that the result of a superseded one is dropped. */
+    private long lookups;
+
+    private final Set<HostPort> failing = new HashSet<>();
+    private final HostResolver resolver;
+    private final TimerScheduler timers;
+    private final Logger logger;
+    private long refreshMillis;
+    private ExponentialBackoff aloneBackoff;
+    private Consumer<Set<GossipAddress>> resolved = addresses -> {};
+    private Set<GossipAddress> reported = Set.of();
+    private boolean alone = true;
+    private boolean stopped;
+    private TimerHandle timer = TimerHandle.NONE;
+
+    public SeedDnsResolver(
+            List<String> seedNodes,
+            @Nullable SeedSourcePoller seedPoller,
+            HostResolver resolver,
+            TimerScheduler timers,
+            Logger logger,
+            long refreshMillis) {
+        this.configured = parse(seedNodes);
+        this.seedPoller = seedPoller;
+        this.known = known(configured, seedPoller, Map.of());
+        this.resolver = resolver;
+        this.timers = timers;
+        this.logger = logger;
+        this.refreshMillis = refreshMillis;
+        this.aloneBackoff = backoff(refreshMillis);
+    }
+
+    private static List<HostPort> parse(List<String> seedNodes) {
+        return seedNodes.stream().map(text -> HostPort.parse("seedNodes", text)).toList();
+    }
+
+    private static Map<HostPort, Set<GossipAddress>> known(
+            List<HostPort> configured,
+            @Nullable SeedSourcePoller seedPoller,
+            Map<HostPort, Set<GossipAddress>> before) {
+        List<HostPort> all = new ArrayList<>(configured);
+        if (seedPoller != null) {
+            all.addAll(seedPoller.latest());
+        }
+        Map<HostPort, Set<GossipAddress>> known = new LinkedHashMap<>();
+        for (HostPort seedNode : all) {
+            known.put(
+                    seedNode, seedNode.literal().map(Set::of).orElseGet(() -> before.getOrDefault(seedNode, Set.of())));
+        }
+        return known;
+    }
+
+    private void updateKnown() {
+        known = known(configured, seedPoller, known);
+        failing.retainAll(known.keySet());
+    }
+
+    private boolean needsLookups() {
+        return seedPoller != null || !names().isEmpty();
+    }
+
+    private List<HostPort> names() {
+        return known.keySet().stream()
+                .filter(seedNode -> seedNode.literal().isEmpty())
+                .toList();
+    }
+
+    private static ExponentialBackoff backoff(long refreshMillis) {
+        return new ExponentialBackoff(FIRST_RETRY_MILLIS, Math.min(MAX_RETRY_MILLIS, refreshMillis));
+    }
+
+    /**
+     * Reports the literal addresses now, and all addresses whenever the set changes.
+     *
+     * @return completes when every name has been looked up once, successfully or not
+     */
+    public Future<Void> start(Consumer<Set<GossipAddress>> receiver) {
+        resolved = receiver;
+        reportChanges();
+        return needsLookups() ? lookUp() : Future.succeededFuture();
+    }
+
+    /** Replaces the seeds, reports their known addresses, and starts a lookup of all names. */
+    public void change(List<String> seedNodes, long newRefreshMillis) {
+        configured = parse(seedNodes);
+        lookups++;
+        updateKnown();
+        refreshMillis = newRefreshMillis;
+        aloneBackoff = backoff(newRefreshMillis);
+        timer.cancel();
+        timer = TimerHandle.NONE;
+        reportChanges();
+        if (!stopped && needsLookups()) {
+            lookUp();
+        }
+    }
+
+    /** Sets whether this node is the only live member. */
+    public void alone(boolean nowAlone) {
+        boolean becameAlone = nowAlone && !alone;
+        alone = nowAlone;
+        if (becameAlone) {
+            aloneBackoff.reset();
+            // Without a timer, a lookup is in progress and will schedule the next one.
+            if (timer != TimerHandle.NONE) {
+                timer.cancel();
+                schedule();
+            }
+        }
+    }
+
+    /**
+     * {@return the names that have never resolved} If there are any, a lookup starts now, unless one is in progress.
+     */
+    public List<String> retryUnresolved() {
+        if (timer != TimerHandle.NONE && !unresolved().isEmpty()) {
+            timer.cancel();
+            lookUp();
+        }
+        return unresolved();
+    }
+
+    private List<String> unresolved() {
+        return known.entrySet().stream()
+                .filter(seed -> seed.getValue().isEmpty())
+                .map(seed -> seed.getKey().toString())
+                .toList();
+    }
+
+    public void stop() {
+        stopped = true;
+        timer.cancel();
+        timer = TimerHandle.NONE;
+    }
+
+    private Future<Void> lookUp() {
+        timer = TimerHandle.NONE;
+        long lookup = ++lookups;
+        if (seedPoller == null) {
+            return resolveNames(lookup);
+        }
+        return seedPoller.refresh().compose(seeds -> {
+            if (lookup != lookups) {
+                return Future.succeededFuture();
+            }
+            updateKnown();
+            return resolveNames(lookup);
+        });
+    }
+
+    private Future<Void> resolveNames(long lookup) {
+        Map<HostPort, Set<GossipAddress>> asked = known;
+        List<Future<Void>> answers =
+                names().stream().map(name -> lookUp(asked, name)).toList();
+        return Future.join(answers).transform(all -> {
+            if (lookup == lookups) { // otherwise the seeds have changed, and a newer lookup is in progress
+                reportChanges();
+                schedule();
+            }
+            return Future.<Void>succeededFuture();
+        });
+    }
+
+    private Future<Void> lookUp(Map<HostPort, Set<GossipAddress>> asked, HostPort name) {
+        return resolver.resolve(name.host()).transform(answer -> {
+            if (answer.failed()) {
+                failed(name, ErrorText.oneLine(answer.cause()));
+            } else if (answer.result().isEmpty()) {
+                failed(name, "no addresses");
+            } else {
+                asked.put(
+                        name,
+                        answer.result().stream()
+                                .map(ip -> GossipAddress.of(ip, name.port()))
+                                .collect(Collectors.toSet()));
+                if (failing.remove(name)) {
+                    logger.log(Level.INFO, "seed node " + name + " resolves again");
+                }
+            }
+            return Future.succeededFuture();
+        });
+    }
+
+    private void failed(HostPort name, String reason) {
+        if (failing.add(name)) {
+            logger.log(Level.WARNING, "cannot resolve seed node " + name + ", will keep trying: " + reason);
+        }
+    }
+
+    private void reportChanges() {
+        Set<GossipAddress> addresses =
+                known.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+        if (!stopped && !addresses.equals(reported)) {
+            reported = addresses;
+            resolved.accept(addresses);
+        }
+    }
+
+    private void schedule() {
+        if (!stopped) {
+            timer = timers.setTimer(alone ? aloneBackoff.nextMillis() : refreshMillis, this::lookUp);
+        }
+    }
+}

@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.vertx;
+
+import io.gossip.transport.internal.timer.GossipRoundScheduler;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.timer.TimerScheduler;
+import io.vertx.core.Closeable;
+import io.vertx.core.Completable;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.internal.ContextBuilder;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import java.util.concurrent.Callable;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The event-loop context on which one node runs.
+ *
+ * <p>A node has its own context because {@code Vertx.close()} closes all sockets of the usual contexts before a node
+ * could leave gracefully. A context with its own {@link CloseFuture} keeps its socket open. A close hook on the
+ * caller's context then makes the node leave.
+ */
+public final class NodeEventLoopContext implements TimerScheduler, GossipRoundScheduler.NanoTimers {
+    private final VertxInternal vertx;
+    private final ContextInternal context;
+    private final CloseFuture parent;
+    private final CallbackThreadDispatcher callbacks;
+    private @Nullable Closeable hook;
+    private @Nullable ContextInternal application;
+
+    private NodeEventLoopContext(
+            VertxInternal vertx, ContextInternal context, CloseFuture parent, CallbackThreadDispatcher callbacks) {
+        this.vertx = vertx;
+        this.context = context;
+        this.parent = parent;
+        this.callbacks = callbacks;
+    }
+
+    /** Creates a context on the caller's event loop if there is one, and otherwise on the next event loop. */
+    public static NodeEventLoopContext create(Vertx vertx) {
+        VertxInternal owner = (VertxInternal) vertx;
+        ContextInternal caller = ContextInternal.current();
+        boolean ofThisVertx = caller != null && caller.owner() == owner;
+        ContextBuilder builder = owner.contextBuilder()
+                .withThreadingModel(ThreadingModel.EVENT_LOOP)
+                .withCloseFuture(new CloseFuture());
+        if (caller != null && ofThisVertx && caller.isEventLoopContext()) {
+            builder.withEventLoop(caller.nettyEventLoop());
+        }
+        CloseFuture parent = caller != null && ofThisVertx ? caller.closeFuture() : owner.closeFuture();
+        return new NodeEventLoopContext(
+                owner, builder.build(), parent, CallbackThreadDispatcher.of(ofThisVertx ? caller : null));
+    }
+
+    public CallbackThreadDispatcher callbacks() {
+        return callbacks;
+    }
+
+    public Vertx vertx() {
+        return vertx;
+    }
+
+    /**
+     * Registers {@code close} to run when the verticle that started the node is undeployed or Vert.x closes. Both wait
+     * for its result. Returns false if that has already happened.
+     */
+    public boolean closeWithOwner(Supplier<Future<Void>> close) {
+        Closeable closeable = completion -> close.get().onComplete(completion);
+        hook = closeable;
+        return parent.add(closeable);
+    }
+
+    public void forgetOwner() {
+        Closeable registered = hook;
+        if (registered != null) {
+            parent.remove(registered);
+        }
+    }
+
+    /** Runs the task later on the context, never before this method has returned. */
+    public void run(Runnable task) {
+        context.runOnContext(ignored -> task.run());
+    }
+
+    /**
+     * Runs a task like {@link #run}, and returns its result where a {@link CallbackThreadDispatcher#promise} completes. Fails
+     * if the event loop has ended.
+     */
+    public <T extends @Nullable Object> Future<T> call(Callable<Future<T>> task) {
+        Promise<T> promise = callbacks.promise();
+        try {
+            run(() -> settle(task, promise));
+        } catch (RejectedExecutionException e) {
+            return Future.failedFuture(new IllegalStateException("Vert.x is closed", e));
+        }
+        return promise.future();
+    }
+
+    public <T extends @Nullable Object> Promise<T> promise() {
+        return context.promise();
+    }
+
+    /** Runs a blocking task on a worker thread; completes on this context. */
+    public <T> Future<T> callBlocking(Callable<T> task) {
+        return context.executeBlocking(task, false);
+    }
+
+    /**
+     * Runs asynchronous code of the application on an event loop of Vert.x, never on a {@link DedicatedEventLoop}. To be called on this
+     * context, and completes on it.
+     */
+    public <T> Future<T> callApplication(Callable<Future<T>> task) {
+        if (application == null) {
+            application = vertx.createEventLoopContext();
+        }
+        Promise<T> promise = context.promise();
+        try {
+            application.runOnContext(now -> settle(task, promise));
+        } catch (RejectedExecutionException e) {
+            return Future.failedFuture(new IllegalStateException("Vert.x is closed", e));
+        }
+        return promise.future();
+    }
+
+    @Override
+    public TimerHandle setTimer(long delayMillis, Runnable task) {
+        return CancellableVertxTimers.setTimer(context, delayMillis, task);
+    }
+
+    /**
+     * Runs a task at a time of {@link System#nanoTime}. Tasks with the same time wake the event loop only once, unlike
+     * millisecond timers.
+     */
+    @Override
+    public ScheduledFuture<?> runAt(long dueNanos, Runnable task) {
+        return context.nettyEventLoop()
+                .schedule(
+                        () -> context.emit(ignored -> task.run()), dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    }
+
+    private static <T extends @Nullable Object> void settle(Callable<Future<T>> task, Completable<T> promise) {
+        Future<T> result;
+        try {
+            result = task.call();
+        } catch (Throwable e) { // the caller must also learn of an Error
+            result = Future.failedFuture(e);
+        }
+        result.onComplete(promise);
+    }
+}

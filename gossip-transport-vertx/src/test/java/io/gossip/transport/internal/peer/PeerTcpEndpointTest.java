@@ -1,0 +1,348 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.security.SharedSecret;
+import io.gossip.transport.internal.security.SharedSecretTls;
+import io.gossip.transport.internal.security.TlsCredentials;
+import io.gossip.transport.tls.ConnectionSecurity;
+import io.netty.buffer.ByteBufUtil;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetSocket;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/** Tests the peer port over real sockets. */
+class PeerTcpEndpointTest {
+    abstract static class Sockets {
+        private static final GossipAddress ANY_PORT = GossipAddress.parse("127.0.0.1:0");
+
+        private final NodeIdentity caller = member("a", 1);
+        private final NodeIdentity called = member("b", -1);
+        private final Vertx vertx;
+        private final Supplier<ConnectionSecurity> security;
+        private final PeerTcpEndpoint port;
+
+        /** {@code security} creates the connection security of one member. */
+        Sockets(boolean preferNative, Supplier<ConnectionSecurity> security) {
+            this.security = security;
+            vertx = Vertx.vertx(
+                    new VertxOptions().setPreferNativeTransport(preferNative).setEventLoopPoolSize(1));
+            port = open(called);
+        }
+
+        @AfterEach
+        void close() {
+            get(vertx.close());
+        }
+
+        @Test
+        void bothEndsIdentifyThemselvesAndSeeTheClose() {
+            RecordingListener incoming = accepting();
+            RecordingListener outgoing = new RecordingListener();
+
+            PeerPortConnection connection = connect(port.number(), GreetingFrame.Purpose.LIVENESS, outgoing);
+            assertThat(outgoing.next()).isEqualTo(called);
+            assertThat(incoming.next()).isEqualTo(caller);
+
+            vertx.runOnContext(ignored -> connection.close());
+            assertThat(incoming.next()).isEqualTo(PeerPortConnection.End.CLOSED);
+        }
+
+        @Test
+        void bothEndsSeeKeepAlive() {
+            RecordingListener incoming = accepting();
+            RecordingListener outgoing = new RecordingListener();
+            PeerPortConnection connection = connect(port.number(), GreetingFrame.Purpose.LIVENESS, outgoing);
+            assertThat(outgoing.next()).isEqualTo(called);
+            assertThat(incoming.next()).isEqualTo(caller);
+
+            vertx.runOnContext(ignored -> connection.keepAlive());
+
+            assertThat(outgoing.next()).isEqualTo(called);
+            assertThat(incoming.next()).isEqualTo(caller);
+        }
+
+        /** Simulates a rejecting firewall. The other end is a plain socket, so the connection does not use TLS. */
+        @Test
+        void aResetInResponseToAKeepAliveIsNoSignOfDeath() throws IOException {
+            PeerTcpEndpoint plain =
+                    get(onLoop(() -> PeerTcpEndpoint.open(vertx, caller, ANY_PORT, ConnectionSecurity.NONE)));
+            RecordingListener outgoing = new RecordingListener();
+            try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                GossipAddress target = GossipAddress.parse("127.0.0.1:" + server.getLocalPort());
+                PeerPortConnection connection = get(onLoop(
+                        () -> Future.succeededFuture(plain.connect(target, GreetingFrame.Purpose.LIVENESS, outgoing))));
+                try (Socket socket = server.accept()) {
+                    int frameBytes = GreetingFrame.HEAD_BYTES + caller.wireLength();
+                    socket.getInputStream().readNBytes(frameBytes);
+                    vertx.runOnContext(ignored -> connection.keepAlive());
+                    socket.getInputStream().readNBytes(frameBytes);
+                    socket.setSoLinger(true, 0);
+                }
+            }
+
+            assertThat(outgoing.next()).isEqualTo(PeerPortConnection.End.FAILED);
+        }
+
+        @Test
+        void probeDistinguishesClosedUdpPortFromUnreadOne() throws IOException {
+            GossipAddress target;
+            try (DatagramSocket unread = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+                target = GossipAddress.parse("127.0.0.1:" + unread.getLocalPort());
+                assertThat(port.probe(target).finish()).isFalse();
+            }
+
+            assertThat(IntStream.range(0, 1_000)
+                            .anyMatch(attempt -> port.probe(target).finish()))
+                    .isTrue();
+        }
+
+        @Test
+        void peerSeesDeliberateRelease() {
+            RecordingListener incoming = accepting();
+            RecordingListener outgoing = new RecordingListener();
+            PeerPortConnection connection = connect(port.number(), GreetingFrame.Purpose.LIVENESS, outgoing);
+            assertThat(outgoing.next()).isEqualTo(called);
+
+            vertx.runOnContext(ignored -> connection.release());
+
+            assertThat(incoming.next()).isEqualTo(caller);
+            assertThat(incoming.next()).isEqualTo(PeerPortConnection.End.RELEASED);
+        }
+
+        @Test
+        void identityRequestOpensNoLivenessConnection() {
+            RecordingListener incoming = accepting();
+            RecordingListener probe = new RecordingListener();
+
+            connect(port.number(), GreetingFrame.Purpose.IDENTIFY, probe);
+
+            assertThat(probe.next()).isEqualTo(called);
+            assertThat(incoming.events).isEmpty();
+        }
+
+        @Test
+        void reportsConnectToClosedPort() {
+            int number = port.number();
+            get(onLoop(() -> {
+                port.close();
+                return vertx.timer(1, TimeUnit.MILLISECONDS);
+            }));
+            RecordingListener outgoing = new RecordingListener();
+
+            connect(number, GreetingFrame.Purpose.LIVENESS, outgoing);
+
+            assertThat(outgoing.next()).isEqualTo(PeerPortConnection.End.REFUSED);
+        }
+
+        @Test
+        void deliversMessagesOfAnySizeInOrder() {
+            BlockingQueue<byte[]> read = new LinkedBlockingQueue<>();
+            get(onLoop(() -> Future.succeededFuture(port.openChannel((sender, message) -> {
+                assertThat(sender).isEqualTo(caller);
+                read.add(message);
+            }))));
+            PeerTcpEndpoint from = open(caller);
+            vertx.runOnContext(ignored -> {
+                BestEffortPeerChannel channel = from.openChannel((sender, message) -> {});
+                for (int i = 0; i < 100; i++) {
+                    channel.send(called, port.number(), new byte[i * 1_000]);
+                }
+            });
+
+            for (int i = 0; i < 100; i++) {
+                assertThat(take(read)).hasSize(i * 1_000);
+            }
+        }
+
+        @Test
+        void dropsMessagesForFormerMember() {
+            BlockingQueue<byte[]> read = new LinkedBlockingQueue<>();
+            get(onLoop(() -> Future.succeededFuture(port.openChannel((sender, message) -> read.add(message)))));
+            PeerTcpEndpoint from = open(caller);
+            vertx.runOnContext(ignored -> {
+                BestEffortPeerChannel channel = from.openChannel((sender, message) -> {});
+                channel.send(member("former", 0), port.number(), new byte[1]);
+                channel.send(called, port.number(), new byte[2]);
+            });
+
+            assertThat(take(read)).hasSize(2);
+        }
+
+        @Test
+        void closesConnectionWithOversizedMessage() {
+            get(onLoop(() -> Future.succeededFuture(port.openChannel((sender, message) -> {}))));
+            BlockingQueue<String> events = new LinkedBlockingQueue<>();
+            NetSocket socket = get(vertx.createNetClient().connect(port.number(), "127.0.0.1"));
+            socket.closeHandler(closed -> events.add("closed"));
+            socket.handler(answer -> socket.write(Buffer.buffer().appendInt(BestEffortPeerChannel.MAX_BYTES + 1)));
+            socket.write(
+                    Buffer.buffer(ByteBufUtil.getBytes(GreetingFrame.write(GreetingFrame.Purpose.CHANNEL, caller))));
+            assertThat(take(events)).isEqualTo("closed");
+        }
+
+        @Test
+        void closesConnectionWithAnotherProtocol() {
+            accepting();
+            for (String words : new String[] {"GET / HTTP/1.1\r\n\r\n", "life\0\1x", "what\0\0", "life\0\0"}) {
+                BlockingQueue<String> events = new LinkedBlockingQueue<>();
+                NetSocket socket = get(vertx.createNetClient().connect(port.number(), "127.0.0.1"));
+                socket.closeHandler(closed -> events.add("closed"));
+                socket.write(Buffer.buffer(words));
+                assertThat(take(events)).as(words).isEqualTo("closed");
+            }
+        }
+
+        @Test
+        void evictsIdleSocketsButNoLivenessConnection() throws IOException {
+            RecordingListener incoming = accepting();
+            PeerPortConnection first = connect(port.number(), GreetingFrame.Purpose.LIVENESS, new RecordingListener());
+            assertThat(incoming.next()).isEqualTo(caller);
+            List<Socket> silent = new ArrayList<>();
+            try {
+                for (int i = 0; i < 256; i++) {
+                    silent.add(new Socket(InetAddress.getByAddress(ANY_PORT.ip()), port.number()));
+                }
+                RecordingListener probe = new RecordingListener();
+                connect(port.number(), GreetingFrame.Purpose.IDENTIFY, probe);
+                assertThat(probe.next()).isEqualTo(called);
+
+                vertx.runOnContext(ignored -> first.release());
+                assertThat(incoming.next()).isEqualTo(PeerPortConnection.End.RELEASED);
+            } finally {
+                for (Socket socket : silent) {
+                    socket.close();
+                }
+            }
+        }
+
+        private RecordingListener accepting() {
+            RecordingListener incoming = new RecordingListener();
+            get(onLoop(() -> Future.succeededFuture(port.acceptWith(connection -> incoming))));
+            return incoming;
+        }
+
+        private PeerTcpEndpoint open(NodeIdentity self) {
+            return get(onLoop(() -> PeerTcpEndpoint.open(vertx, self, ANY_PORT, security.get())));
+        }
+
+        private PeerPortConnection connect(
+                int number, GreetingFrame.Purpose purpose, PeerPortConnection.Listener listener) {
+            PeerTcpEndpoint from = open(caller);
+            GossipAddress target = GossipAddress.parse("127.0.0.1:" + number);
+            return get(onLoop(() -> Future.succeededFuture(from.connect(target, purpose, listener))));
+        }
+
+        private <T> Future<T> onLoop(Supplier<Future<T>> task) {
+            Promise<T> promise = Promise.promise();
+            vertx.runOnContext(ignored -> task.get().onComplete(promise));
+            return promise.future();
+        }
+    }
+
+    @Nested
+    class OnNio extends Sockets {
+        OnNio() {
+            super(false, () -> ConnectionSecurity.NONE);
+        }
+    }
+
+    @Nested
+    class OnNativeTransport extends Sockets {
+        OnNativeTransport() {
+            super(true, () -> ConnectionSecurity.NONE);
+        }
+    }
+
+    @Nested
+    class WithTls extends Sockets {
+        private static final List<SharedSecret> SECRETS = List.of(SharedSecret.of("0123456789abcdef0123456789abcdef"));
+
+        WithTls() {
+            super(true, WithTls::tls);
+        }
+
+        static SharedSecretTls tls() {
+            return new SharedSecretTls(new TlsCredentials("cluster", SECRETS), System.getLogger("tls"));
+        }
+    }
+
+    /** Some members send TLS and others plaintext, and all accept both. */
+    @Nested
+    class DuringTlsRollout extends Sockets {
+        private static final AtomicInteger MEMBERS = new AtomicInteger();
+
+        DuringTlsRollout() {
+            super(false, () -> {
+                boolean sendsPlaintext = MEMBERS.incrementAndGet() % 2 == 0;
+                SharedSecretTls tls = WithTls.tls();
+                tls.setPlaintextPolicy(true, sendsPlaintext);
+                return tls;
+            });
+        }
+    }
+
+    /** Records the events of a connection. */
+    private static final class RecordingListener implements PeerPortConnection.Listener {
+        final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
+
+        @Override
+        public void identified(NodeIdentity other) {
+            events.add(other);
+        }
+
+        @Override
+        public void ended(PeerPortConnection.End how) {
+            events.add(how);
+        }
+
+        Object next() {
+            return take(events);
+        }
+    }
+
+    private static NodeIdentity member(String nodeId, long generation) {
+        return new NodeIdentity(nodeId, generation, GossipAddress.parse("127.0.0.1:" + (1_000 + nodeId.charAt(0))));
+    }
+
+    private static <T> T take(BlockingQueue<T> queue) {
+        try {
+            T next = queue.poll(120, TimeUnit.SECONDS);
+            if (next == null) {
+                throw new AssertionError("nothing within two minutes");
+            }
+            return next;
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static <T> T get(Future<T> future) {
+        return future.toCompletionStage()
+                .toCompletableFuture()
+                .orTimeout(120, TimeUnit.SECONDS)
+                .join();
+    }
+}

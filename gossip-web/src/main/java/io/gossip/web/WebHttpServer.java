@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web;
+
+import io.gossip.transport.HostPort;
+import io.gossip.web.internal.routing.HttpProblemException;
+import io.gossip.web.internal.routing.RequestBodyParser;
+import io.gossip.web.internal.security.CertificateReloader;
+import io.gossip.web.internal.security.FileDescriptorBudget;
+import io.gossip.web.internal.security.HttpConnectionLimiter;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The HTTP server, with its request size limits, its connection limit and optional TLS.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+final class WebHttpServer {
+    // Fits the largest entry that a node accepts by default, even if every byte is percent-encoded.
+    private static final int MAX_INITIAL_LINE_BYTES = 128 * 1024;
+    private static final int MAX_HEADER_BYTES = 16 * 1024;
+    private static final int MAX_FORM_FIELDS = 4_096;
+    // Longer than the longest long poll. It also disconnects clients that stop reading in the middle of a body.
+    private static final int IDLE_SECONDS = 90;
+
+    private final Vertx vertx;
+    private final GossipWebOptions options;
+    private final BiConsumer<HttpServerRequest, Integer> onInvalidRequest;
+    private final @Nullable CertificateReloader tls;
+    private final HttpConnectionLimiter connections;
+
+    /** Creates a listener that reports malformed requests and their response status to {@code onInvalidRequest}. */
+    WebHttpServer(Vertx vertx, GossipWebOptions options, BiConsumer<HttpServerRequest, Integer> onInvalidRequest) {
+        this.vertx = vertx;
+        this.options = options;
+        this.onInvalidRequest = onInvalidRequest;
+        String certificate = options.getSecurity().getTlsCertificatePath();
+        String key = options.getSecurity().getTlsKeyPath();
+        connections = new HttpConnectionLimiter(
+                options.getSecurity().getMaxConnections(), FileDescriptorBudget.connections());
+        tls = certificate == null || key == null ? null : new CertificateReloader(vertx, certificate, key);
+    }
+
+    /** Returns the connection limit, whose handler must see every request. */
+    HttpConnectionLimiter connections() {
+        return connections;
+    }
+
+    /** Starts listening. On failure, the one-line message names the host and port, or the unusable TLS file. */
+    Future<HttpServer> listen(Handler<HttpServerRequest> handler) {
+        CertificateReloader reload = tls;
+        if (reload == null) {
+            return listen(limits(), handler);
+        }
+        return reload.loadInitial()
+                .compose(pair ->
+                        listen(limits().setSsl(true).setUseAlpn(false).setKeyCertOptions(pair.keyCert()), handler))
+                .onSuccess(reload::watch);
+    }
+
+    /** Reloads the TLS files now, and returns whether they changed. */
+    Future<Boolean> reloadTls() {
+        return tls == null
+                ? Future.failedFuture(
+                        new IllegalStateException("cannot reload the TLS certificate, because TLS is not configured"))
+                : Objects.requireNonNull(tls).reload();
+    }
+
+    /** Applies the options that can change at runtime. Fails without changes if the TLS files are unusable. */
+    Future<Void> reconfigure(WebSecurityOptions wanted) {
+        CertificateReloader reload = tls;
+        String certificate = wanted.getTlsCertificatePath();
+        String key = wanted.getTlsKeyPath();
+        Future<?> files = reload == null || certificate == null || key == null
+                ? Future.succeededFuture()
+                : reload.change(certificate, key);
+        return files.map(used -> {
+            connections.limit(wanted.getMaxConnections());
+            return null;
+        });
+    }
+
+    private static HttpServerOptions limits() {
+        return new HttpServerOptions()
+                .setMaxInitialLineLength(MAX_INITIAL_LINE_BYTES)
+                .setMaxHeaderSize(MAX_HEADER_BYTES)
+                .setMaxFormAttributeSize(RequestBodyParser.MAX_BYTES) // Netty parses forms before the router does
+                .setMaxFormFields(MAX_FORM_FIELDS)
+                .setHttp2ClearTextEnabled(false) // HTTP/2 counts the path towards the header limit
+                .setPerFrameWebSocketCompressionSupported(false) // no WebSockets are served; saves a handler
+                .setPerMessageWebSocketCompressionSupported(false)
+                .setIdleTimeout(IDLE_SECONDS)
+                .setIdleTimeoutUnit(TimeUnit.SECONDS);
+    }
+
+    private Future<HttpServer> listen(HttpServerOptions serverOptions, Handler<HttpServerRequest> handler) {
+        return vertx.createHttpServer(serverOptions)
+                .connectionHandler(connections::opened)
+                .requestHandler(handler)
+                .invalidRequestHandler(this::rejectInvalid)
+                .listen(options.getPort(), options.getHost())
+                .recover(failure -> Future.failedFuture(cannotListen(failure)));
+    }
+
+    private IllegalStateException cannotListen(Throwable failure) {
+        HostPort address = new HostPort(options.getHost(), options.getPort());
+        String message = failure instanceof IOException // the native transports throw this too
+                ? "cannot listen for HTTP at " + address + ": the port is in use, or the host is not an address of this"
+                        + " machine; set another host or port"
+                : "cannot listen for HTTP at " + address + ": " + failure.getMessage();
+        return new IllegalStateException(message, failure);
+    }
+
+    // Requests that the HTTP decoder rejects never reach the router.
+    private void rejectInvalid(HttpServerRequest request) {
+        HttpProblemException problem = problemFor(request.decoderResult().cause());
+        onInvalidRequest.accept(request, problem.status());
+        request.response().putHeader("Connection", "close");
+        problem.respond(request, request.response());
+    }
+
+    private static HttpProblemException problemFor(@Nullable Throwable cause) {
+        if (cause instanceof TooLongHttpLineException) {
+            return new HttpProblemException(
+                    414, "the request line must not exceed " + MAX_INITIAL_LINE_BYTES + " bytes");
+        }
+        if (cause instanceof TooLongHttpHeaderException) {
+            return new HttpProblemException(431, "the headers must not exceed " + MAX_HEADER_BYTES + " bytes");
+        }
+        return new HttpProblemException(400, "the request is not valid HTTP");
+    }
+}

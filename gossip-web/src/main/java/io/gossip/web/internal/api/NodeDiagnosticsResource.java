@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.api;
+
+import io.gossip.core.engine.EngineStats;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.eventbus.NodeStatus;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.eventbus.internal.json.NodeStatusJsonWriter;
+import io.gossip.transport.TransportHealth;
+import io.gossip.transport.store.StoreHealth;
+import io.gossip.web.internal.cluster.CachedNodeQuery;
+import io.gossip.web.internal.rendering.CoalescingRenderer;
+import io.gossip.web.internal.rendering.JsonEncoder;
+import io.gossip.web.internal.rendering.UncachedJsonResponder;
+import io.gossip.web.internal.routing.HttpResource;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.function.LongSupplier;
+
+/**
+ * Serves diagnostics that are not part of the snapshot: the node's status at {@code GET /api/v1/node} and the failure
+ * detector's values at {@code GET /api/v1/vitals}. Requests that arrive close together share one query of the node and
+ * one rendering of the vitals.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+public final class NodeDiagnosticsResource {
+    private final CachedNodeQuery<NodeStatus> statuses;
+    private final CoalescingRenderer<NodeStatus, Buffer> vitals;
+    private final int maxDatagramBytes;
+    private final LongSupplier wallClockMillis;
+
+    public NodeDiagnosticsResource(
+            Vertx vertx, CachedNodeQuery<NodeStatus> statuses, int maxDatagramBytes, LongSupplier wallClockMillis) {
+        vitals = new CoalescingRenderer<>(vertx, NodeDiagnosticsResource::vitals);
+        this.statuses = statuses;
+        this.maxDatagramBytes = maxDatagramBytes;
+        this.wallClockMillis = wallClockMillis;
+    }
+
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.json("/api/v1/node").read(this::respond));
+        resources.add(HttpResource.json("/api/v1/vitals").read(this::sendVitals));
+    }
+
+    private void respond(RoutingContext context) {
+        RequestParameters.of(context);
+        statuses.get().map(this::render).onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
+    }
+
+    private void sendVitals(RoutingContext context) {
+        RequestParameters.of(context);
+        statuses.get().compose(vitals::of).onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
+    }
+
+    private static Buffer vitals(NodeStatus status) {
+        return Buffer.buffer(JsonEncoder.bytes(
+                NodeStatusJsonWriter.header(status).put("members", NodeStatusJsonWriter.vitals(status))));
+    }
+
+    private JsonObject render(NodeStatus status) {
+        EngineStats stats = status.stats();
+        EngineStats.Traffic rejections = stats.received().get(EngineStats.DatagramType.BAD_CLUSTER);
+        TransportHealth transport = status.transport();
+        StoreHealth store = status.store();
+        return NodeStatusJsonWriter.header(status)
+                .put("time_ms", wallClockMillis.getAsLong())
+                .put("protocol_version", JsonFieldCodec.enumName(status.protocolVersion()))
+                .put(
+                        "transport",
+                        NodeStatusJsonWriter.health(transport.state(), transport.lastError())
+                                .put("send_failures", transport.sendFailures()))
+                .put(
+                        "store",
+                        NodeStatusJsonWriter.health(store.state(), store.lastError())
+                                .put("failures", store.failures()))
+                .put("readiness", NodeStatusJsonWriter.write(status.readiness()))
+                .put(
+                        "seed_nodes",
+                        new JsonArray(status.seedAddresses().stream()
+                                .map(GossipAddress::toString)
+                                .toList()))
+                .put(
+                        "digest",
+                        new JsonObject()
+                                .put("bytes", stats.digestBytes())
+                                .put("limit", maxDatagramBytes)
+                                .put("partial", stats.digestsPartial()))
+                .put("rounds", stats.rounds())
+                .put("bad_clusters", stats.badClusters())
+                .put("bad_cluster_answers", rejections == null ? 0 : rejections.datagrams())
+                .put("answered", stats.answered())
+                .put("superseded", stats.superseded());
+    }
+}

@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.api;
+
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.GossipService;
+import io.gossip.eventbus.MemberPicture;
+import io.gossip.transport.group.GroupStatus;
+import io.gossip.web.internal.cluster.CachedNodeQuery;
+import io.gossip.web.internal.cluster.SnapshotTracker;
+import io.gossip.web.internal.rendering.UncachedJsonResponder;
+import io.gossip.web.internal.routing.HttpProblemException;
+import io.gossip.web.internal.routing.HttpResource;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+
+/**
+ * Serves {@code GET /api/v1/group} and {@code POST /api/v1/group/restart?node_id=ID}: the status and the recovery of
+ * the Raft group.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+public final class RaftGroupResources {
+    private final GossipService service;
+    private final SnapshotTracker cluster;
+    private final CachedNodeQuery<Optional<GroupStatus>> statuses;
+
+    public RaftGroupResources(
+            GossipService service, SnapshotTracker cluster, CachedNodeQuery<Optional<GroupStatus>> statuses) {
+        this.service = service;
+        this.cluster = cluster;
+        this.statuses = statuses;
+    }
+
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.json("/api/v1/group").read(this::show));
+        resources.add(HttpResource.json("/api/v1/group/restart").write(HttpMethod.POST, this::restart));
+    }
+
+    private void show(RoutingContext context) {
+        RequestParameters.of(context);
+        statuses.get()
+                .map(status -> status.map(this::json).orElseGet(() -> JsonObject.of("takes_part", false)))
+                .onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
+    }
+
+    private JsonObject json(GroupStatus status) {
+        return JsonObject.of("takes_part", true)
+                .put("group", status.group())
+                .put("leader", status.leader())
+                .put("voters", new JsonArray(status.voters()))
+                .put("voter_zones", voterZones(status))
+                .put("votes", status.isVoter())
+                .put("split", status.isSplit())
+                .put("refused", status.refused())
+                .put("trouble", status.trouble())
+                .put("warnings", new JsonArray(status.warnings()));
+    }
+
+    private JsonObject voterZones(GroupStatus status) {
+        ClusterPicture picture = cluster.current();
+        JsonObject zones = new JsonObject();
+        for (String voter : status.voters()) {
+            picture.member(voter).flatMap(MemberPicture::zone).ifPresent(zone -> zones.put(voter, zone));
+        }
+        return zones;
+    }
+
+    // Requiring node_id ensures that the operator, not a load balancer, chooses whose data survives.
+    private void restart(RoutingContext context) {
+        RequestParameters parameters = RequestParameters.of(context, "node_id", "allow_empty");
+        String requestedNodeId = parameters.required("node_id");
+        boolean allowEmpty = parameters.flag("allow_empty");
+        service.status()
+                .compose(status -> {
+                    String self = status.self().nodeId();
+                    if (!self.equals(requestedNodeId)) {
+                        throw new HttpProblemException(
+                                409,
+                                "this member is " + self
+                                        + ", which does not match 'node_id'; send the request to the member"
+                                        + " whose data the new group should keep");
+                    }
+                    return service.restartGroup(allowEmpty);
+                })
+                .onComplete(
+                        kept -> UncachedJsonResponder.send(context, JsonObject.of("data_kept", kept)), context::fail);
+    }
+}

@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.cluster;
+
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.ClusterPublication;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.web.internal.routing.HttpProblemException;
+import io.vertx.core.Vertx;
+import io.vertx.ext.web.RoutingContext;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The pending long polls: requests that wait for a change. Their number is limited, and a poll is dropped as soon as
+ * its client disconnects.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+public final class LongPollRegistry implements SnapshotListener {
+    private final Vertx vertx;
+    private int limit;
+    private final Set<Poll> pending = new LinkedHashSet<>();
+
+    public LongPollRegistry(Vertx vertx, int limit) {
+        this.vertx = vertx;
+        this.limit = limit;
+    }
+
+    /** Sets the maximum number of pending polls. Lowering it does not end existing polls. */
+    public void limit(int max) {
+        limit = max;
+    }
+
+    /**
+     * Suspends a request. Does nothing if the client has already disconnected, because no close event would follow.
+     *
+     * @param millis the maximum wait time, which must be positive
+     * @param isUnchanged whether the requested data is still the same; evaluated after every change
+     * @param respond sends the response; called once after a change or the timeout, unless the client disconnects
+     * @throws HttpProblemException 503 if the limit has been reached
+     */
+    void hold(RoutingContext context, long millis, BooleanSupplier isUnchanged, Runnable respond) {
+        if (context.response().closed()) {
+            return;
+        }
+        if (pending.size() >= limit) {
+            throw new HttpProblemException(
+                    503,
+                    "the limit of " + limit
+                            + " pending long polls is reached (maxHeldAnswers); retry later, or omit 'wait'");
+        }
+        Poll poll = new Poll(isUnchanged, respond);
+        pending.add(poll);
+        poll.timer = CancellableVertxTimers.setTimer(vertx, millis, () -> {
+            poll.timedOut = true;
+            poll.completeIfDue();
+        });
+        context.response().exceptionHandler(broken -> poll.cancel()).closeHandler(gone -> poll.cancel());
+    }
+
+    /** Responds to all polls whose data has changed. */
+    public void completeChanged() {
+        List.copyOf(pending).forEach(Poll::completeIfDue);
+    }
+
+    @Override
+    public void onSnapshot(ClusterPicture picture) {
+        completeChanged();
+    }
+
+    @Override
+    public void onPublication(ClusterPublication publication) {
+        completeChanged();
+    }
+
+    @Override
+    public void onSettingsChanged() {
+        completeChanged();
+    }
+
+    @Override
+    public void onNodeLost(String reason) {
+        completeChanged();
+    }
+
+    /** Returns the number of pending polls. */
+    public int size() {
+        return pending.size();
+    }
+
+    private final class Poll {
+        private final BooleanSupplier isUnchanged;
+        private final Runnable respond;
+        private TimerHandle timer = TimerHandle.NONE;
+        private boolean timedOut;
+
+        Poll(BooleanSupplier isUnchanged, Runnable respond) {
+            this.isUnchanged = isUnchanged;
+            this.respond = respond;
+        }
+
+        void completeIfDue() {
+            if ((timedOut || !isUnchanged.getAsBoolean()) && cancel()) {
+                respond.run();
+            }
+        }
+
+        boolean cancel() {
+            timer.cancel();
+            return pending.remove(this);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.rendering;
+
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.MemberPicture;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches a rendered fragment per member. A member's snapshot is the same object until it changes, so the cache compares
+ * by identity.
+ *
+ * <p><b>Threads:</b> thread-safe; concurrent callers block each other.
+ */
+public final class MemberFragmentCache<T> {
+    private final Function<MemberPicture, T> renderer;
+    private final AtomicLong renderCount = new AtomicLong();
+    private Map<NodeIdentity, Entry<T>> entries = new HashMap<>();
+
+    public MemberFragmentCache(Function<MemberPicture, T> renderer) {
+        this.renderer = renderer;
+    }
+
+    /** Returns the fragments of all members in order, and evicts those of members that are no longer listed. */
+    public synchronized List<T> of(ClusterPicture picture) {
+        int size = picture.members().size();
+        Map<NodeIdentity, Entry<T>> next = new HashMap<>(2 * size);
+        List<T> fragments = new ArrayList<>(size);
+        for (MemberPicture member : picture.members()) {
+            Entry<T> entry = entryOf(member);
+            next.put(member.identity(), entry);
+            fragments.add(entry.fragment());
+        }
+        entries = next;
+        return fragments;
+    }
+
+    /** Returns the number of fragments rendered so far. */
+    public long renderCount() {
+        return renderCount.get();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // comparing all keys would cost as much as rendering them
+    private Entry<T> entryOf(MemberPicture member) {
+        @Nullable Entry<T> known = entries.get(member.identity());
+        if (known != null && known.member() == member) {
+            return known;
+        }
+        renderCount.incrementAndGet();
+        return new Entry<>(member, renderer.apply(member));
+    }
+
+    private record Entry<T>(MemberPicture member, T fragment) {}
+}

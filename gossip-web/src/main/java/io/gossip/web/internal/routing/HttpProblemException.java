@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.routing;
+
+import io.gossip.transport.internal.logging.LoggerProvider;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.http.HttpClosedException;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An HTTP error that is sent as {@code application/problem+json} (RFC 9457). The type is always {@code about:blank}:
+ * programs use the status, and the detail is human-readable.
+ */
+public final class HttpProblemException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    private static final System.Logger LOGGER = LoggerProvider.of(HttpProblemException.class);
+    private static final Set<Integer> SERVICE_ERROR_CODES = Set.of(400, 403, 404, 412, 413, 422, 503, 507);
+
+    private final int status;
+    private final String detail;
+
+    /** Creates a problem. The detail says what was wrong with the request and how to correct it. */
+    public HttpProblemException(int status, String detail) {
+        super(detail, null, false, false); // an expected response needs no stack trace
+        this.status = status;
+        this.detail = detail;
+    }
+
+    public int status() {
+        return status;
+    }
+
+    public String detail() {
+        return detail;
+    }
+
+    /** Converts a failure to the problem for the client. An unexpected failure is logged and not disclosed. */
+    public static HttpProblemException of(@Nullable Throwable failure, int status) {
+        if (failure instanceof HttpProblemException known) {
+            return known;
+        }
+        if (failure instanceof ReplyException reply) {
+            return of(reply);
+        }
+        if (failure instanceof HttpClosedException) {
+            return new HttpProblemException(400, "the connection was closed before the request was complete");
+        }
+        if (status >= 400 && status < 500) {
+            return new HttpProblemException(
+                    status,
+                    status == 413
+                            ? "the body must not exceed " + RequestBodyParser.MAX_BYTES + " bytes"
+                            : "the request is malformed");
+        }
+        LOGGER.log(System.Logger.Level.ERROR, "HTTP request failed", failure);
+        return new HttpProblemException(500, "internal error; see the log of the node");
+    }
+
+    private static HttpProblemException of(ReplyException reply) {
+        boolean hasFailureCode = reply.failureType() == ReplyFailure.RECIPIENT_FAILURE;
+        int status = hasFailureCode && SERVICE_ERROR_CODES.contains(reply.failureCode()) ? reply.failureCode() : 503;
+        String message = reply.getMessage();
+        return new HttpProblemException(status, message == null ? "the node failed without an error message" : message);
+    }
+
+    public void respond(RoutingContext context) {
+        respond(context.request(), context.response());
+    }
+
+    public void respond(HttpServerRequest request, HttpServerResponse response) {
+        if (response.headWritten()) {
+            request.connection().close(); // the only way to signal an error in a partial response
+            return;
+        }
+        DateHeaderSetter.put(response);
+        response.setStatusCode(status)
+                .setStatusMessage(title())
+                .putHeader("Content-Type", "application/problem+json")
+                .putHeader("Cache-Control", "no-store")
+                .putHeader("X-Content-Type-Options", "nosniff");
+        if (status == 429 || status == 503) {
+            response.putHeader("Retry-After", "1");
+        }
+        if (status == 413) {
+            response.putHeader("Connection", "close"); // the rest of the body is not read
+        }
+        response.end(toJson().toBuffer());
+    }
+
+    /** Returns the reason phrase from RFC 9110. Netty uses older phrases for some statuses. */
+    private String title() {
+        return switch (status) {
+            case 413 -> "Content Too Large";
+            case 414 -> "URI Too Long";
+            case 422 -> "Unprocessable Content";
+            default -> HttpResponseStatus.valueOf(status).reasonPhrase();
+        };
+    }
+
+    private JsonObject toJson() {
+        return new JsonObject()
+                .put("type", "about:blank")
+                .put("title", title())
+                .put("status", status)
+                .put("detail", detail);
+    }
+}

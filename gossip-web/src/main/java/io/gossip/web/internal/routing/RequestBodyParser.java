@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.routing;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.jackson.JacksonCodec;
+import io.vertx.ext.web.MIMEHeader;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Parses a request body that a {@link BodyHandler} has read, as either the value of a key or a form. */
+public final class RequestBodyParser {
+    public static final int MAX_BYTES = 256 * 1024;
+
+    private static final String TEXT = "text/plain";
+    private static final String FORM = "application/x-www-form-urlencoded";
+    private static final String FIELD = "value";
+    private static final String BYTE_ORDER_MARK = "\ufeff";
+
+    /** Rejects duplicate fields, because they are ambiguous. */
+    private static final JsonFactory STRICT = JsonFactory.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
+
+    private RequestBodyParser() {}
+
+    /**
+     * Returns the value of a key. A body that is {@code text/plain} or has no content type is the value itself. A JSON
+     * body is {@code {"value":"…"}} or a string.
+     *
+     * @throws HttpProblemException 400 if the value is missing or malformed, or 415 for another content type
+     */
+    public static String value(RoutingContext context) {
+        Buffer body = completeBody(context);
+        String encoding = context.request().getHeader("Content-Encoding");
+        if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
+            throw new HttpProblemException(415, "the body must not be compressed; send it without Content-Encoding");
+        }
+        if (context.request().getHeader("Content-Type") == null) {
+            if (body.length() == 0) {
+                throw new HttpProblemException(400, "the body is missing; an empty value needs a Content-Type");
+            }
+            return text(body);
+        }
+        MIMEHeader type = context.parsedHeaders().contentType();
+        if (isUtf8(type.parameter("charset")) && type.mediaType().equalsIgnoreCase(TEXT)) {
+            return text(body);
+        }
+        if (isUtf8(type.parameter("charset")) && type.mediaType().equalsIgnoreCase(AcceptHeaderCheck.JSON)) {
+            return json(text(body));
+        }
+        throw new HttpProblemException(
+                415, "the body must be " + TEXT + " or " + AcceptHeaderCheck.JSON + ", in UTF-8");
+    }
+
+    /**
+     * Returns the encoded form with one char per byte, or an empty string if there is no body.
+     *
+     * @throws HttpProblemException 415 if the body is not a form
+     */
+    public static String form(RoutingContext context) {
+        Buffer body = completeBody(context);
+        if (body.length() > 0
+                && !context.parsedHeaders().contentType().mediaType().equalsIgnoreCase(FORM)) {
+            throw new HttpProblemException(415, "the body must be " + FORM);
+        }
+        return body.toString(StandardCharsets.ISO_8859_1);
+    }
+
+    private static Buffer completeBody(RoutingContext context) {
+        if (context.request().headers().contains("Content-Range")) { // RFC 9110 §14.5: reject partial writes
+            throw new HttpProblemException(
+                    400, "partial writes are not supported: send the whole value, without Content-Range");
+        }
+        Buffer body = context.body().buffer();
+        return body == null ? Buffer.buffer() : body;
+    }
+
+    private static boolean isUtf8(@Nullable String charset) {
+        return charset == null || List.of("utf-8", "utf8", "us-ascii").contains(charset.toLowerCase(Locale.ROOT));
+    }
+
+    private static String text(Buffer body) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(body.getBytes()))
+                    .toString();
+        } catch (CharacterCodingException notText) {
+            throw new HttpProblemException(400, "the body is not valid UTF-8");
+        }
+    }
+
+    private static String json(String text) {
+        try {
+            String unmarked = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+            Object json = JacksonCodec.fromParser(STRICT.createParser(unmarked), Object.class);
+            if (json instanceof String value) { // generated clients send this form
+                return value;
+            }
+            if (json instanceof JsonObject object
+                    && object.size() == 1
+                    && object.getValue(FIELD) instanceof String value) {
+                return value;
+            }
+        } catch (DecodeException | IOException malformed) {
+            // reported below
+        }
+        throw new HttpProblemException(
+                400, "the body must be {\"value\":\"…\"} with no other fields, or a JSON string");
+    }
+}

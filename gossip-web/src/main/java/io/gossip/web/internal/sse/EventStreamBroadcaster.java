@@ -1,0 +1,171 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.sse;
+
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.ClusterPublication;
+import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.web.internal.cluster.SnapshotListener;
+import io.gossip.web.internal.rendering.ChunkedBody;
+import io.gossip.web.internal.routing.HttpProblemException;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerResponse;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Manages all event streams and their shared log. Each event is encoded once, on a worker thread, and only if a stream
+ * needs it.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+public final class EventStreamBroadcaster implements SnapshotListener {
+    private static final System.Logger LOGGER = LoggerProvider.of(EventStreamBroadcaster.class);
+    private static final int MAX_BATCH_SIZE = 256;
+
+    private final Vertx vertx;
+    private int limit;
+    private final SharedEventRingBuffer log;
+    private final Set<ClientEventStream> streams = new LinkedHashSet<>();
+    private boolean encoding;
+    private boolean closed;
+
+    public EventStreamBroadcaster(Vertx vertx, int limit, long maxLogBytes) {
+        this.vertx = vertx;
+        this.limit = limit;
+        log = new SharedEventRingBuffer(maxLogBytes);
+    }
+
+    /** Throws a problem with status 503 if no further stream can be opened. */
+    void checkCapacity() {
+        if (closed) {
+            throw new HttpProblemException(503, "the node is stopping");
+        }
+        if (streams.size() >= limit) {
+            throw new HttpProblemException(
+                    503, "the limit of " + limit + " event streams is reached (maxEventStreams); retry later");
+        }
+    }
+
+    /**
+     * Opens a stream.
+     *
+     * @param response the response, with its headers set and nothing written
+     * @param lastEventId the id of the last event that the client has, if any
+     * @param past the number of past events to replay if there is no such id
+     */
+    void open(HttpServerResponse response, Optional<EventId> lastEventId, int past) {
+        boolean known = lastEventId.isEmpty() || isKnown(lastEventId.get());
+        long after = known
+                ? lastEventId.map(EventId::sequence).orElseGet(() -> log.sequenceBefore(past))
+                : log.lastSequence();
+        ClientEventStream stream =
+                new ClientEventStream(vertx, response, log, after, this::encodeFrames, streams::remove);
+        streams.add(stream);
+        response.exceptionHandler(broken -> remove(stream)).closeHandler(gone -> remove(stream));
+        response.write(SseEventEncoder.preamble(log.generation(), after));
+        if (!known) {
+            stream.reset("cannot resume from Last-Event-ID: the event is unknown or no longer buffered");
+        }
+        stream.write();
+    }
+
+    /** Sets the maximum number of streams. Lowering it does not end existing ones. */
+    public void limit(int max) {
+        limit = max;
+    }
+
+    /** Returns the number of open streams. */
+    public int size() {
+        return streams.size();
+    }
+
+    /** Writes a comment to all streams, so that proxies and clients do not close them as idle. */
+    public void keepAlive() {
+        List.copyOf(streams)
+                .forEach(ClientEventStream::sendKeepAlive); // a copy, because a failed write removes its stream
+    }
+
+    /** Ends all streams. */
+    public void close(String reason) {
+        closed = true;
+        endAll(reason);
+    }
+
+    @Override
+    public void onSnapshot(ClusterPicture picture) {
+        log.restart(picture.self().generation(), picture.sequence());
+        streams.forEach(stream -> stream.reset("events may have been missed"));
+        writeAll();
+    }
+
+    @Override
+    public void onPublication(ClusterPublication publication) {
+        log.add(publication);
+        if (!encoding) { // otherwise all streams are written when encoding finishes
+            writeAll();
+        }
+    }
+
+    @Override
+    public void onNodeLost(String reason) {
+        endAll(reason);
+    }
+
+    private boolean isKnown(EventId id) {
+        return id.generation() == log.generation() && log.holdsAllAfter(id.sequence());
+    }
+
+    private void endAll(String reason) {
+        List<ClientEventStream> all = List.copyOf(streams);
+        streams.clear();
+        all.forEach(stream -> stream.end(reason));
+    }
+
+    private void writeAll() {
+        List.copyOf(streams).forEach(ClientEventStream::write); // a copy, because writing may end a stream
+    }
+
+    private void remove(ClientEventStream stream) {
+        stream.release();
+        streams.remove(stream);
+    }
+
+    private void encodeFrames(long from) {
+        if (encoding) {
+            return;
+        }
+        List<SharedEventRingBuffer.Entry> batch = new ArrayList<>();
+        List<Supplier<ChunkedBody>> encoders = new ArrayList<>();
+        long generation = log.generation();
+        for (long at = from; batch.size() < MAX_BATCH_SIZE; at++) {
+            SharedEventRingBuffer.Entry entry = log.at(at);
+            ClusterPublication publication = entry == null ? null : entry.publication();
+            if (entry == null || publication == null) {
+                break;
+            }
+            batch.add(entry);
+            encoders.add(() -> SseEventEncoder.of(generation, publication, entry.timeMillis()));
+        }
+        encoding = true;
+        vertx.executeBlocking(() -> encoders.stream().map(Supplier::get).toList(), false)
+                .onComplete(frames -> storeFrames(batch, frames), this::onEncodingFailed);
+    }
+
+    private void storeFrames(List<SharedEventRingBuffer.Entry> entries, List<ChunkedBody> frames) {
+        encoding = false;
+        for (int i = 0; i < entries.size(); i++) {
+            log.setFrame(entries.get(i), frames.get(i));
+        }
+        writeAll();
+    }
+
+    private void onEncodingFailed(Throwable failure) {
+        encoding = false;
+        LOGGER.log(System.Logger.Level.ERROR, "Failed to encode an event", failure);
+        endAll("an event could not be encoded; see the log of the node");
+    }
+}
