@@ -65,7 +65,8 @@ public final class SingletonGossipAdapter {
         node.withState(access -> access.setReserved(ReservedKeys.SINGLETONS + name, value))
                 .onFailure(failure -> {
                     if (failure instanceof RefusedWriteException) { // otherwise the node is closed
-                        environment.warn("Cannot announce the singleton '" + name + "': " + failure.getMessage());
+                        environment.warn("Cannot write the gossip key of the singleton '" + name
+                                + "', so members may show an outdated owner: " + failure.getMessage());
                     }
                 });
     }

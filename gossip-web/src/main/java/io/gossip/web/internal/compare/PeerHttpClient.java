@@ -102,7 +102,11 @@ public final class PeerHttpClient {
                 new HttpProblemException(
                         409,
                         "the member responded with " + status + ": it denies access, and comparisons send no token");
-            case 404 -> new HttpProblemException(404, "the member responded with 404: it does not know this node id");
+            case 404 ->
+                new HttpProblemException(
+                        404,
+                        "the member responded with 404: it does not know the node id in keys_of; retry if that node has just"
+                                + " joined, or check that the member's --http-advertise-addr leads to it");
             default -> new HttpProblemException(502, "the member responded with " + status + "; see its log");
         };
     }
