@@ -21,5 +21,5 @@ module io.gossip.common {
             io.gossip.eventbus,
             io.gossip.web;
 
-    uses io.gossip.common.internal.module.OptionalModuleMarker;
+    uses io.gossip.common.internal.module.ModuleResolutionTrigger;
 }

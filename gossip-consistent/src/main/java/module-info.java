@@ -8,6 +8,6 @@ module io.gossip.consistent {
 
     exports io.gossip.consistent;
 
-    provides io.gossip.common.internal.module.OptionalModuleMarker with
-            io.gossip.consistent.internal.node.ConsistentModuleMarker;
+    provides io.gossip.common.internal.module.ModuleResolutionTrigger with
+            io.gossip.consistent.internal.node.ConsistentModuleResolutionTrigger;
 }

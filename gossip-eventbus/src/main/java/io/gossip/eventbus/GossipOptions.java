@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.config.internal.value.OptionValues;
+import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
@@ -68,17 +68,17 @@ public class GossipOptions {
     private static final Option<Map<String, Boolean>> SERVICE_TYPES = OPTIONS.fixed(
             "serviceTypes", mapOf(Form.truth()), Map.of(), "additional service types, and whether each is sharded");
 
-    private final OptionValues values;
+    private final OptionValueStore values;
 
     /** Creates options with the default values. */
     public GossipOptions() {
-        values = new OptionValues(OPTIONS);
+        values = new OptionValueStore(OPTIONS);
         setNode(new GossipNodeOptions());
     }
 
     /** Creates an independent copy of other options. */
     public GossipOptions(GossipOptions other) {
-        values = new OptionValues(other.values);
+        values = new OptionValueStore(other.values);
         setNode(new GossipNodeOptions(other.getNode()));
     }
 
@@ -88,7 +88,7 @@ public class GossipOptions {
      * @throws IllegalArgumentException if a field is unknown or has an invalid value
      */
     public GossipOptions(JsonObject json) {
-        values = new OptionValues(OPTIONS);
+        values = new OptionValueStore(OPTIONS);
         values.read(json);
         if (!values.isSet(NODE)) {
             setNode(new GossipNodeOptions());

@@ -6,7 +6,7 @@ import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
 import io.gossip.eventbus.internal.inprocess.LocalOnlyDeliveryOptions;
-import io.gossip.eventbus.internal.lifecycle.DefaultServiceAddressUpdater;
+import io.gossip.eventbus.internal.lifecycle.HostlessServiceAddressUpdater;
 import io.gossip.eventbus.internal.lifecycle.ReceiveDelayingTransport;
 import io.gossip.eventbus.internal.lifecycle.ReconfigurableMember;
 import io.gossip.eventbus.internal.metrics.NodeMeters;
@@ -314,7 +314,7 @@ public class GossipVerticle extends VerticleBase {
             GossipAddresses addresses,
             GossipOptions options,
             ServiceTypes types) {
-        DefaultServiceAddressUpdater host = new DefaultServiceAddressUpdater(
+        HostlessServiceAddressUpdater host = new HostlessServiceAddressUpdater(
                 node.self().gossipAddress(), node.formerConfiguration(), httpStarted != null);
         ReconfigurableMember serving = new ReconfigurableMember(
                 node, givenNode == null, types, host, new GossipOptions(options), GossipOptions::differences);

@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 public final class MessageNode {
     private static final Logger LOG = LoggerProvider.of(MessageNode.class);
 
-    private final EndpointDeployment<MessageNodeEndpoint> deployment;
+    private final DeployedEndpoint<MessageNodeEndpoint> deployment;
     private final SendOperations messenger;
 
-    private MessageNode(EndpointDeployment<MessageNodeEndpoint> deployment) {
+    private MessageNode(DeployedEndpoint<MessageNodeEndpoint> deployment) {
         this.deployment = deployment;
         this.messenger = deployment.endpoint().messenger();
     }
@@ -88,17 +88,17 @@ public final class MessageNode {
     static Future<MessageNode> start(
             Vertx vertx, MessageNodeOptions options, OptionalMetricsHolder metering, GossipVerticle verticle) {
         String prefix = options.gossip().getAddressPrefix();
-        return EndpointDeployment.start(vertx, verticle, prefix, endpoint(options.messaging(), metering))
+        return DeployedEndpoint.start(vertx, verticle, prefix, endpoint(options.messaging(), metering))
                 .map(MessageNode::new);
     }
 
     private static Future<MessageNode> join(
             Vertx vertx, String addressPrefix, MessagingOptions options, OptionalMetricsHolder metering) {
-        return EndpointDeployment.join(vertx, addressPrefix, endpoint(options, metering))
+        return DeployedEndpoint.join(vertx, addressPrefix, endpoint(options, metering))
                 .map(MessageNode::new);
     }
 
-    private static Function<AbstractMessagingEndpoint.Environment, MessageNodeEndpoint> endpoint(
+    private static Function<AbstractNodeOrProxyEndpoint.Environment, MessageNodeEndpoint> endpoint(
             MessagingOptions options, OptionalMetricsHolder metering) {
         MessagingOptions copy = new MessagingOptions(options);
         return environment -> new MessageNodeEndpoint(environment, copy, metering);

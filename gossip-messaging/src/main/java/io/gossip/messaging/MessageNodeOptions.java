@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
-import io.gossip.config.internal.value.OptionValues;
+import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.option.Form;
@@ -107,7 +107,7 @@ public record MessageNodeOptions(GossipOptions gossip, MessagingOptions messagin
      * @throws IllegalArgumentException if a field is unknown or has an invalid value; the message names it
      */
     public static MessageNodeOptions fromJson(JsonObject json) {
-        OptionValues sections = new OptionValues(SECTIONS);
+        OptionValueStore sections = new OptionValueStore(SECTIONS);
         sections.read(json);
         return new MessageNodeOptions(sections.get(GOSSIP), sections.get(MESSAGING));
     }

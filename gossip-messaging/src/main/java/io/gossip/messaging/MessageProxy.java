@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class MessageProxy {
     private static final Logger LOG = LoggerProvider.of(MessageProxy.class);
 
-    private final EndpointDeployment<MessageProxyEndpoint> deployment;
+    private final DeployedEndpoint<MessageProxyEndpoint> deployment;
 
-    private MessageProxy(EndpointDeployment<MessageProxyEndpoint> deployment) {
+    private MessageProxy(DeployedEndpoint<MessageProxyEndpoint> deployment) {
         this.deployment = deployment;
     }
 
@@ -64,11 +64,11 @@ public final class MessageProxy {
             Vertx vertx, MessageNodeOptions options, @Nullable Transport transport, OptionalMetricsHolder metering) {
         String prefix = options.gossip().getAddressPrefix();
         GossipVerticle verticle = metering.gossip(options.gossip(), transport);
-        return EndpointDeployment.start(vertx, verticle, prefix, endpoint(options.messaging(), metering))
+        return DeployedEndpoint.start(vertx, verticle, prefix, endpoint(options.messaging(), metering))
                 .map(MessageProxy::new);
     }
 
-    private static Function<AbstractMessagingEndpoint.Environment, MessageProxyEndpoint> endpoint(
+    private static Function<AbstractNodeOrProxyEndpoint.Environment, MessageProxyEndpoint> endpoint(
             MessagingOptions options, OptionalMetricsHolder metering) {
         MessagingOptions copy = new MessagingOptions(options);
         return environment -> new MessageProxyEndpoint(environment, copy, metering);
@@ -90,7 +90,7 @@ public final class MessageProxy {
      */
     public static Future<MessageProxy> join(
             Vertx vertx, String addressPrefix, MessagingOptions options, @Nullable MeterRegistry registry) {
-        return EndpointDeployment.join(vertx, addressPrefix, endpoint(options, new OptionalMetricsHolder(registry)))
+        return DeployedEndpoint.join(vertx, addressPrefix, endpoint(options, new OptionalMetricsHolder(registry)))
                 .map(MessageProxy::new);
     }
 

@@ -3,7 +3,7 @@ package io.gossip.messaging;
 
 import static io.gossip.messaging.MessagingOptionTable.*;
 
-import io.gossip.config.internal.value.OptionValues;
+import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
 import io.gossip.transport.option.Option;
 import io.vertx.core.json.JsonObject;
@@ -66,16 +66,16 @@ public class MessagingOptions {
     /** The default time that closing a node waits for acknowledgements. */
     public static final Duration DEFAULT_CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-    private final OptionValues values;
+    private final OptionValueStore values;
 
     /** Creates the default options. */
     public MessagingOptions() {
-        values = new OptionValues(OPTIONS);
+        values = new OptionValueStore(OPTIONS);
     }
 
     /** Creates a copy of other options. */
     public MessagingOptions(MessagingOptions other) {
-        values = new OptionValues(other.values);
+        values = new OptionValueStore(other.values);
     }
 
     /**
@@ -99,7 +99,7 @@ public class MessagingOptions {
     }
 
     /** Returns the underlying values, so that updates can compare and copy individual options. */
-    OptionValues values() {
+    OptionValueStore values() {
         return values;
     }
 

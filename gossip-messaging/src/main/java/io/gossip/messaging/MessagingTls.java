@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
-import io.gossip.config.internal.value.OptionValues;
+import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.messaging.internal.connection.ByteStreamProvider;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
@@ -80,7 +80,7 @@ public record MessagingTls(String certificatePath, String keyPath, String trustP
         this(read(json));
     }
 
-    private MessagingTls(OptionValues fields) {
+    private MessagingTls(OptionValueStore fields) {
         this(
                 required(fields, CERTIFICATE_PATH),
                 required(fields, KEY_PATH),
@@ -88,8 +88,8 @@ public record MessagingTls(String certificatePath, String keyPath, String trustP
                 Set.copyOf(fields.get(TRUSTED_KEYS)));
     }
 
-    private static OptionValues read(JsonObject json) {
-        OptionValues fields = new OptionValues(FIELDS);
+    private static OptionValueStore read(JsonObject json) {
+        OptionValueStore fields = new OptionValueStore(FIELDS);
         fields.read(json);
         return fields;
     }
@@ -98,7 +98,7 @@ public record MessagingTls(String certificatePath, String keyPath, String trustP
         return FIELDS.live(name, Form.text((path, value) -> {}), null, description);
     }
 
-    private static String required(OptionValues fields, Option<String> path) {
+    private static String required(OptionValueStore fields, Option<String> path) {
         String value = fields.find(path);
         if (value == null) {
             throw new IllegalArgumentException("tls needs '" + path.name() + "', the path of a PEM file");

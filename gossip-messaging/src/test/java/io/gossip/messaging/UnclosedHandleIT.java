@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class UnclosedHandleIT {
     private final MessagingCluster cluster = new MessagingCluster();
-    private final Logger logger = Logger.getLogger(EndpointDeployment.class.getName());
+    private final Logger logger = Logger.getLogger(DeployedEndpoint.class.getName());
     private final List<String> logged = Collections.synchronizedList(new ArrayList<>());
     private final Handler listener = new Handler() {
         @Override
@@ -46,7 +46,7 @@ class UnclosedHandleIT {
     void warnsAboutRunningNode() {
         MessageNode node = cluster.start("a");
 
-        new EndpointDeployment.LeakWarning(cluster.vertx, node.deploymentId(), "message node a").run();
+        new DeployedEndpoint.LeakWarning(cluster.vertx, node.deploymentId(), "message node a").run();
 
         assertThat(logged).singleElement().asString().contains("message node a was garbage-collected without close()");
     }
@@ -80,7 +80,7 @@ class UnclosedHandleIT {
         MessageNode node = cluster.start("a");
         Waiting.result(node.close());
 
-        new EndpointDeployment.LeakWarning(cluster.vertx, node.deploymentId(), "message node a").run();
+        new DeployedEndpoint.LeakWarning(cluster.vertx, node.deploymentId(), "message node a").run();
 
         assertThat(logged).isEmpty();
     }

@@ -6,8 +6,8 @@ import io.gossip.transport.AddressSelectionRules.Choice;
 import io.gossip.transport.AddressSelectionRules.Seed;
 import io.gossip.transport.internal.address.AddressSelectionContext;
 import io.gossip.transport.internal.address.HostRoutingTable;
-import io.gossip.transport.internal.dns.HostResolver;
-import io.gossip.transport.internal.seeds.SeedDnsResolver;
+import io.gossip.transport.internal.hostlookup.HostResolver;
+import io.gossip.transport.internal.seeds.PeriodicSeedRefresher;
 import io.gossip.transport.internal.seeds.SeedSourcePoller;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.option.OptionException;
@@ -242,7 +242,7 @@ final class BindAndAdvertiseAddressSelector {
         return Future.all(lookups).map(all -> all.<Seed>list());
     }
 
-    /** Never fails. {@link SeedDnsResolver} reports a name that does not resolve. */
+    /** Never fails. {@link PeriodicSeedRefresher} reports a name that does not resolve. */
     private Future<Seed> lookUp(HostPort seed, long timeoutMillis) {
         Optional<GossipAddress> literal = seed.literal();
         if (literal.isPresent()) {

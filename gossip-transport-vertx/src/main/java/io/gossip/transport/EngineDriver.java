@@ -19,9 +19,9 @@ import io.gossip.transport.internal.event.PossiblyRunningPeerTracker;
 import io.gossip.transport.internal.liveness.TcpConnectionCrashDetector;
 import io.gossip.transport.internal.logging.LoggerProvider;
 import io.gossip.transport.internal.logging.RateLimitedLog;
-import io.gossip.transport.internal.peer.PeerTcpEndpoint;
+import io.gossip.transport.internal.peer.PeerPortConnectionManager;
 import io.gossip.transport.internal.persistence.NodeStateRecorder;
-import io.gossip.transport.internal.seeds.SeedDnsResolver;
+import io.gossip.transport.internal.seeds.PeriodicSeedRefresher;
 import io.gossip.transport.internal.timer.CancellableTimerGroup;
 import io.gossip.transport.internal.timer.GossipRoundScheduler;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
@@ -63,7 +63,7 @@ final class EngineDriver {
     private final NodeEventLoopContext context;
     private final Gossiper engine;
     private final SocketReopenSupervisor socket;
-    private final SeedDnsResolver seeds;
+    private final PeriodicSeedRefresher seeds;
     private final GossipRoundScheduler rounds;
     private final PossiblyRunningPeerTracker peers;
     private final ApplicationListenerDispatcher listeners;
@@ -90,10 +90,10 @@ final class EngineDriver {
             GossipNodeOptions options,
             Gossiper engine,
             SocketReopenSupervisor socket,
-            SeedDnsResolver seeds,
+            PeriodicSeedRefresher seeds,
             RandomGenerator jitter,
             @Nullable NodeStateRecorder persistence,
-            @Nullable PeerTcpEndpoint livenessPort,
+            @Nullable PeerPortConnectionManager livenessPort,
             Logger logger) {
         this.context = context;
         this.options = options;

@@ -18,8 +18,8 @@ import io.gossip.transport.internal.address.AddressSelectionContext;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.DeprecatedMailFactory;
+import io.gossip.transport.internal.peer.PeerPortConnectionManager;
 import io.gossip.transport.internal.peer.PeerStreamConnector;
-import io.gossip.transport.internal.peer.PeerTcpEndpoint;
 import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.vertx.CallbackThreadDispatcher;
 import io.gossip.transport.internal.vertx.CancellableSubscriptionExecutor;
@@ -69,7 +69,7 @@ public final class GossipNode {
     private final SocketReopenSupervisor socket;
     private final @Nullable NodeStateRecorder persistence;
     private final EngineDriver driver;
-    private final @Nullable PeerTcpEndpoint port;
+    private final @Nullable PeerPortConnectionManager port;
     private final NodeContextInvoker invoker;
     private final Handover handover;
     private final NodeInternals internals = new Internals();
@@ -80,7 +80,7 @@ public final class GossipNode {
             SocketReopenSupervisor socket,
             @Nullable NodeStateRecorder persistence,
             EngineDriver driver,
-            @Nullable PeerTcpEndpoint port) {
+            @Nullable PeerPortConnectionManager port) {
         this.context = context;
         this.self = self;
         this.socket = socket;

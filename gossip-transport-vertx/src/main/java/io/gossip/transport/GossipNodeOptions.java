@@ -3,7 +3,7 @@ package io.gossip.transport;
 
 import static io.gossip.transport.NodeOptionTable.*;
 
-import io.gossip.config.internal.value.OptionValues;
+import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.engine.Profile;
@@ -109,7 +109,7 @@ public class GossipNodeOptions {
      */
     public static final Duration NEVER = Duration.ofDays(36_500);
 
-    final OptionValues values;
+    final OptionValueStore values;
 
     private @Nullable Predicate<NodeSnapshot> livenessPredicate;
 
@@ -123,12 +123,12 @@ public class GossipNodeOptions {
 
     /** Creates options with the default values. */
     public GossipNodeOptions() {
-        values = new OptionValues(OPTIONS);
+        values = new OptionValueStore(OPTIONS);
     }
 
     /** Creates a copy of other options. */
     public GossipNodeOptions(GossipNodeOptions other) {
-        values = new OptionValues(other.values);
+        values = new OptionValueStore(other.values);
         livenessPredicate = other.livenessPredicate;
         seedSource = other.seedSource;
         chosenAddresses = other.chosenAddresses;

@@ -12,18 +12,18 @@ import io.gossip.transport.internal.address.AddressSelectionContext;
 import io.gossip.transport.internal.address.NodeIdGenerator;
 import io.gossip.transport.internal.address.StartupAddresses;
 import io.gossip.transport.internal.address.SystemRoutingTable;
-import io.gossip.transport.internal.dns.HostResolver;
-import io.gossip.transport.internal.dns.RetryingHostResolver;
+import io.gossip.transport.internal.hostlookup.HostResolver;
+import io.gossip.transport.internal.hostlookup.RetryingHostResolver;
 import io.gossip.transport.internal.logging.LoggerProvider;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.peer.PeerTcpEndpoint;
+import io.gossip.transport.internal.peer.PeerPortConnectionManager;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
 import io.gossip.transport.internal.persistence.KeyRestorePlan;
 import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.persistence.RejoinPeerTracker;
 import io.gossip.transport.internal.security.IdentityKeyFile;
 import io.gossip.transport.internal.security.SharedSecretManager;
-import io.gossip.transport.internal.seeds.SeedDnsResolver;
+import io.gossip.transport.internal.seeds.PeriodicSeedRefresher;
 import io.gossip.transport.internal.seeds.SeedSourcePoller;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.option.OptionException;
@@ -234,7 +234,7 @@ final class NodeStarter {
      * Opens the peer port, or yields null if the node needs none. If no free port can be bound, the node starts without
      * one. If a configured port cannot be bound, the start fails.
      */
-    private Future<@Nullable PeerTcpEndpoint> openPeerPort(NodeIdentity self, GossipAddress bound) {
+    private Future<@Nullable PeerPortConnectionManager> openPeerPort(NodeIdentity self, GossipAddress bound) {
         boolean isNeeded =
                 options.isLifeLine() || options.getExpectedMembers() != null || options.getMaxMapBytes() != null;
         if (!isNeeded || !transport.hasTcp()) {
@@ -244,13 +244,13 @@ final class NodeStarter {
         GossipAddress address = GossipAddress.of(bound.ip(), number);
         ConnectionSecurity security = SharedSecretManager.security(keyring);
         return Future.succeededFuture()
-                .compose(begun -> PeerTcpEndpoint.open(context.vertx(), self, address, security))
+                .compose(begun -> PeerPortConnectionManager.open(context.vertx(), self, address, security))
                 // Applications often serve HTTP on the same port number as gossip, so that number is left free.
                 .compose(port -> number != 0 || port.number() != bound.port()
                         ? Future.succeededFuture(port)
-                        : PeerTcpEndpoint.open(context.vertx(), self, address, security)
+                        : PeerPortConnectionManager.open(context.vertx(), self, address, security)
                                 .onComplete(another -> port.close()))
-                .<@Nullable PeerTcpEndpoint>map(port -> port)
+                .<@Nullable PeerPortConnectionManager>map(port -> port)
                 .recover(failure -> {
                     String reason =
                             "cannot listen on TCP " + address + " (the peer port): " + ErrorText.oneLine(failure);
@@ -270,17 +270,17 @@ final class NodeStarter {
             Gossiper engine,
             SplittableRandom random,
             @Nullable NodeStateRecorder memory,
-            @Nullable PeerTcpEndpoint port) {
+            @Nullable PeerPortConnectionManager port) {
         SocketReopenSupervisor socket =
                 new SocketReopenSupervisor(transport, keyring, opened, context.vertx(), context, logger);
-        SeedDnsResolver seeds = new SeedDnsResolver(
+        PeriodicSeedRefresher seeds = new PeriodicSeedRefresher(
                 options.getSeedNodes(),
                 seedPoller,
                 resolver.reachableFrom(socket.address()),
                 context,
                 logger,
                 options.getSeedRefreshMillis());
-        PeerTcpEndpoint livenessPort = options.isLifeLine() ? port : null;
+        PeerPortConnectionManager livenessPort = options.isLifeLine() ? port : null;
         EngineDriver driver =
                 new EngineDriver(context, options, engine, socket, seeds, random.split(), memory, livenessPort, logger);
         if (port != null) {
@@ -314,7 +314,7 @@ final class NodeStarter {
         return node;
     }
 
-    private StartupAddresses report(NodeIdentity self, GossipAddress listen, @Nullable PeerTcpEndpoint port) {
+    private StartupAddresses report(NodeIdentity self, GossipAddress listen, @Nullable PeerPortConnectionManager port) {
         List<String> seeds = new ArrayList<>(options.getSeedNodes());
         if (seedPoller != null) {
             seeds.add("from a seed source");

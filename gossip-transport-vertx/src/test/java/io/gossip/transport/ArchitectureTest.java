@@ -30,7 +30,7 @@ class ArchitectureTest {
             "internal.vertx",
             "internal.logging",
             "internal.settings",
-            "internal.dns",
+            "internal.hostlookup",
             "internal.seeds",
             "internal.address",
             "internal.udp",

@@ -7,7 +7,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.internal.address.AddressSelectionContext;
 import io.gossip.transport.internal.address.StartupAddresses;
-import io.gossip.transport.internal.dns.HostResolver;
+import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;

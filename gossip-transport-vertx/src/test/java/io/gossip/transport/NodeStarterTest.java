@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.internal.address.AddressSelectionContext;
-import io.gossip.transport.internal.dns.HostResolver;
+import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.vertx.core.Future;

@@ -10,7 +10,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.internal.address.AddressSelectionContext;
-import io.gossip.transport.internal.dns.HostResolver;
+import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.store.MemberMemory;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web;
 
-import io.gossip.config.internal.value.OptionValues;
+import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.option.Form;
@@ -57,7 +57,7 @@ public class GossipServerOptions {
      * @throws IllegalArgumentException if a field is unknown or has an invalid value; the message names the field
      */
     public GossipServerOptions(JsonObject json) {
-        OptionValues values = new OptionValues(OPTIONS);
+        OptionValueStore values = new OptionValueStore(OPTIONS);
         values.read(json);
         gossip = Objects.requireNonNullElse(values.find(GOSSIP), gossip);
         web = Objects.requireNonNullElse(values.find(WEB), web);

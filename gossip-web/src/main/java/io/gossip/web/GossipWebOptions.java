@@ -3,7 +3,7 @@ package io.gossip.web;
 
 import static io.gossip.web.WebOptionTable.*;
 
-import io.gossip.config.internal.value.OptionValues;
+import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.option.Option;
@@ -45,17 +45,17 @@ public class GossipWebOptions {
     /** The default size of the buffer of past events, in bytes. */
     public static final long DEFAULT_EVENT_LOG_BYTES = 16L * 1024 * 1024;
 
-    private final OptionValues values;
+    private final OptionValueStore values;
 
     /** Creates options with default values. */
     public GossipWebOptions() {
-        values = new OptionValues(OPTIONS);
+        values = new OptionValueStore(OPTIONS);
         setSecurity(new WebSecurityOptions());
     }
 
     /** Creates a deep copy. */
     public GossipWebOptions(GossipWebOptions other) {
-        values = new OptionValues(other.values);
+        values = new OptionValueStore(other.values);
         setSecurity(new WebSecurityOptions(other.getSecurity()));
     }
 
@@ -65,7 +65,7 @@ public class GossipWebOptions {
      * @throws IllegalArgumentException if a field is unknown or has an invalid value; the message names the field
      */
     public GossipWebOptions(JsonObject json) {
-        values = new OptionValues(OPTIONS);
+        values = new OptionValueStore(OPTIONS);
         values.read(json);
         if (!values.isSet(SECURITY)) {
             setSecurity(new WebSecurityOptions());
@@ -78,7 +78,7 @@ public class GossipWebOptions {
     }
 
     /** Returns the underlying values, for comparing options one by one. */
-    OptionValues values() {
+    OptionValueStore values() {
         return values;
     }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web;
 
-import io.gossip.config.internal.value.OptionValues;
+import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.option.Option;
 import java.util.ArrayList;
@@ -36,7 +36,8 @@ record WebReconfigurationPlan(GossipWebOptions options, Reconfiguration outcome)
         return outcome.applied().contains("security.tokens");
     }
 
-    private static Reconfiguration take(OptionValues current, OptionValues wanted, Predicate<Option<?>> canApply) {
+    private static Reconfiguration take(
+            OptionValueStore current, OptionValueStore wanted, Predicate<Option<?>> canApply) {
         List<String> applied = new ArrayList<>();
         List<String> needRestart = new ArrayList<>();
         List<Option<?>> differing = new ArrayList<>(current.differences(wanted));

@@ -3,7 +3,7 @@ package io.gossip.web;
 
 import static io.gossip.web.WebOptionTable.*;
 
-import io.gossip.config.internal.value.OptionValues;
+import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.transport.option.Option;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -22,16 +22,16 @@ public class WebSecurityOptions {
     /** The default maximum number of open connections. */
     public static final int DEFAULT_MAX_CONNECTIONS = 4_096;
 
-    private final OptionValues values;
+    private final OptionValueStore values;
 
     /** Creates options with default values: no tokens, no TLS and no cross-origin access. */
     public WebSecurityOptions() {
-        values = new OptionValues(SECURITY_OPTIONS);
+        values = new OptionValueStore(SECURITY_OPTIONS);
     }
 
     /** Creates a deep copy. */
     public WebSecurityOptions(WebSecurityOptions other) {
-        values = new OptionValues(other.values);
+        values = new OptionValueStore(other.values);
     }
 
     /**
@@ -58,7 +58,7 @@ public class WebSecurityOptions {
     }
 
     /** Returns the underlying values, for comparing options one by one. */
-    OptionValues values() {
+    OptionValueStore values() {
         return values;
     }
 

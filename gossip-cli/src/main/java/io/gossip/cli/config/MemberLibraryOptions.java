@@ -12,7 +12,7 @@ import static io.gossip.cli.config.ProgramOptionTable.SERVICE_TYPES;
 import static io.gossip.cli.config.ProgramOptionTable.SHARD;
 
 import io.gossip.config.internal.source.LayeredConfiguration;
-import io.gossip.config.internal.value.OptionValues;
+import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
@@ -55,7 +55,7 @@ public record MemberLibraryOptions(
      * @param errors receives the errors; if there are any, the result must not be used
      */
     static MemberLibraryOptions of(LayeredConfiguration configuration, ValidationErrorCollector errors) {
-        OptionValues program = new OptionValues(ProgramOptionTable.OPTIONS);
+        OptionValueStore program = new OptionValueStore(ProgramOptionTable.OPTIONS);
         program.read(configuration.toJson(ProgramOptionTable.OPTIONS));
         HostPort httpAddress = address(program.get(LISTEN_ADDRESS));
 
@@ -98,7 +98,7 @@ public record MemberLibraryOptions(
     }
 
     private static GossipNodeOptions nodeOptions(
-            JsonObject json, OptionValues program, HostPort httpAddress, ValidationErrorCollector errors) {
+            JsonObject json, OptionValueStore program, HostPort httpAddress, ValidationErrorCollector errors) {
         GossipNodeOptions node = new GossipNodeOptions(json);
         String advertise = canonical(json.getString("advertiseAddress"));
         if (advertise != null && isWildcard(address(advertise))) {
@@ -169,7 +169,7 @@ public record MemberLibraryOptions(
         keys.forEach((key, value) -> errors.check("--set", () -> rules.requireWritable(key, value)));
     }
 
-    private static @Nullable ServiceOffer service(OptionValues program, ValidationErrorCollector errors) {
+    private static @Nullable ServiceOffer service(OptionValueStore program, ValidationErrorCollector errors) {
         Map<String, Boolean> extraTypes = program.get(SERVICE_TYPES);
         String type = program.get(SERVICE);
         long shard = program.get(SHARD);

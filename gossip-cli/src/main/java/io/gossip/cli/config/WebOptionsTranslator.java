@@ -11,7 +11,7 @@ import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.config.internal.file.SmallFileReader;
 import io.gossip.config.internal.source.LayeredConfiguration;
 import io.gossip.config.internal.text.CredentialRedactor;
-import io.gossip.config.internal.value.OptionValues;
+import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.option.Option;
 import io.gossip.web.AccessToken;
@@ -38,7 +38,7 @@ final class WebOptionsTranslator {
      */
     static GossipWebOptions webOptions(
             LayeredConfiguration configuration,
-            OptionValues program,
+            OptionValueStore program,
             HostPort address,
             ValidationErrorCollector errors) {
         JsonObject json = configuration
@@ -94,7 +94,7 @@ final class WebOptionsTranslator {
     }
 
     private static void configureTls(
-            WebSecurityOptions security, OptionValues program, ValidationErrorCollector errors) {
+            WebSecurityOptions security, OptionValueStore program, ValidationErrorCollector errors) {
         Path certificate = regularFile(TLS_CERTIFICATE, program, errors);
         Path key = regularFile(TLS_KEY, program, errors);
         if (certificate != null && key != null) {
@@ -106,7 +106,7 @@ final class WebOptionsTranslator {
 
     /** Returns the path that an option names, or null if it is not set. Records an error unless the path is a regular file. */
     private static @Nullable Path regularFile(
-            Option<String> option, OptionValues program, ValidationErrorCollector errors) {
+            Option<String> option, OptionValueStore program, ValidationErrorCollector errors) {
         String name = program.find(option);
         if (name == null) {
             return null;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
-/** The implementations that a cluster may contain. */
+/** The compatibility mode of a cluster: whether it may contain Rust (chitchat) members, or only Java members. */
 public enum Profile {
     /** Rust members are allowed. Keys that would stop them are rejected when written, and are never relayed. */
     INTEROP,

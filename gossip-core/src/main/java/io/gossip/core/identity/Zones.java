@@ -3,7 +3,7 @@ package io.gossip.core.identity;
 
 import java.util.regex.Pattern;
 
-/** The names of zones. A zone is the failure domain of a member, such as an availability zone or a rack. */
+/** Utility methods for zone names. A zone is the failure domain of a member, such as an availability zone or a rack. */
 public final class Zones {
     /** The reserved key in which a member announces its zone. */
     public static final String KEY = "gossip:zone";

@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.internal.compression.ZstdDecompressor;
-import io.gossip.core.internal.encoding.WireFormatPrimitives;
+import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
 import java.util.Arrays;
 
 /**
@@ -38,13 +38,13 @@ final class BlockStreamReader {
             int offset = datagram.position();
             int type = datagram.u8("the block type");
             switch (type) {
-                case WireFormatPrimitives.END_OF_STREAM -> {
+                case WireConstantsAndAccessors.END_OF_STREAM -> {
                     endOffset = offset;
                     observer.streamEnd(buffer, length);
                     content.reset(buffer, 0, length);
                     return content;
                 }
-                case WireFormatPrimitives.ZSTD_BLOCK, WireFormatPrimitives.RAW_BLOCK ->
+                case WireConstantsAndAccessors.ZSTD_BLOCK, WireConstantsAndAccessors.RAW_BLOCK ->
                     block(datagram, offset, type, observer);
                 default ->
                     throw datagram.malformed(
@@ -60,7 +60,7 @@ final class BlockStreamReader {
             throw datagram.malformed(DecodeError.TRUNCATED, datagram.position(), "ends inside the block payload");
         }
         recordBlock(offset);
-        int added = type == WireFormatPrimitives.RAW_BLOCK
+        int added = type == WireConstantsAndAccessors.RAW_BLOCK
                 ? readRaw(datagram, wireLength)
                 : zstd(datagram, offset, wireLength);
         if (added > maxStreamBytes - length) {
@@ -92,7 +92,8 @@ final class BlockStreamReader {
     private void ensureCapacity(int bytes) {
         if (bytes > buffer.length - length) {
             // Doubles the buffer, but not beyond the limit plus the one block that exceeds it.
-            long doubled = Math.min(2L * buffer.length, (long) maxStreamBytes + WireFormatPrimitives.MAX_BLOCK_BYTES);
+            long doubled =
+                    Math.min(2L * buffer.length, (long) maxStreamBytes + WireConstantsAndAccessors.MAX_BLOCK_BYTES);
             buffer = Arrays.copyOf(buffer, (int) Math.max(doubled, length + bytes));
         }
     }

@@ -4,7 +4,7 @@ package io.gossip.core.wire;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.internal.encoding.CompactDigestWriter;
-import io.gossip.core.internal.encoding.WireFormatPrimitives;
+import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
 import io.gossip.core.reconcile.ByteBudget;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
@@ -21,7 +21,7 @@ import java.util.Arrays;
  */
 public final class DatagramWriter {
     private static final ThreadLocal<Scratch> THREAD_SCRATCH =
-            ThreadLocal.withInitial(() -> new Scratch(WireFormatPrimitives.MAX_DATAGRAM_BYTES));
+            ThreadLocal.withInitial(() -> new Scratch(WireConstantsAndAccessors.MAX_DATAGRAM_BYTES));
 
     /** The buffers that are needed only while one message is being written. */
     private static final class Scratch {
@@ -63,8 +63,8 @@ public final class DatagramWriter {
     }
 
     private DatagramWriter(int maxDatagramBytes, boolean usesThreadLocalBuffers) {
-        if (maxDatagramBytes < WireFormatPrimitives.HEADER_BYTES
-                || maxDatagramBytes > WireFormatPrimitives.MAX_DATAGRAM_BYTES) {
+        if (maxDatagramBytes < WireConstantsAndAccessors.HEADER_BYTES
+                || maxDatagramBytes > WireConstantsAndAccessors.MAX_DATAGRAM_BYTES) {
             throw new IllegalArgumentException("maxDatagramBytes must be between 4 and 65507, was " + maxDatagramBytes);
         }
         this.maxDatagramBytes = maxDatagramBytes;
@@ -83,10 +83,10 @@ public final class DatagramWriter {
             scratch = THREAD_SCRATCH.get();
         }
         this.version = version;
-        WireFormatPrimitives.putU16(scratch.buffer, 0, WireFormatPrimitives.MAGIC);
+        WireConstantsAndAccessors.putU16(scratch.buffer, 0, WireConstantsAndAccessors.MAGIC);
         scratch.buffer[2] = (byte) version.code();
         scratch.buffer[3] = (byte) type.code();
-        length = WireFormatPrimitives.HEADER_BYTES;
+        length = WireConstantsAndAccessors.HEADER_BYTES;
         digestBytes = 0;
     }
 
@@ -207,7 +207,7 @@ public final class DatagramWriter {
     private int plainDigest(DigestImage image, int limit) {
         long end = (long) length + Short.BYTES + image.plainBytes();
         if (end > limit) return BlockStreamWriter.DOES_NOT_FIT;
-        WireFormatPrimitives.putU16(scratch.buffer, length, image.size());
+        WireConstantsAndAccessors.putU16(scratch.buffer, length, image.size());
         System.arraycopy(image.bytes(), 0, scratch.buffer, length + Short.BYTES, image.plainBytes());
         return (int) end;
     }

@@ -3,7 +3,7 @@ package io.gossip.core.wire;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
-import io.gossip.core.internal.encoding.WireFormatPrimitives;
+import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
@@ -63,8 +63,8 @@ final class DeltaOpWriter {
     }
 
     void node(NodeIdentity identity, long lastGcVersion, long fromVersionExcluded) {
-        ensureCapacity(WireFormatPrimitives.NODE_OP_FIXED_BYTES + identity.wireLength());
-        bytes[length++] = WireFormatPrimitives.NODE_OP;
+        ensureCapacity(WireConstantsAndAccessors.NODE_OP_FIXED_BYTES + identity.wireLength());
+        bytes[length++] = WireConstantsAndAccessors.NODE_OP;
         identity.writeTo(bytes, length);
         length += identity.wireLength();
         u64(lastGcVersion);
@@ -72,8 +72,8 @@ final class DeltaOpWriter {
     }
 
     void keyValue(KeyMutation mutation, int keyBytes, int valueBytes) {
-        ensureCapacity((long) WireFormatPrimitives.KEY_VALUE_OP_FIXED_BYTES + keyBytes + valueBytes);
-        bytes[length++] = WireFormatPrimitives.KEY_VALUE_OP;
+        ensureCapacity((long) WireConstantsAndAccessors.KEY_VALUE_OP_FIXED_BYTES + keyBytes + valueBytes);
+        bytes[length++] = WireConstantsAndAccessors.KEY_VALUE_OP;
         length = string(mutation.key(), keyBytes, bytes, length);
         length = string(mutation.value(), valueBytes, bytes, length);
         u64(mutation.version());
@@ -81,13 +81,13 @@ final class DeltaOpWriter {
     }
 
     void maxVersion(long version) {
-        ensureCapacity(WireFormatPrimitives.MAX_VERSION_OP_BYTES);
-        bytes[length++] = WireFormatPrimitives.MAX_VERSION_OP;
+        ensureCapacity(WireConstantsAndAccessors.MAX_VERSION_OP_BYTES);
+        bytes[length++] = WireConstantsAndAccessors.MAX_VERSION_OP;
         u64(version);
     }
 
     private void u64(long value) {
-        WireFormatPrimitives.putU64(bytes, length, value);
+        WireConstantsAndAccessors.putU64(bytes, length, value);
         length += Long.BYTES;
     }
 
@@ -118,10 +118,10 @@ final class DeltaOpWriter {
      */
     @SuppressWarnings("deprecation") // getBytes drops the high byte of each char: exact for ASCII, and saves a copy
     static int string(String text, int utf8Bytes, byte[] target, int at) {
-        if (utf8Bytes > WireFormatPrimitives.MAX_STRING_BYTES) {
+        if (utf8Bytes > WireConstantsAndAccessors.MAX_STRING_BYTES) {
             throw new IllegalArgumentException("a string must not exceed 65535 bytes of UTF-8, got " + utf8Bytes);
         }
-        WireFormatPrimitives.putU16(target, at, utf8Bytes);
+        WireConstantsAndAccessors.putU16(target, at, utf8Bytes);
         int from = at + Short.BYTES;
         if (utf8Bytes == text.length()) {
             text.getBytes(0, utf8Bytes, target, from);

@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.encoding.WireFormatPrimitives;
+import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
 import io.gossip.core.reconcile.ByteBudget;
 import io.gossip.core.reconcile.NodeHead;
 import io.gossip.core.state.KeyMutation;
@@ -58,14 +58,14 @@ final class DeltaStreamWriter implements ByteBudget {
                     : BlockStreamWriter.block(pending.bytes(), 0, pending.length(), target, end);
             pending.clear();
         }
-        target[end] = WireFormatPrimitives.END_OF_STREAM;
+        target[end] = WireConstantsAndAccessors.END_OF_STREAM;
         return end + 1;
     }
 
     /** Returns the encoded length of a delta with {@code opBytes} bytes of incompressible operations. */
     static long encodedBound(long opBytes) {
-        long blockCount = (opBytes + WireFormatPrimitives.BLOCK_BYTES - 1) / WireFormatPrimitives.BLOCK_BYTES;
-        return opBytes + WireFormatPrimitives.BLOCK_HEADER_BYTES * blockCount + 1;
+        long blockCount = (opBytes + WireConstantsAndAccessors.BLOCK_BYTES - 1) / WireConstantsAndAccessors.BLOCK_BYTES;
+        return opBytes + WireConstantsAndAccessors.BLOCK_HEADER_BYTES * blockCount + 1;
     }
 
     @Override
@@ -79,7 +79,7 @@ final class DeltaStreamWriter implements ByteBudget {
 
     @Override
     public boolean addNodeWithMaxVersion(NodeHead head, long maxVersion) {
-        if (!fits(nodeOp(head.identity()) + WireFormatPrimitives.MAX_VERSION_OP_BYTES)) return false;
+        if (!fits(nodeOp(head.identity()) + WireConstantsAndAccessors.MAX_VERSION_OP_BYTES)) return false;
         pending.node(head.identity(), head.lastGcVersion(), head.fromVersionExcluded());
         pending.maxVersion(maxVersion);
         flushFullBlocks();
@@ -96,7 +96,7 @@ final class DeltaStreamWriter implements ByteBudget {
 
     @Override
     public boolean addMaxVersion(long maxVersion) {
-        if (!fits(WireFormatPrimitives.MAX_VERSION_OP_BYTES)) return false;
+        if (!fits(WireConstantsAndAccessors.MAX_VERSION_OP_BYTES)) return false;
         pending.maxVersion(maxVersion);
         flushFullBlocks();
         return true;
@@ -113,18 +113,18 @@ final class DeltaStreamWriter implements ByteBudget {
     }
 
     private void flushFullBlocks() {
-        while (pending.length() > WireFormatPrimitives.BLOCK_BYTES) {
-            end = BlockStreamWriter.block(pending.bytes(), 0, WireFormatPrimitives.BLOCK_BYTES, target, end);
-            pending.dropFirst(WireFormatPrimitives.BLOCK_BYTES);
-            flushedBytes += WireFormatPrimitives.BLOCK_BYTES;
+        while (pending.length() > WireConstantsAndAccessors.BLOCK_BYTES) {
+            end = BlockStreamWriter.block(pending.bytes(), 0, WireConstantsAndAccessors.BLOCK_BYTES, target, end);
+            pending.dropFirst(WireConstantsAndAccessors.BLOCK_BYTES);
+            flushedBytes += WireConstantsAndAccessors.BLOCK_BYTES;
         }
     }
 
     static long nodeOp(NodeIdentity identity) {
-        return (long) WireFormatPrimitives.NODE_OP_FIXED_BYTES + identity.wireLength();
+        return (long) WireConstantsAndAccessors.NODE_OP_FIXED_BYTES + identity.wireLength();
     }
 
     static long keyValueOp(int keyBytes, int valueBytes) {
-        return (long) WireFormatPrimitives.KEY_VALUE_OP_FIXED_BYTES + keyBytes + valueBytes;
+        return (long) WireConstantsAndAccessors.KEY_VALUE_OP_FIXED_BYTES + keyBytes + valueBytes;
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
-import io.gossip.core.internal.encoding.WireFormatPrimitives;
+import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.ByteBudget;
 import io.gossip.core.reconcile.Delta;
@@ -47,16 +47,16 @@ class DeltaStreamWriterPropertyTest {
         long randomSeed = RandomMessages.randomSeed();
         Random random = new Random(randomSeed);
         RandomMessages messages = new RandomMessages(randomSeed);
-        DatagramWriter writer = new DatagramWriter(WireFormatPrimitives.MAX_DATAGRAM_BYTES);
+        DatagramWriter writer = new DatagramWriter(WireConstantsAndAccessors.MAX_DATAGRAM_BYTES);
         for (int i = 0; i < 4000; i++) {
             int maxBytes = i % 4 == 0 ? 100 + random.nextInt(65_408) : 100 + random.nextInt(3000);
             writer.begin(ProtocolVersion.V0, MessageType.ACK);
             Delta taken = offer(writer.beginDelta(maxBytes), messages, random, maxBytes);
             writer.endDelta();
 
-            int budget =
-                    Math.min(maxBytes, WireFormatPrimitives.MAX_DATAGRAM_BYTES - WireFormatPrimitives.HEADER_BYTES);
-            assertThat(writer.length() - WireFormatPrimitives.HEADER_BYTES)
+            int budget = Math.min(
+                    maxBytes, WireConstantsAndAccessors.MAX_DATAGRAM_BYTES - WireConstantsAndAccessors.HEADER_BYTES);
+            assertThat(writer.length() - WireConstantsAndAccessors.HEADER_BYTES)
                     .as("random seed %d, delta %d", randomSeed, i)
                     .isLessThanOrEqualTo(budget);
             assertThat(codec.decode(writer.finish()))
@@ -67,9 +67,9 @@ class DeltaStreamWriterPropertyTest {
 
     @Test
     void compressedBlocksFreeSpaceForMoreOperations() {
-        DatagramWriter writer = new DatagramWriter(WireFormatPrimitives.MAX_DATAGRAM_BYTES);
+        DatagramWriter writer = new DatagramWriter(WireConstantsAndAccessors.MAX_DATAGRAM_BYTES);
         writer.begin(ProtocolVersion.V0, MessageType.ACK);
-        ByteBudget space = writer.beginDelta(WireFormatPrimitives.MAX_DATAGRAM_BYTES);
+        ByteBudget space = writer.beginDelta(WireConstantsAndAccessors.MAX_DATAGRAM_BYTES);
         String value = "always the same text ".repeat(5);
         int version = 1;
         assertThat(space.addNodeWithKeyValue(HEAD, new KeyMutation("k", value, version, EntryStatus.SET), 1, 105))
@@ -78,16 +78,16 @@ class DeltaStreamWriterPropertyTest {
         writer.endDelta();
 
         assertThat(version * 120).as("raw bytes of the ops").isBetween(1_000_000, DeltaStreamWriter.MAX_CONTENT_BYTES);
-        assertThat(writer.length()).isLessThanOrEqualTo(WireFormatPrimitives.MAX_DATAGRAM_BYTES);
+        assertThat(writer.length()).isLessThanOrEqualTo(WireConstantsAndAccessors.MAX_DATAGRAM_BYTES);
         assertThat(codec.decode(writer.finish())).isInstanceOf(Envelope.class);
     }
 
     @Test
     void isCompressedOnlyWhereThatSavesAPacket() {
         assertThat(ackOf("a".repeat(1_100))).hasSizeBetween(1_100, DeltaStreamWriter.ONE_PACKET_BYTES);
-        assertThat(ackOf("a".repeat(1_100))[4]).isEqualTo((byte) WireFormatPrimitives.RAW_BLOCK);
+        assertThat(ackOf("a".repeat(1_100))[4]).isEqualTo((byte) WireConstantsAndAccessors.RAW_BLOCK);
         assertThat(ackOf("a".repeat(1_300))).hasSizeLessThan(150);
-        assertThat(ackOf("a".repeat(1_300))[4]).isEqualTo((byte) WireFormatPrimitives.ZSTD_BLOCK);
+        assertThat(ackOf("a".repeat(1_300))[4]).isEqualTo((byte) WireConstantsAndAccessors.ZSTD_BLOCK);
     }
 
     @Test
@@ -124,9 +124,9 @@ class DeltaStreamWriterPropertyTest {
     }
 
     private static byte[] ackOf(String value) {
-        DatagramWriter writer = new DatagramWriter(WireFormatPrimitives.MAX_DATAGRAM_BYTES);
+        DatagramWriter writer = new DatagramWriter(WireConstantsAndAccessors.MAX_DATAGRAM_BYTES);
         writer.begin(ProtocolVersion.V0, MessageType.ACK);
-        ByteBudget space = writer.beginDelta(WireFormatPrimitives.MAX_DATAGRAM_BYTES);
+        ByteBudget space = writer.beginDelta(WireConstantsAndAccessors.MAX_DATAGRAM_BYTES);
         space.addNodeWithKeyValue(HEAD, new KeyMutation("k", value, 1, EntryStatus.SET), 1, value.length());
         writer.endDelta();
         return writer.finish();

@@ -86,7 +86,7 @@ public final class LawBook {
     private final ReplicaHistoryChecker copies;
     private final WriteHistoryTable histories = new WriteHistoryTable();
     private final EagerPushLimitChecker pushes;
-    private final ConfirmedCrashChecker confirmedCrashes;
+    private final CrashedMemberRevivalChecker confirmedCrashes;
     private final WriteReceiptChecker receipts;
     private final @Nullable EventReplayChecker[] replays;
     private final boolean[] watched;
@@ -129,7 +129,7 @@ public final class LawBook {
         this.copies = new ReplicaHistoryChecker(log, histories);
         this.waiverTracker = new ProtocolLimitWaiverTracker(waivers, histories, copies);
         this.pushes = new EagerPushLimitChecker(log, members);
-        this.confirmedCrashes = new ConfirmedCrashChecker(log, histories);
+        this.confirmedCrashes = new CrashedMemberRevivalChecker(log, histories);
         this.receipts = new WriteReceiptChecker(log, waivers, histories);
         this.replays = new EventReplayChecker[members + 1];
         this.watched = new boolean[members + 1];

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A mutable in-memory state to which records are applied. It is a building block for implementations of
+ * A mutable in-memory copy of the persisted state of a node, built by applying records. It is a building block for implementations of
  * {@link MemberStore}.
  *
  * <p><b>Threads:</b> not thread-safe.

@@ -7,7 +7,7 @@ import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.admission.SolicitedResponseFilter;
 import io.gossip.core.internal.effects.EffectBuffer;
-import io.gossip.core.internal.encoding.WireFormatPrimitives;
+import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
 import io.gossip.core.internal.membership.MemberRegistry;
 import io.gossip.core.internal.membership.SourceAddressTrustPolicy;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
@@ -79,7 +79,7 @@ public final class CatchUpDriver {
     public void roundBegins() {
         round++;
         int maxBytes = members.config().maxDatagramBytes();
-        bytesLeft = DATAGRAMS_PER_ROUND * (WireFormatPrimitives.MAX_DATAGRAM_BYTES / maxBytes) * maxBytes;
+        bytesLeft = DATAGRAMS_PER_ROUND * (WireConstantsAndAccessors.MAX_DATAGRAM_BYTES / maxBytes) * maxBytes;
         retries.roundBegins();
         if (!transfers.isEmpty()) {
             transfers.values().removeIf(transfer -> transfer.isAbandoned(round));

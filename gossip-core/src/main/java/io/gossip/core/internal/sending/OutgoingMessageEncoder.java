@@ -6,7 +6,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.encoding.WireFormatPrimitives;
+import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
 import io.gossip.core.internal.membership.MemberRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.protocolv2.CompactHandshakeDigestFactory;
@@ -194,7 +194,7 @@ public final class OutgoingMessageEncoder {
     }
 
     private static int digestCapacity(int maxBytes) {
-        return maxBytes - WireFormatPrimitives.HEADER_BYTES - EMPTY_DELTA_BYTES;
+        return maxBytes - WireConstantsAndAccessors.HEADER_BYTES - EMPTY_DELTA_BYTES;
     }
 
     private byte[] compactAnswer(@Nullable Digest own, ResolvedCompactDigest peer, GossipAddress target, int maxBytes) {

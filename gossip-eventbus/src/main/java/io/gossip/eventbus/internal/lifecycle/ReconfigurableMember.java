@@ -39,7 +39,7 @@ public final class ReconfigurableMember {
     private final GossipNode node;
     private final boolean ownsNode;
     private final ServiceTypes types;
-    private final DefaultServiceAddressUpdater host;
+    private final HostlessServiceAddressUpdater host;
     private final BiFunction<GossipOptions, GossipOptions, List<Option<?>>> differences;
     private final long startNanos = System.nanoTime();
     private volatile GossipOptions currentOptions; // replaced, never mutated
@@ -50,7 +50,7 @@ public final class ReconfigurableMember {
             GossipNode node,
             boolean ownsNode,
             ServiceTypes types,
-            DefaultServiceAddressUpdater host,
+            HostlessServiceAddressUpdater host,
             GossipOptions options,
             BiFunction<GossipOptions, GossipOptions, List<Option<?>>> differences) {
         this.node = node;
@@ -73,7 +73,7 @@ public final class ReconfigurableMember {
         return types;
     }
 
-    public DefaultServiceAddressUpdater host() {
+    public HostlessServiceAddressUpdater host() {
         return host;
     }
 

@@ -45,7 +45,7 @@ public final class DefaultClusterView implements ClusterView {
     private final PendingAwaitTracker conditions;
     private final Promise<ClusterView> first = Promise.promise();
     private @Nullable MessageConsumer<SnapshotUpdate> updates;
-    private @Nullable EventBusSnapshotFollower externalFollower;
+    private @Nullable ExternalPublisherFollower externalFollower;
     private volatile @Nullable SnapshotUpdate latest;
     private volatile boolean catchUpScheduled;
     private boolean closed;
@@ -98,7 +98,7 @@ public final class DefaultClusterView implements ClusterView {
     private void begin() {
         catchUp();
         if (latest == null && !closed) {
-            externalFollower = new EventBusSnapshotFollower(vertx, addresses, this::onUpdate);
+            externalFollower = new ExternalPublisherFollower(vertx, addresses, this::onUpdate);
         }
     }
 

@@ -48,7 +48,7 @@ public interface PeerPortConnection {
         boolean finish();
     }
 
-    /** Opens and accepts connections. {@link PeerTcpEndpoint} implements it, and tests replace it. */
+    /** Opens and accepts connections. {@link PeerPortConnectionManager} implements it, and tests replace it. */
     interface Network {
         /**
          * Connects asynchronously and sends the greeting. The listener is never called before this method has returned.

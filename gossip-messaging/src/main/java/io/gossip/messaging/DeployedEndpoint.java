@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the type of the endpoint
  */
-final class EndpointDeployment<E extends AbstractMessagingEndpoint> {
+final class DeployedEndpoint<E extends AbstractNodeOrProxyEndpoint> {
     private static final Cleaner CLEANER = Cleaner.create();
 
     private final Vertx vertx;
@@ -37,7 +37,7 @@ final class EndpointDeployment<E extends AbstractMessagingEndpoint> {
 
     private record OwnGossip(GossipVerticle verticle, String deploymentId) {}
 
-    private EndpointDeployment(Vertx vertx, E endpoint, String id, @Nullable OwnGossip gossip) {
+    private DeployedEndpoint(Vertx vertx, E endpoint, String id, @Nullable OwnGossip gossip) {
         this.vertx = vertx;
         this.endpoint = endpoint;
         this.id = id;
@@ -46,12 +46,12 @@ final class EndpointDeployment<E extends AbstractMessagingEndpoint> {
     }
 
     /** The verticle that hosts an endpoint. */
-    private static final class EndpointVerticle<E extends AbstractMessagingEndpoint> extends VerticleBase {
+    private static final class EndpointVerticle<E extends AbstractNodeOrProxyEndpoint> extends VerticleBase {
         private final String addressPrefix;
-        private final Function<AbstractMessagingEndpoint.Environment, E> factory;
+        private final Function<AbstractNodeOrProxyEndpoint.Environment, E> factory;
         private @Nullable E endpoint;
 
-        EndpointVerticle(String addressPrefix, Function<AbstractMessagingEndpoint.Environment, E> factory) {
+        EndpointVerticle(String addressPrefix, Function<AbstractNodeOrProxyEndpoint.Environment, E> factory) {
             this.addressPrefix = addressPrefix;
             this.factory = factory;
         }
@@ -61,7 +61,7 @@ final class EndpointDeployment<E extends AbstractMessagingEndpoint> {
             return ClusterView.follow(vertx, addressPrefix).compose(view -> {
                 GossipAddresses addresses = new GossipAddresses(addressPrefix);
                 ConnectionSecurity security = InProcessMemberHandle.security(vertx, addresses);
-                E created = factory.apply(new AbstractMessagingEndpoint.Environment(
+                E created = factory.apply(new AbstractNodeOrProxyEndpoint.Environment(
                         vertx,
                         context,
                         addressPrefix,
@@ -84,29 +84,29 @@ final class EndpointDeployment<E extends AbstractMessagingEndpoint> {
     }
 
     /** Deploys the gossip verticle and then the endpoint. If the endpoint fails, undeploys the verticle again. */
-    static <E extends AbstractMessagingEndpoint> Future<EndpointDeployment<E>> start(
+    static <E extends AbstractNodeOrProxyEndpoint> Future<DeployedEndpoint<E>> start(
             Vertx vertx,
             GossipVerticle verticle,
             String addressPrefix,
-            Function<AbstractMessagingEndpoint.Environment, E> factory) {
+            Function<AbstractNodeOrProxyEndpoint.Environment, E> factory) {
         return vertx.deployVerticle(verticle)
                 .compose(gossipId -> deploy(vertx, addressPrefix, factory, new OwnGossip(verticle, gossipId))
                         .recover(failure -> vertx.undeploy(gossipId).transform(done -> Future.failedFuture(failure))));
     }
 
     /** Deploys an endpoint for a member whose gossip verticle is already running. */
-    static <E extends AbstractMessagingEndpoint> Future<EndpointDeployment<E>> join(
-            Vertx vertx, String addressPrefix, Function<AbstractMessagingEndpoint.Environment, E> factory) {
+    static <E extends AbstractNodeOrProxyEndpoint> Future<DeployedEndpoint<E>> join(
+            Vertx vertx, String addressPrefix, Function<AbstractNodeOrProxyEndpoint.Environment, E> factory) {
         return deploy(vertx, addressPrefix, factory, null);
     }
 
-    private static <E extends AbstractMessagingEndpoint> Future<EndpointDeployment<E>> deploy(
+    private static <E extends AbstractNodeOrProxyEndpoint> Future<DeployedEndpoint<E>> deploy(
             Vertx vertx,
             String addressPrefix,
-            Function<AbstractMessagingEndpoint.Environment, E> factory,
+            Function<AbstractNodeOrProxyEndpoint.Environment, E> factory,
             @Nullable OwnGossip gossip) {
         EndpointVerticle<E> host = new EndpointVerticle<>(addressPrefix, factory);
-        return vertx.deployVerticle(host).map(id -> new EndpointDeployment<>(vertx, host.running(), id, gossip));
+        return vertx.deployVerticle(host).map(id -> new DeployedEndpoint<>(vertx, host.running(), id, gossip));
     }
 
     E endpoint() {
@@ -169,7 +169,7 @@ final class EndpointDeployment<E extends AbstractMessagingEndpoint> {
      * it.
      */
     record LeakWarning(Vertx vertx, String deploymentId, String name) implements Runnable {
-        private static final Logger LOG = LoggerProvider.of(EndpointDeployment.class);
+        private static final Logger LOG = LoggerProvider.of(DeployedEndpoint.class);
 
         @Override
         public void run() {

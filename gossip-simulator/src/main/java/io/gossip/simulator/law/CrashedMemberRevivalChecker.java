@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Checks {@code gone-stays-gone}: relayed heartbeats must not revive a member whose process is known to have ended. */
-final class ConfirmedCrashChecker {
+final class CrashedMemberRevivalChecker {
     private static final long RELAY_WINDOW_NANOS = 10_000_000_000L;
     private static final int RELAY_WINDOW_INTERVALS = 10;
 
@@ -23,7 +23,7 @@ final class ConfirmedCrashChecker {
      */
     private final Map<Integer, Map<NodeIdentity, Long>> knownCrashes = new HashMap<>();
 
-    ConfirmedCrashChecker(ViolationLog log, WriteHistoryTable histories) {
+    CrashedMemberRevivalChecker(ViolationLog log, WriteHistoryTable histories) {
         this.log = log;
         this.histories = histories;
     }

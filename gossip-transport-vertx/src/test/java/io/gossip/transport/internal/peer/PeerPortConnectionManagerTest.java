@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /** Tests the peer port over real sockets. */
-class PeerTcpEndpointTest {
+class PeerPortConnectionManagerTest {
     abstract static class Sockets {
         private static final GossipAddress ANY_PORT = GossipAddress.parse("127.0.0.1:0");
 
@@ -42,7 +42,7 @@ class PeerTcpEndpointTest {
         private final NodeIdentity called = member("b", -1);
         private final Vertx vertx;
         private final Supplier<ConnectionSecurity> security;
-        private final PeerTcpEndpoint port;
+        private final PeerPortConnectionManager port;
 
         /** {@code security} creates the connection security of one member. */
         Sockets(boolean preferNative, Supplier<ConnectionSecurity> security) {
@@ -87,8 +87,8 @@ class PeerTcpEndpointTest {
         /** Simulates a rejecting firewall. The other end is a plain socket, so the connection does not use TLS. */
         @Test
         void aResetInResponseToAKeepAliveIsNoSignOfDeath() throws IOException {
-            PeerTcpEndpoint plain =
-                    get(onLoop(() -> PeerTcpEndpoint.open(vertx, caller, ANY_PORT, ConnectionSecurity.NONE)));
+            PeerPortConnectionManager plain =
+                    get(onLoop(() -> PeerPortConnectionManager.open(vertx, caller, ANY_PORT, ConnectionSecurity.NONE)));
             RecordingListener outgoing = new RecordingListener();
             try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 GossipAddress target = GossipAddress.parse("127.0.0.1:" + server.getLocalPort());
@@ -164,7 +164,7 @@ class PeerTcpEndpointTest {
                 assertThat(sender).isEqualTo(caller);
                 read.add(message);
             }))));
-            PeerTcpEndpoint from = open(caller);
+            PeerPortConnectionManager from = open(caller);
             vertx.runOnContext(ignored -> {
                 BestEffortPeerChannel channel = from.openChannel((sender, message) -> {});
                 for (int i = 0; i < 100; i++) {
@@ -181,7 +181,7 @@ class PeerTcpEndpointTest {
         void dropsMessagesForFormerMember() {
             BlockingQueue<byte[]> read = new LinkedBlockingQueue<>();
             get(onLoop(() -> Future.succeededFuture(port.openChannel((sender, message) -> read.add(message)))));
-            PeerTcpEndpoint from = open(caller);
+            PeerPortConnectionManager from = open(caller);
             vertx.runOnContext(ignored -> {
                 BestEffortPeerChannel channel = from.openChannel((sender, message) -> {});
                 channel.send(member("former", 0), port.number(), new byte[1]);
@@ -244,13 +244,13 @@ class PeerTcpEndpointTest {
             return incoming;
         }
 
-        private PeerTcpEndpoint open(NodeIdentity self) {
-            return get(onLoop(() -> PeerTcpEndpoint.open(vertx, self, ANY_PORT, security.get())));
+        private PeerPortConnectionManager open(NodeIdentity self) {
+            return get(onLoop(() -> PeerPortConnectionManager.open(vertx, self, ANY_PORT, security.get())));
         }
 
         private PeerPortConnection connect(
                 int number, GreetingFrame.Purpose purpose, PeerPortConnection.Listener listener) {
-            PeerTcpEndpoint from = open(caller);
+            PeerPortConnectionManager from = open(caller);
             GossipAddress target = GossipAddress.parse("127.0.0.1:" + number);
             return get(onLoop(() -> Future.succeededFuture(from.connect(target, purpose, listener))));
         }

@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> confined to one thread.
  */
-public final class OptionValues {
+public final class OptionValueStore {
     private final OptionTable table;
     private final Map<String, Object> set;
 
     /** Creates values that are all at their defaults. */
-    public OptionValues(OptionTable table) {
+    public OptionValueStore(OptionTable table) {
         this.table = table;
         this.set = new HashMap<>();
     }
 
     /** Creates a shallow copy. The owner has to copy mutable values itself. */
-    public OptionValues(OptionValues other) {
+    public OptionValueStore(OptionValueStore other) {
         this.table = other.table;
         this.set = new HashMap<>(other.set);
     }
@@ -65,7 +65,7 @@ public final class OptionValues {
     }
 
     /** Copies one option from other values, including whether it is set. */
-    public <T> void copy(Option<T> option, OptionValues others) {
+    public <T> void copy(Option<T> option, OptionValueStore others) {
         set(option, others.isSet(option) ? others.find(option) : null);
     }
 
@@ -101,7 +101,7 @@ public final class OptionValues {
     }
 
     /** {@return the options whose values differ, in the order of the table} */
-    public List<Option<?>> differences(OptionValues others) {
+    public List<Option<?>> differences(OptionValueStore others) {
         return table.options().stream()
                 .filter(option -> !Objects.equals(find(option), others.find(option)))
                 .toList();
@@ -109,7 +109,7 @@ public final class OptionValues {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof OptionValues that
+        return other instanceof OptionValueStore that
                 && table == that.table
                 && differences(that).isEmpty();
     }

@@ -2,9 +2,9 @@
 package io.gossip.common.internal.module;
 
 /**
- * A marker service that makes the JVM resolve an optional module of this library.
+ * A service whose only purpose is to make the JVM resolve an optional module of this library.
  *
  * <p>{@code requires static} does not resolve a module, but providing a service does. So adding the jar is enough on the
  * module path, as it is on the class path. No code loads the service.
  */
-public interface OptionalModuleMarker {}
+public interface ModuleResolutionTrigger {}

@@ -4,7 +4,7 @@ package io.gossip.transport.internal.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.internal.dns.HostResolver;
+import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.logging.RecordingLogger;
 import io.gossip.transport.internal.timer.ManualTimers;
 import io.vertx.core.Future;
@@ -19,7 +19,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class SeedDnsResolverTest {
+class PeriodicSeedRefresherTest {
     private static final byte[] IP_1 = {10, 0, 0, 1};
     private static final byte[] IP_2 = {10, 0, 0, 2};
 
@@ -32,7 +32,7 @@ class SeedDnsResolverTest {
 
     @Test
     void usesLiteralsAsTheyAreAndNeverLooksAnythingUp() {
-        SeedDnsResolver seeds = refresh(60_000, "10.0.0.9:1", "[::1]:2");
+        PeriodicSeedRefresher seeds = refresh(60_000, "10.0.0.9:1", "[::1]:2");
         assertThat(seeds.start(reported::add).isComplete()).isTrue();
         assertThat(reported).containsExactly(Set.of(address("10.0.0.9:1"), address("[::1]:2")));
         assertThat(timers.delays()).isEmpty();
@@ -62,7 +62,7 @@ class SeedDnsResolverTest {
     void reportsAndRetriesNamesThatHaveNeverResolved() {
         answer("seed", IP_1);
         unknown("late");
-        SeedDnsResolver seeds = refresh(60_000, "10.0.0.9:1", "seed:5", "late:5");
+        PeriodicSeedRefresher seeds = refresh(60_000, "10.0.0.9:1", "seed:5", "late:5");
         seeds.start(reported::add);
         assertThat(seeds.retryUnresolved()).containsExactly("late:5");
 
@@ -89,7 +89,7 @@ class SeedDnsResolverTest {
     @Test
     void keepsAddressesOfRemainingSeedsAfterChange() {
         answer("stays", IP_1);
-        SeedDnsResolver seeds = refresh(60_000, "stays:5", "goes:5");
+        PeriodicSeedRefresher seeds = refresh(60_000, "stays:5", "goes:5");
         seeds.start(reported::add);
         unknown("stays");
         answer("comes", IP_2);
@@ -105,7 +105,7 @@ class SeedDnsResolverTest {
     void aLookupOfFormerSeedNodesThatEndsLateChangesNothing() {
         Promise<List<byte[]>> slow = Promise.promise();
         answers.put("slow", slow.future());
-        SeedDnsResolver seeds = refresh(60_000, "slow:5");
+        PeriodicSeedRefresher seeds = refresh(60_000, "slow:5");
         Future<Void> ready = seeds.start(reported::add);
         seeds.change(List.of("10.0.0.9:1"), 60_000);
         slow.complete(List.of(IP_1));
@@ -133,7 +133,7 @@ class SeedDnsResolverTest {
     @Test
     void refreshesAtTheIntervalAndSoonerWhenAloneAgain() {
         answer("seed", IP_1);
-        SeedDnsResolver seeds = refresh(45_000, "seed:5");
+        PeriodicSeedRefresher seeds = refresh(45_000, "seed:5");
         seeds.start(reported::add);
         seeds.alone(false);
         timers.fire();
@@ -159,7 +159,7 @@ class SeedDnsResolverTest {
     void looksUpAgainNeitherWhileALookupRunsNorAfterTheStop() {
         Promise<List<byte[]>> slow = Promise.promise();
         answers.put("seed", slow.future());
-        SeedDnsResolver seeds = refresh(60_000, "seed:5");
+        PeriodicSeedRefresher seeds = refresh(60_000, "seed:5");
         seeds.start(reported::add);
         seeds.alone(false);
         seeds.alone(true);
@@ -178,7 +178,7 @@ class SeedDnsResolverTest {
                 Future.succeededFuture(List.of("seed:5", "10.0.0.8:1")),
                 Future.succeededFuture(List.of("10.0.0.7:1")),
                 Future.succeededFuture(List.of("10.0.0.7:1"))));
-        SeedDnsResolver seeds = refresh(60_000, "10.0.0.9:1");
+        PeriodicSeedRefresher seeds = refresh(60_000, "10.0.0.9:1");
 
         seeds.start(reported::add);
         assertThat(reported)
@@ -224,12 +224,12 @@ class SeedDnsResolverTest {
         seedPoller = new SeedSourcePoller(results.iterator()::next, timers, logger);
     }
 
-    private SeedDnsResolver refresh(long refreshMillis, String... seedNodes) {
+    private PeriodicSeedRefresher refresh(long refreshMillis, String... seedNodes) {
         HostResolver resolver = host -> {
             lookups.add(host);
             return answers.getOrDefault(host, Future.failedFuture(new UnknownHostException(host)));
         };
-        return new SeedDnsResolver(List.of(seedNodes), seedPoller, resolver, timers, logger, refreshMillis);
+        return new PeriodicSeedRefresher(List.of(seedNodes), seedPoller, resolver, timers, logger, refreshMillis);
     }
 
     private void answer(String host, byte[]... ips) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport.internal.dns;
+package io.gossip.transport.internal.hostlookup;
 
 import java.net.IDN;
 import java.util.regex.Pattern;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Vert.x sockets, so that the application's metrics and limits do not apply to them. Confined to the node's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // closing or writing fails only if the channel is already closed
-public final class PeerTcpEndpoint implements PeerPortConnection.Network {
+public final class PeerPortConnectionManager implements PeerPortConnection.Network {
     /**
      * The maximum number of incoming connections, not counting channels and streams. Two are usual, but after a crash
      * all members may probe the same port.
@@ -61,18 +61,19 @@ public final class PeerTcpEndpoint implements PeerPortConnection.Network {
     /** The incoming connections that count towards the limit, oldest first. */
     private final Set<Channel> accepted = new LinkedHashSet<>();
 
-    private PeerTcpEndpoint(NettyChannelContextBridge context, NodeIdentity self, ConnectionSecurity security) {
+    private PeerPortConnectionManager(
+            NettyChannelContextBridge context, NodeIdentity self, ConnectionSecurity security) {
         this.context = context;
         this.self = self;
         this.security = security;
     }
 
     /** Binds the port on the event loop of the current context. Port 0 binds any free port. */
-    public static Future<PeerTcpEndpoint> open(
+    public static Future<PeerPortConnectionManager> open(
             Vertx vertx, NodeIdentity self, GossipAddress address, ConnectionSecurity security) {
         NettyChannelContextBridge context = NettyChannelContextBridge.current(vertx);
-        PeerTcpEndpoint port = new PeerTcpEndpoint(context, self, security);
-        Promise<PeerTcpEndpoint> opened = context.promise();
+        PeerPortConnectionManager port = new PeerPortConnectionManager(context, self, security);
+        Promise<PeerPortConnectionManager> opened = context.promise();
         new ServerBootstrap()
                 .group(context.eventLoop())
                 .channelFactory(context.tcpServerChannelFactory())

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport.internal.dns;
+package io.gossip.transport.internal.hostlookup;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;

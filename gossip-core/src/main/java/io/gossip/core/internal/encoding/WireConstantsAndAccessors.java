@@ -6,7 +6,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /** The constants of the wire format, and accessors for its little-endian numbers in byte arrays. */
-public final class WireFormatPrimitives {
+public final class WireConstantsAndAccessors {
     public static final int MAGIC = 0xb053;
     public static final int HEADER_BYTES = 4;
 
@@ -49,7 +49,7 @@ public final class WireFormatPrimitives {
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    private WireFormatPrimitives() {}
+    private WireConstantsAndAccessors() {}
 
     public static int u16(byte[] bytes, int at) {
         return (short) SHORTS.get(bytes, at) & 0xffff;

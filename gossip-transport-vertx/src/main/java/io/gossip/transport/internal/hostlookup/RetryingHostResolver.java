@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport.internal.dns;
+package io.gossip.transport.internal.hostlookup;
 
 import io.gossip.config.internal.text.ErrorText;
 import io.gossip.transport.internal.timer.ExponentialBackoff;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> confined to the view's context.
  */
-final class EventBusSnapshotFollower {
+final class ExternalPublisherFollower {
     private static final long RETRY_MILLIS = 1_000;
 
     private final Vertx vertx;
@@ -32,7 +32,7 @@ final class EventBusSnapshotFollower {
     private long lastSequence;
     private boolean closed;
 
-    EventBusSnapshotFollower(Vertx vertx, GossipAddresses addresses, Consumer<SnapshotUpdate> view) {
+    ExternalPublisherFollower(Vertx vertx, GossipAddresses addresses, Consumer<SnapshotUpdate> view) {
         this.vertx = vertx;
         this.addresses = addresses;
         this.view = view;

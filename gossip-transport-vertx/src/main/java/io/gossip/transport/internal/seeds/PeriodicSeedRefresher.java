@@ -4,7 +4,7 @@ package io.gossip.transport.internal.seeds;
 import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.HostPort;
-import io.gossip.transport.internal.dns.HostResolver;
+import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.timer.ExponentialBackoff;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.timer.TimerScheduler;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * alone, it retries sooner with exponential backoff, because it may have no other way to find the cluster. Confined to
  * the node's context.
  */
-public final class SeedDnsResolver {
+public final class PeriodicSeedRefresher {
     private static final long FIRST_RETRY_MILLIS = 1_000;
     private static final long MAX_RETRY_MILLIS = 60_000;
 
@@ -51,7 +51,7 @@ public final class SeedDnsResolver {
     private boolean stopped;
     private TimerHandle timer = TimerHandle.NONE;
 
-    public SeedDnsResolver(
+    public PeriodicSeedRefresher(
             List<String> seedNodes,
             @Nullable SeedSourcePoller seedPoller,
             HostResolver resolver,

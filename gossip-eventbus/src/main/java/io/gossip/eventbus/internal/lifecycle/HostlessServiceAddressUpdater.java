@@ -13,12 +13,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address of a service that has no explicit host: the member's HTTP address, or its gossip address while it does
+ * Tracks the address of a service that has no explicit host: the member's HTTP address, or its gossip address while it does
  * not serve HTTP. When that address changes, this class rewrites the service key.
  *
  * <p><b>Threads:</b> confined to the node's context.
  */
-public final class DefaultServiceAddressUpdater {
+public final class HostlessServiceAddressUpdater {
     /** The name under which the address is persisted for the next start. No configured key can have it. */
     private static final String PERSISTED_KEY = ReservedKeys.PREFIX + "service-host";
 
@@ -35,7 +35,7 @@ public final class DefaultServiceAddressUpdater {
      *     its persisted service still has the old HTTP address
      * @param staysAtHttp whether the service keeps its HTTP address when HTTP stops, because the member stops next
      */
-    public DefaultServiceAddressUpdater(
+    public HostlessServiceAddressUpdater(
             GossipAddress gossipAddress, Map<String, String> persisted, boolean staysAtHttp) {
         this.staysAtHttp = staysAtHttp;
         this.gossipAddress = gossipAddress.toString();

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
-import io.gossip.common.internal.module.OptionalModuleMarker;
+import io.gossip.common.internal.module.ModuleResolutionTrigger;
 
 /** Makes this module available to the cluster manager whenever it is on the module path. */
-public final class ConsistentModuleMarker implements OptionalModuleMarker {}
+public final class ConsistentModuleResolutionTrigger implements ModuleResolutionTrigger {}

@@ -49,8 +49,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Confined to one event loop, except for {@link #directory}, {@link #snapshot} and {@link #address}.
  */
-abstract class AbstractMessagingEndpoint implements ReconnectingLink.Listener, IncomingConnectionAcceptor.Listener {
-    private static final Logger LOG = LoggerProvider.of(AbstractMessagingEndpoint.class);
+abstract class AbstractNodeOrProxyEndpoint implements ReconnectingLink.Listener, IncomingConnectionAcceptor.Listener {
+    private static final Logger LOG = LoggerProvider.of(AbstractNodeOrProxyEndpoint.class);
 
     final Vertx vertx;
     final EventLoopExecutor loop;
@@ -86,7 +86,7 @@ abstract class AbstractMessagingEndpoint implements ReconnectingLink.Listener, I
             @Nullable StreamTransport streams) {}
 
     /** Creates an endpoint that neither listens nor is advertised until {@link #open} is called. */
-    AbstractMessagingEndpoint(
+    AbstractNodeOrProxyEndpoint(
             Environment environment, MessagingOptions options, OptionalMetricsHolder metering, boolean isProxy) {
         this.vertx = environment.vertx();
         this.loop = new EventLoopExecutor(environment.context());
