@@ -17,7 +17,7 @@ import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.address.StartupAddresses;
+import io.gossip.transport.internal.address.StartupAddressReport;
 import io.gossip.transport.internal.logging.LoggerProvider;
 import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.gossip.transport.internal.node.NodeInternals;
@@ -257,8 +257,8 @@ public class GossipClusterManager implements ClusterManager {
 
     private Future<Void> announce(ClusterManagerNode running, NodeInfo own) {
         if (info == null) { // the last step of the start, and the first one that knows the port of the bus
-            StartupAddresses report = NodeInternals.of(running.node())
-                    .extension(StartupAddresses.class)
+            StartupAddressReport report = NodeInternals.of(running.node())
+                    .extension(StartupAddressReport.class)
                     .orElseThrow();
             LOG.log(
                     Level.INFO,

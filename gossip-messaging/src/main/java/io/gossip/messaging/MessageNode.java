@@ -98,7 +98,7 @@ public final class MessageNode {
                 .map(MessageNode::new);
     }
 
-    private static Function<AbstractNodeOrProxyEndpoint.Environment, MessageNodeEndpoint> endpoint(
+    private static Function<AbstractPeerConnectionManager.Environment, MessageNodeEndpoint> endpoint(
             MessagingOptions options, OptionalMetricsHolder metering) {
         MessagingOptions copy = new MessagingOptions(options);
         return environment -> new MessageNodeEndpoint(environment, copy, metering);

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The endpoint behind a {@link MessageNode}. It connects cluster membership to the sender and the receiver. */
-final class MessageNodeEndpoint extends AbstractNodeOrProxyEndpoint implements PeerWatch {
+final class MessageNodeEndpoint extends AbstractPeerConnectionManager implements PeerWatch {
     private final PendingRequestTable replies;
     private final ReliableSender sender;
     private final SendOperations messenger;

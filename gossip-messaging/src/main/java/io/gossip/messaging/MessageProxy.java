@@ -68,7 +68,7 @@ public final class MessageProxy {
                 .map(MessageProxy::new);
     }
 
-    private static Function<AbstractNodeOrProxyEndpoint.Environment, MessageProxyEndpoint> endpoint(
+    private static Function<AbstractPeerConnectionManager.Environment, MessageProxyEndpoint> endpoint(
             MessagingOptions options, OptionalMetricsHolder metering) {
         MessagingOptions copy = new MessagingOptions(options);
         return environment -> new MessageProxyEndpoint(environment, copy, metering);

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * The endpoint behind a {@link MessageProxy}. It forwards frames between its connections and stores none of them,
  * because senders retransmit what is lost.
  */
-final class MessageProxyEndpoint extends AbstractNodeOrProxyEndpoint {
+final class MessageProxyEndpoint extends AbstractPeerConnectionManager {
     private static final Logger LOG = LoggerProvider.of(MessageProxyEndpoint.class);
 
     private final Map<HostPort, ReconnectingLink> links = new HashMap<>();

@@ -35,7 +35,7 @@ final class ReliableSender implements LinkTransmitter.MessageSource {
     /** The number of resend timer ticks without progress after which messages through a proxy are retransmitted. */
     static final int RESEND_TICKS = 2;
 
-    private final AbstractNodeOrProxyEndpoint endpoint;
+    private final AbstractPeerConnectionManager endpoint;
     private final MessageCounters counters;
     private final ChannelMetrics channels;
     private final Map<PeerId, PeerSendQueue> queues = new HashMap<>();
@@ -48,7 +48,7 @@ final class ReliableSender implements LinkTransmitter.MessageSource {
     /** The last encoded broadcast frame. It is cached because most receivers get the same frame in succession. */
     private record BroadcastFrame(long sequence, long previous, Buffer bytes) {}
 
-    ReliableSender(AbstractNodeOrProxyEndpoint endpoint, ChannelMetrics channels) {
+    ReliableSender(AbstractPeerConnectionManager endpoint, ChannelMetrics channels) {
         this.endpoint = endpoint;
         this.counters = endpoint.counters;
         this.channels = channels;

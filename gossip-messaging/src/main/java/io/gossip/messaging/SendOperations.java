@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
 final class SendOperations {
     private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
-    private final AbstractNodeOrProxyEndpoint endpoint;
+    private final AbstractPeerConnectionManager endpoint;
     private final ReliableSender sender;
     private final PendingRequestTable replies;
     private boolean closing;
 
-    SendOperations(AbstractNodeOrProxyEndpoint endpoint, ReliableSender sender, PendingRequestTable replies) {
+    SendOperations(AbstractPeerConnectionManager endpoint, ReliableSender sender, PendingRequestTable replies) {
         this.endpoint = endpoint;
         this.sender = sender;
         this.replies = replies;

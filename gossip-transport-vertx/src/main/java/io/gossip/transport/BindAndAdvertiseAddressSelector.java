@@ -8,7 +8,7 @@ import io.gossip.transport.internal.address.AddressSelectionContext;
 import io.gossip.transport.internal.address.HostRoutingTable;
 import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.seeds.PeriodicSeedRefresher;
-import io.gossip.transport.internal.seeds.SeedSourcePoller;
+import io.gossip.transport.internal.seeds.SeedSourceTimeoutGuard;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.option.OptionException;
 import io.vertx.core.Future;
@@ -48,7 +48,7 @@ final class BindAndAdvertiseAddressSelector {
     private final GossipNodeOptions options;
     private final AddressSelectionContext environment;
     private final Network network;
-    private final @Nullable SeedSourcePoller seedPoller;
+    private final @Nullable SeedSourceTimeoutGuard seedPoller;
     private @Nullable String reason;
     private boolean isAutomatic;
     private List<GossipAddress> localRange = List.of();
@@ -59,7 +59,7 @@ final class BindAndAdvertiseAddressSelector {
             GossipNodeOptions options,
             AddressSelectionContext environment,
             Network network,
-            @Nullable SeedSourcePoller seedPoller) {
+            @Nullable SeedSourceTimeoutGuard seedPoller) {
         this.context = context;
         this.options = options;
         this.environment = environment;

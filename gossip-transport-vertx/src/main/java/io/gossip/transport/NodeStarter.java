@@ -10,7 +10,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.Compression;
 import io.gossip.transport.internal.address.AddressSelectionContext;
 import io.gossip.transport.internal.address.NodeIdGenerator;
-import io.gossip.transport.internal.address.StartupAddresses;
+import io.gossip.transport.internal.address.StartupAddressReport;
 import io.gossip.transport.internal.address.SystemRoutingTable;
 import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.hostlookup.RetryingHostResolver;
@@ -24,7 +24,7 @@ import io.gossip.transport.internal.persistence.RejoinPeerTracker;
 import io.gossip.transport.internal.security.IdentityKeyFile;
 import io.gossip.transport.internal.security.SharedSecretManager;
 import io.gossip.transport.internal.seeds.PeriodicSeedRefresher;
-import io.gossip.transport.internal.seeds.SeedSourcePoller;
+import io.gossip.transport.internal.seeds.SeedSourceTimeoutGuard;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.option.OptionException;
 import io.gossip.transport.store.MemberMemory;
@@ -62,7 +62,7 @@ final class NodeStarter {
     private final InstantSource clock;
     private final HostResolver resolver;
     private final AddressSelectionContext environment;
-    private final @Nullable SeedSourcePoller seedPoller;
+    private final @Nullable SeedSourceTimeoutGuard seedPoller;
     private final BindAndAdvertiseAddressSelector addresses;
     private final Logger logger = LoggerProvider.of(GossipNode.class);
     private MemberMemory persisted = MemberMemory.NOTHING;
@@ -88,7 +88,7 @@ final class NodeStarter {
         this.clock = clock;
         this.resolver = network.resolver();
         this.environment = environment;
-        this.seedPoller = SeedSourcePoller.of(options.getSeedSource(), context, logger);
+        this.seedPoller = SeedSourceTimeoutGuard.of(options.getSeedSource(), context, logger);
         this.addresses = new BindAndAdvertiseAddressSelector(context, options, environment, network, seedPoller);
     }
 
@@ -294,8 +294,8 @@ final class NodeStarter {
         if (keyring != null) {
             keyring.setSnapshotSource(node::snapshot);
         }
-        StartupAddresses report = report(engine.config().self(), socket.address(), port);
-        NodeInternals.of(node).attach(StartupAddresses.class, report);
+        StartupAddressReport report = report(engine.config().self(), socket.address(), port);
+        NodeInternals.of(node).attach(StartupAddressReport.class, report);
         Compression.nativeFailure()
                 .ifPresent(reason -> logger.log(
                         Level.INFO,
@@ -314,7 +314,8 @@ final class NodeStarter {
         return node;
     }
 
-    private StartupAddresses report(NodeIdentity self, GossipAddress listen, @Nullable PeerPortConnectionManager port) {
+    private StartupAddressReport report(
+            NodeIdentity self, GossipAddress listen, @Nullable PeerPortConnectionManager port) {
         List<String> seeds = new ArrayList<>(options.getSeedNodes());
         if (seedPoller != null) {
             seeds.add("from a seed source");
@@ -324,7 +325,7 @@ final class NodeStarter {
                 : options.getPlain() == PlainDatagrams.REFUSE
                         ? "on"
                         : "optional (plain=" + options.getPlain().word() + ")";
-        return new StartupAddresses(
+        return new StartupAddressReport(
                 self,
                 options.getClusterId(),
                 listen,
@@ -335,7 +336,7 @@ final class NodeStarter {
                 encryption);
     }
 
-    private void warnAbout(StartupAddresses report) {
+    private void warnAbout(StartupAddressReport report) {
         addresses.warnings().forEach(warning -> logger.log(Level.WARNING, warning));
         GossipAddress advertised = report.self().gossipAddress();
         boolean isLoopback = AddressSelectionRules.ip(report.listen()).isLoopbackAddress();

@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.state.KeyMutation;
-import io.gossip.web.internal.rendering.ChunkedBody;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
+import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -66,12 +66,12 @@ class LargeResponseTest {
         }
         ChunkedBodyBuilder first = new ChunkedBodyBuilder();
         first.append(large);
-        ChunkedBody ready = first.finish();
+        SharedResponseChunks ready = first.finish();
         ChunkedBodyBuilder second = new ChunkedBodyBuilder();
         second.write('<');
         second.append(ready);
         second.write('>');
-        ChunkedBody all = second.finish();
+        SharedResponseChunks all = second.finish();
 
         assertThat(ready.length()).isEqualTo(large.length);
         assertThat(ready.buffers()).allMatch(chunk -> chunk.length() <= CHUNK_BYTES);

@@ -8,8 +8,8 @@ import io.gossip.cluster.internal.maps.replication.ReplicationConnection;
 import io.gossip.cluster.internal.maps.replication.ReplicationMessage;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.logging.RateLimitedLog;
+import io.gossip.transport.internal.peer.PeerPortMessageStream;
 import io.gossip.transport.internal.peer.PeerStreamConnector;
-import io.gossip.transport.internal.peer.ReliablePeerStream;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.CancellableVertxTimers;
 import io.vertx.core.Context;
@@ -75,7 +75,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
     }
 
     @Override
-    public void opened(NodeIdentity peer, ReliablePeerStream stream, boolean isOutgoing) {
+    public void opened(NodeIdentity peer, PeerPortMessageStream stream, boolean isOutgoing) {
         MemberReplicationRole member = members.apply(peer);
         if (member != null && member.isPresent() && member.replicates()) {
             new StreamConnection(peer, member.publicKey(), stream, isOutgoing).start();
@@ -87,10 +87,10 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
         }
     }
 
-    private final class StreamConnection implements ReplicationConnection, ReliablePeerStream.Listener {
+    private final class StreamConnection implements ReplicationConnection, PeerPortMessageStream.Listener {
         private final NodeIdentity peer;
         private final @Nullable String peerKey;
-        private final ReliablePeerStream stream;
+        private final PeerPortMessageStream stream;
         private final boolean isOutgoing;
         private byte[] nonce = {};
         private @Nullable ReplicationConnectionAuthenticator authenticator;
@@ -98,7 +98,8 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
         private boolean isEstablished;
         private boolean isClosed;
 
-        StreamConnection(NodeIdentity peer, @Nullable String peerKey, ReliablePeerStream stream, boolean isOutgoing) {
+        StreamConnection(
+                NodeIdentity peer, @Nullable String peerKey, PeerPortMessageStream stream, boolean isOutgoing) {
             this.peer = peer;
             this.peerKey = peerKey;
             this.stream = stream;

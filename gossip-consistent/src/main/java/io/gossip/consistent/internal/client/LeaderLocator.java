@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.client;
 
-import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.routing.DirectOrRelayedRaftRoute;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,7 +23,7 @@ final class LeaderLocator {
     private static final int TICKS_BETWEEN_DIRECT_PROBES = 10;
 
     private final String self;
-    private final RaftMemberEnvironment environment;
+    private final RaftMemberHost environment;
     private final Consumer<DirectOrRelayedRaftRoute> prober;
     private List<String> voters = List.of();
     private @Nullable DirectOrRelayedRaftRoute leader;
@@ -33,7 +33,7 @@ final class LeaderLocator {
     private int ticks;
     private boolean hasProbed;
 
-    LeaderLocator(String self, RaftMemberEnvironment environment, Consumer<DirectOrRelayedRaftRoute> prober) {
+    LeaderLocator(String self, RaftMemberHost environment, Consumer<DirectOrRelayedRaftRoute> prober) {
         this.self = self;
         this.environment = environment;
         this.prober = prober;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.client;
 
-import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RaftOperationErrors;
 import io.gossip.consistent.internal.group.RejectedOperationException;
@@ -111,7 +111,7 @@ public final class RaftGroupClient {
     }
 
     private final String self;
-    private final RaftMemberEnvironment environment;
+    private final RaftMemberHost environment;
     private final BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> sender;
     private final ClientSessionLease lease;
     private final LongConsumer sessionListener;
@@ -140,7 +140,7 @@ public final class RaftGroupClient {
      */
     public RaftGroupClient(
             String self,
-            RaftMemberEnvironment environment,
+            RaftMemberHost environment,
             BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> sender,
             ClientSessionLease lease,
             LongConsumer sessionListener,

@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.locks;
 
 import io.gossip.consistent.internal.client.ClientSessionLease;
 import io.gossip.consistent.internal.client.RaftGroupClient;
-import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RaftOperationErrors;
 import io.gossip.consistent.internal.group.RejectedOperationException;
@@ -45,7 +45,7 @@ public final class LockRequestTracker {
 
     private final RaftGroupClient client;
     private final ClientSessionLease lease;
-    private final RaftMemberEnvironment environment;
+    private final RaftMemberHost environment;
     private final Map<Long, LockRequest> waiting = new LinkedHashMap<>();
     private final Set<LockRequest> held = new LinkedHashSet<>();
 
@@ -58,7 +58,7 @@ public final class LockRequestTracker {
     private int ticks;
     private int openPolls;
 
-    public LockRequestTracker(RaftGroupClient client, ClientSessionLease lease, RaftMemberEnvironment environment) {
+    public LockRequestTracker(RaftGroupClient client, ClientSessionLease lease, RaftMemberHost environment) {
         this.client = client;
         this.lease = lease;
         this.environment = environment;

@@ -8,7 +8,7 @@ import io.gossip.consistent.internal.client.PagedMapReader;
 import io.gossip.consistent.internal.client.RaftGroupClient;
 import io.gossip.consistent.internal.group.PeerRaftRoleTable;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
-import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RaftOperationErrors;
 import io.gossip.consistent.internal.group.RejectedOperationException;
@@ -54,7 +54,7 @@ public final class RaftGroupMember {
 
     private final String self;
     private final RaftMemberSettings settings;
-    private final RaftMemberEnvironment environment;
+    private final RaftMemberHost environment;
     private final RaftMessageRouter router;
     private final RaftBootstrapCoordinator bootstrap;
     private final QuorumRecoveryPolicy recovery;
@@ -83,7 +83,7 @@ public final class RaftGroupMember {
      * Creates a member. {@code self} must be a name that no member has had before, not even an earlier run of the same
      * program.
      */
-    public RaftGroupMember(String self, RaftMemberSettings settings, RaftMemberEnvironment environment) {
+    public RaftGroupMember(String self, RaftMemberSettings settings, RaftMemberHost environment) {
         this.self = self;
         this.settings = settings;
         this.environment = environment;

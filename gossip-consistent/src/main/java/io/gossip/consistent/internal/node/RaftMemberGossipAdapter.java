@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.node;
 
 import io.gossip.common.internal.keys.RaftGroupAnnouncement;
 import io.gossip.consistent.internal.group.GossipedMemberInfo;
-import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.LocalRaftGroupView;
 import io.gossip.consistent.internal.member.RaftGroupMember;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Runs a {@link RaftGroupMember} on a gossip node. Membership comes from gossip, and messages travel over the TCP peer
  * channel. Confined to the node's context.
  */
-public final class RaftMemberGossipAdapter implements RaftMemberEnvironment {
+public final class RaftMemberGossipAdapter implements RaftMemberHost {
     /** Named after the public class, which is the logger that operators configure. */
     private static final Logger LOG = LoggerProvider.named("io.gossip.consistent.ConsistentData");
 

@@ -5,7 +5,7 @@ import io.gossip.consistent.internal.client.RaftGroupClient;
 import io.gossip.consistent.internal.group.GossipedMemberInfo;
 import io.gossip.consistent.internal.group.PeerRaftRoleTable;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
-import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.server.RaftServer;
 import io.gossip.consistent.internal.voters.VoterChangeRules;
@@ -47,14 +47,14 @@ public final class QuorumRecoveryPolicy {
 
     private final String self;
     private final RaftMemberSettings settings;
-    private final RaftMemberEnvironment environment;
+    private final RaftMemberHost environment;
 
     /** Counted in ticks, because a paused process receives nothing. */
     private long leaderlessMillis;
 
     private long majorityMillis;
 
-    public QuorumRecoveryPolicy(String self, RaftMemberSettings settings, RaftMemberEnvironment environment) {
+    public QuorumRecoveryPolicy(String self, RaftMemberSettings settings, RaftMemberHost environment) {
         this.self = self;
         this.settings = settings;
         this.environment = environment;

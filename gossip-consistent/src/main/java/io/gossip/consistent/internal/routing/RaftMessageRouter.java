@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.routing;
 
-import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
 import java.util.function.BiConsumer;
@@ -11,14 +11,12 @@ import java.util.function.BiConsumer;
  */
 public final class RaftMessageRouter {
     private final String self;
-    private final RaftMemberEnvironment environment;
+    private final RaftMemberHost environment;
     private final BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> receiver;
 
     /** Creates a router. {@code receiver} is given each message for this member, with the route back to its sender. */
     public RaftMessageRouter(
-            String self,
-            RaftMemberEnvironment environment,
-            BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> receiver) {
+            String self, RaftMemberHost environment, BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> receiver) {
         this.self = self;
         this.environment = environment;
         this.receiver = receiver;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.server;
 
-import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.message.RaftGroupMessage.Outcome;
@@ -52,7 +52,7 @@ final class LeaderRequestHandler {
     private final RaftStateMachine state;
     private final EntryExpiryClock clock;
     private final RaftMemberSettings settings;
-    private final RaftMemberEnvironment environment;
+    private final RaftMemberHost environment;
     private final BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> sender;
     private final Supplier<@Nullable String> leader;
     private final BooleanSupplier isElected;
@@ -71,7 +71,7 @@ final class LeaderRequestHandler {
             RaftStateMachine state,
             EntryExpiryClock clock,
             RaftMemberSettings settings,
-            RaftMemberEnvironment environment,
+            RaftMemberHost environment,
             BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> sender,
             Supplier<@Nullable String> leader,
             BooleanSupplier isElected) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.server;
 
-import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.RaftStateMachine;
 import io.gossip.consistent.internal.state.StateMachineCommand;
@@ -40,10 +40,10 @@ final class MapListingPaginator {
     }
 
     private final RaftStateMachine state;
-    private final RaftMemberEnvironment environment;
+    private final RaftMemberHost environment;
     private final Map<Long, Listing> open = new HashMap<>();
 
-    MapListingPaginator(RaftStateMachine state, RaftMemberEnvironment environment) {
+    MapListingPaginator(RaftStateMachine state, RaftMemberHost environment) {
         this.state = state;
         this.environment = environment;
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.server;
 
-import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.message.InitialVoters;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
@@ -38,7 +38,7 @@ public final class RaftServer {
 
     private final InitialVoters initialVoters;
     private final VoterEndpoint self;
-    private final RaftMemberEnvironment environment;
+    private final RaftMemberHost environment;
     private final BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> sender;
     private final EntryExpiryClock clock;
     private final RaftStateMachine state;
@@ -60,7 +60,7 @@ public final class RaftServer {
             InitialVoters initialVoters,
             VoterEndpoint self,
             RaftMemberSettings settings,
-            RaftMemberEnvironment environment,
+            RaftMemberHost environment,
             BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> sender) {
         this.initialVoters = initialVoters;
         this.self = self;

@@ -2,7 +2,7 @@
 package io.gossip.consistent.internal.simulation;
 
 import io.gossip.consistent.internal.group.GossipedMemberInfo;
-import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
@@ -81,7 +81,7 @@ public final class SimulatedWorld {
     }
 
     /** One process. */
-    public final class Machine implements RaftMemberEnvironment {
+    public final class Machine implements RaftMemberHost {
         public final String name;
         final String zone;
         final String host;

@@ -35,7 +35,7 @@ public record GreetingFrame(int tag, NodeIdentity sender) {
         IDENTIFY("who?"),
         /** Messages follow in one direction, see {@link BestEffortPeerChannel}. */
         CHANNEL("mail"),
-        /** Messages follow in both directions, see {@link ReliablePeerStream}. */
+        /** Messages follow in both directions, see {@link PeerPortMessageStream}. */
         STREAM("data"),
         /**
          * The last frame of a member that closes a liveness connection while it keeps running, or after a graceful

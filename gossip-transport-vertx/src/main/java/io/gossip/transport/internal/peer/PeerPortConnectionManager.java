@@ -152,7 +152,8 @@ public final class PeerPortConnectionManager implements PeerPortConnection.Netwo
         } else if (purpose == GreetingFrame.Purpose.STREAM && streamAcceptor != null) {
             accepted.remove(channel);
             context.dispatch(
-                    new ReliablePeerStream(channel, context), stream -> streamAcceptor.opened(sender, stream, false));
+                    new PeerPortMessageStream(channel, context),
+                    stream -> streamAcceptor.opened(sender, stream, false));
         } else {
             channel.close();
         }

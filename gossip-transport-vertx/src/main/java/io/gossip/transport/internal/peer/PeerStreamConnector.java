@@ -3,12 +3,12 @@ package io.gossip.transport.internal.peer;
 
 import io.gossip.core.identity.NodeIdentity;
 
-/** Opens and accepts {@linkplain ReliablePeerStream streams} on the peer port. Confined to the context of the node. */
+/** Opens and accepts {@linkplain PeerPortMessageStream streams} on the peer port. Confined to the context of the node. */
 public interface PeerStreamConnector {
     /** Receives new streams. */
     interface Acceptor {
         /** Takes a stream; {@code peer} is the identity that the other end claims. */
-        void opened(NodeIdentity peer, ReliablePeerStream stream, boolean isOutgoing);
+        void opened(NodeIdentity peer, PeerPortMessageStream stream, boolean isOutgoing);
 
         /** Reports that {@link #connect} did not reach the member. */
         void connectFailed(NodeIdentity peer);

@@ -6,7 +6,7 @@ import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
 import io.netty.channel.Channel;
 
-/** One attempt to open a {@link ReliablePeerStream}, which reports its result exactly once. Confined to the context of the node. */
+/** One attempt to open a {@link PeerPortMessageStream}, which reports its result exactly once. Confined to the context of the node. */
 @SuppressWarnings("FutureReturnValueIgnored") // closing fails only if the channel is already closed
 final class PeerStreamOpenAttempt implements PeerPortConnection.Listener, NettyPeerConnection.Upgrade {
     /** A proxy may accept the connection and then forward nothing. */
@@ -40,7 +40,7 @@ final class PeerStreamOpenAttempt implements PeerPortConnection.Listener, NettyP
         }
         isOver = true;
         timeout.cancel();
-        context.dispatch(new ReliablePeerStream(channel, context), stream -> acceptor.opened(peer, stream, true));
+        context.dispatch(new PeerPortMessageStream(channel, context), stream -> acceptor.opened(peer, stream, true));
     }
 
     @Override

@@ -9,12 +9,12 @@ import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.StatusName;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.cluster.HeartbeatSnapshot;
-import io.gossip.web.internal.rendering.ChunkedBody;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.JsonEncoder;
 import io.gossip.web.internal.rendering.MemberFragmentCache;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
+import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.util.List;
@@ -43,7 +43,7 @@ final class ChitchatStateRenderer {
     Documents render(Source source) {
         ClusterPicture picture = source.picture();
         List<Fragment> nodes = fragments.of(picture);
-        ChunkedBody state = clusterState(source, nodes);
+        SharedResponseChunks state = clusterState(source, nodes);
         return new Documents(
                 new RenderedJsonDocument(tag(picture, source.seedNodes(), false), body(picture, state, nodes, true)),
                 new RenderedJsonDocument(tag(picture, source.seedNodes(), true), body(picture, state, nodes, false)));
@@ -54,7 +54,7 @@ final class ChitchatStateRenderer {
         return fragments.renderCount();
     }
 
-    private static ChunkedBody clusterState(Source source, List<Fragment> nodes) {
+    private static SharedResponseChunks clusterState(Source source, List<Fragment> nodes) {
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append("{\"cluster_id\":");
         target.append(JsonEncoder.bytes(source.picture().clusterId()));
@@ -73,7 +73,8 @@ final class ChitchatStateRenderer {
         return target.finish();
     }
 
-    private static ChunkedBody body(ClusterPicture picture, ChunkedBody state, List<Fragment> nodes, boolean fullIds) {
+    private static SharedResponseChunks body(
+            ClusterPicture picture, SharedResponseChunks state, List<Fragment> nodes, boolean fullIds) {
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append(state);
         List<byte[]> ids = nodes.stream()
@@ -114,5 +115,5 @@ final class ChitchatStateRenderer {
     /**
      * The cached JSON of one member: its id in both formats, and everything after the field name {@code key_values}.
      */
-    private record Fragment(byte[] fullId, byte[] shortId, ChunkedBody rest) {}
+    private record Fragment(byte[] fullId, byte[] shortId, SharedResponseChunks rest) {}
 }

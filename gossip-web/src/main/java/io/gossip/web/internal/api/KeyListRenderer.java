@@ -5,11 +5,11 @@ import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.StatusName;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
-import io.gossip.web.internal.rendering.ChunkedBody;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.JsonEncoder;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
+import io.gossip.web.internal.rendering.SharedResponseChunks;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ final class KeyListRenderer implements Function<KeyListRenderer.Source, Rendered
 
     private final KeyQuery query;
     private @Nullable MemberPicture lastMember;
-    private @Nullable ChunkedBody lastBody;
+    private @Nullable SharedResponseChunks lastBody;
 
     KeyListRenderer(KeyQuery query) {
         this.query = query;
@@ -38,8 +38,8 @@ final class KeyListRenderer implements Function<KeyListRenderer.Source, Rendered
     }
 
     @SuppressWarnings("ReferenceEquality") // a member's snapshot is the same object until it changes
-    private ChunkedBody body(MemberPicture member) {
-        ChunkedBody cached = lastBody;
+    private SharedResponseChunks body(MemberPicture member) {
+        SharedResponseChunks cached = lastBody;
         if (cached == null || lastMember != member) {
             cached = write(member);
             lastMember = member;
@@ -48,7 +48,7 @@ final class KeyListRenderer implements Function<KeyListRenderer.Source, Rendered
         return cached;
     }
 
-    private ChunkedBody write(MemberPicture member) {
+    private SharedResponseChunks write(MemberPicture member) {
         KeyQuery.Result found = query.in(member);
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         JsonEncoder.write(target, json -> {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * Builds a {@link ChunkedBody}. Existing large chunks are appended by reference, so a body that consists of large
+ * Builds a {@link SharedResponseChunks}. Existing large chunks are appended by reference, so a body that consists of large
  * fragments does not copy them.
  *
  * <p><b>Threads:</b> not thread-safe.
@@ -72,7 +72,7 @@ public final class ChunkedBodyBuilder extends OutputStream {
         append(separator.equals("[") ? "[]" : "]");
     }
 
-    public void append(ChunkedBody other) {
+    public void append(SharedResponseChunks other) {
         for (Buffer chunk : other.buffers()) {
             if (chunk.length() < MIN_SHARED_CHUNK_BYTES) {
                 append(chunk.getBytes());
@@ -84,9 +84,9 @@ public final class ChunkedBodyBuilder extends OutputStream {
     }
 
     /** Returns the body. The builder must not be used afterwards. */
-    public ChunkedBody finish() {
+    public SharedResponseChunks finish() {
         finishChunk();
-        return new ChunkedBody(chunks);
+        return new SharedResponseChunks(chunks);
     }
 
     private void ensureCapacity() {

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 final class ChunkedBodyWriter {
     private final HttpServerRequest request;
     private final HttpServerResponse response;
-    private final ChunkedBody body;
+    private final SharedResponseChunks body;
     private final LongSupplier nanoTime;
     private final ResponseByteBackpressure queue;
     private final long startNanos;
@@ -34,7 +34,7 @@ final class ChunkedBodyWriter {
      * @param scheduler resumes writing after a pause; see {@link ResponseByteBackpressure}
      */
     ChunkedBodyWriter(
-            HttpServerRequest request, ChunkedBody body, LongSupplier nanoTime, Consumer<Runnable> scheduler) {
+            HttpServerRequest request, SharedResponseChunks body, LongSupplier nanoTime, Consumer<Runnable> scheduler) {
         this.request = request;
         this.response = request.response();
         this.body = body;
@@ -45,7 +45,7 @@ final class ChunkedBodyWriter {
         remaining = body.buffers().iterator();
     }
 
-    ChunkedBody body() {
+    SharedResponseChunks body() {
         return body;
     }
 

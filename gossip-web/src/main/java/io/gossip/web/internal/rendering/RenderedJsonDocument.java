@@ -9,7 +9,7 @@ import io.vertx.core.json.JsonObject;
  * @param tag the entity tag
  * @param body the encoded JSON
  */
-public record RenderedJsonDocument(EntityTag tag, ChunkedBody body) {
+public record RenderedJsonDocument(EntityTag tag, SharedResponseChunks body) {
     public static RenderedJsonDocument of(EntityTag tag, JsonObject json) {
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append(JsonEncoder.bytes(json));

@@ -11,11 +11,11 @@ import java.util.IdentityHashMap;
  * <p><b>Threads:</b> not thread-safe.
  */
 final class ResponseBodyMemoryCounter {
-    private final IdentityHashMap<ChunkedBody, Integer> bodyReferences = new IdentityHashMap<>();
+    private final IdentityHashMap<SharedResponseChunks, Integer> bodyReferences = new IdentityHashMap<>();
     private final IdentityHashMap<Buffer, Integer> chunkReferences = new IdentityHashMap<>();
     private long total;
 
-    void add(ChunkedBody body) {
+    void add(SharedResponseChunks body) {
         if (bodyReferences.merge(body, 1, Integer::sum) > 1) {
             return;
         }
@@ -27,7 +27,7 @@ final class ResponseBodyMemoryCounter {
     }
 
     /** Reverses one call of {@link #add}. */
-    void remove(ChunkedBody body) {
+    void remove(SharedResponseChunks body) {
         if (bodyReferences.merge(body, -1, Integer::sum) > 0) {
             return;
         }

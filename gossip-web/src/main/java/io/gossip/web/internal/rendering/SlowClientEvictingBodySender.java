@@ -61,7 +61,7 @@ public final class SlowClientEvictingBodySender {
     }
 
     /** Writes a body and ends the response, whose headers must already be set. */
-    public void write(HttpServerRequest request, ChunkedBody body) {
+    public void write(HttpServerRequest request, SharedResponseChunks body) {
         ChunkedBodyWriter writer = new ChunkedBodyWriter(request, body, nanoTime, scheduler);
         unfinished.add(writer);
         bytes.add(body);

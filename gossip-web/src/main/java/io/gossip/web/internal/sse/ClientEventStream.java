@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.sse;
 
-import io.gossip.web.internal.rendering.ChunkedBody;
 import io.gossip.web.internal.rendering.ResponseByteBackpressure;
+import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
@@ -116,7 +116,7 @@ final class ClientEventStream {
         if (entry == null) {
             return false; // the stream is up to date
         }
-        ChunkedBody frame = entry.frame();
+        SharedResponseChunks frame = entry.frame();
         if (frame == null) {
             requestFrames.accept(next);
             return false;

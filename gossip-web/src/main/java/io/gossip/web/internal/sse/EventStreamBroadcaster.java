@@ -5,7 +5,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.transport.internal.logging.LoggerProvider;
 import io.gossip.web.internal.cluster.SnapshotListener;
-import io.gossip.web.internal.rendering.ChunkedBody;
+import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
@@ -139,7 +139,7 @@ public final class EventStreamBroadcaster implements SnapshotListener {
             return;
         }
         List<SharedEventRingBuffer.Entry> batch = new ArrayList<>();
-        List<Supplier<ChunkedBody>> encoders = new ArrayList<>();
+        List<Supplier<SharedResponseChunks>> encoders = new ArrayList<>();
         long generation = log.generation();
         for (long at = from; batch.size() < MAX_BATCH_SIZE; at++) {
             SharedEventRingBuffer.Entry entry = log.at(at);
@@ -155,7 +155,7 @@ public final class EventStreamBroadcaster implements SnapshotListener {
                 .onComplete(frames -> storeFrames(batch, frames), this::onEncodingFailed);
     }
 
-    private void storeFrames(List<SharedEventRingBuffer.Entry> entries, List<ChunkedBody> frames) {
+    private void storeFrames(List<SharedEventRingBuffer.Entry> entries, List<SharedResponseChunks> frames) {
         encoding = false;
         for (int i = 0; i < entries.size(); i++) {
             log.setFrame(entries.get(i), frames.get(i));

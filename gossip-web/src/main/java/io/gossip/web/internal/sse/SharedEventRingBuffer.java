@@ -5,7 +5,7 @@ import io.gossip.core.state.KeyChange;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
-import io.gossip.web.internal.rendering.ChunkedBody;
+import io.gossip.web.internal.rendering.SharedResponseChunks;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +52,7 @@ final class SharedEventRingBuffer {
     }
 
     /** Replaces the publication of an entry with its encoded frame, unless the entry was evicted. */
-    void setFrame(Entry entry, ChunkedBody frame) {
+    void setFrame(Entry entry, SharedResponseChunks frame) {
         long sequence = entry.sequence;
         if (at(sequence) == entry) {
             bytes += frame.length() + ENTRY_BYTES - entry.bytes;
@@ -118,7 +118,7 @@ final class SharedEventRingBuffer {
         private final long sequence;
         private final long timeMillis = System.currentTimeMillis();
         private @Nullable ClusterPublication publication;
-        private @Nullable ChunkedBody frame;
+        private @Nullable SharedResponseChunks frame;
         private long bytes;
 
         Entry(ClusterPublication publication) {
@@ -138,7 +138,7 @@ final class SharedEventRingBuffer {
         }
 
         @Nullable
-        ChunkedBody frame() {
+        SharedResponseChunks frame() {
             return frame;
         }
 

@@ -4,9 +4,9 @@ package io.gossip.web.internal.sse;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
-import io.gossip.web.internal.rendering.ChunkedBody;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.JsonEncoder;
+import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 
@@ -15,7 +15,7 @@ final class SseEventEncoder {
     private SseEventEncoder() {}
 
     /** Encodes a publication with its time, in milliseconds since the epoch. */
-    static ChunkedBody of(long generation, ClusterPublication publication, long timeMillis) {
+    static SharedResponseChunks of(long generation, ClusterPublication publication, long timeMillis) {
         return event(
                 publication instanceof MembersPublication ? "members" : "keys",
                 id(generation, publication.sequence()),
@@ -23,7 +23,7 @@ final class SseEventEncoder {
     }
 
     /** Encodes the notification that events may be missing. */
-    static ChunkedBody reset(long generation, long sequence, String reason) {
+    static SharedResponseChunks reset(long generation, long sequence, String reason) {
         return event(
                 "reset",
                 id(generation, sequence),
@@ -33,7 +33,7 @@ final class SseEventEncoder {
     }
 
     /** Encodes the last event of a stream. It has no id, so the client can resume from the event before it. */
-    static ChunkedBody end(String reason) {
+    static SharedResponseChunks end(String reason) {
         return event("end", "", new JsonObject().put("reason", reason));
     }
 
@@ -46,7 +46,7 @@ final class SseEventEncoder {
         return "id: " + Long.toUnsignedString(generation) + "-" + Long.toUnsignedString(sequence) + "\n";
     }
 
-    private static ChunkedBody event(String name, String id, JsonObject data) {
+    private static SharedResponseChunks event(String name, String id, JsonObject data) {
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append(("event: " + name + "\n" + id + "data: ").getBytes(StandardCharsets.US_ASCII));
         target.append(JsonEncoder.bytes(data));

@@ -43,7 +43,8 @@ class QueryDocumentCacheTest {
             throw new IllegalStateException("broken");
         }
         made.incrementAndGet();
-        return new RenderedJsonDocument(new EntityTag("t" + question), new ChunkedBody(List.of(Buffer.buffer("x"))));
+        return new RenderedJsonDocument(
+                new EntityTag("t" + question), new SharedResponseChunks(List.of(Buffer.buffer("x"))));
     }
 
     private void ask(int question, State state) {

@@ -44,8 +44,8 @@ class SlowClientEvictingBodySenderTest {
         return new SlowClientEvictingBodySender(maxBytes, nanos::get, pauses::add);
     }
 
-    private static ChunkedBody body(int chunks, int length) {
-        return new ChunkedBody(IntStream.range(0, chunks)
+    private static SharedResponseChunks body(int chunks, int length) {
+        return new SharedResponseChunks(IntStream.range(0, chunks)
                 .mapToObj(i -> Buffer.buffer("c".repeat(length)))
                 .toList());
     }
@@ -57,7 +57,7 @@ class SlowClientEvictingBodySenderTest {
 
     @Test
     void writesChunksOnlyWhileTheQueueIsWritable() {
-        ChunkedBody body = body(5, HALF);
+        SharedResponseChunks body = body(5, HALF);
         ManualClient reader = new ManualClient();
 
         writers.write(reader.request(), body);
@@ -77,7 +77,7 @@ class SlowClientEvictingBodySenderTest {
     @Test
     void countsBytesAndNotChunks() {
         ManualClient reader = new ManualClient();
-        ChunkedBody body = body(10, 10 * HALF);
+        SharedResponseChunks body = body(10, 10 * HALF);
 
         writers(Long.MAX_VALUE).write(reader.request(), body);
 
@@ -131,7 +131,7 @@ class SlowClientEvictingBodySenderTest {
     @Test
     void disconnectsAClientThatReadsTooSlowly() {
         ManualClient reader = new ManualClient();
-        ChunkedBody body = body(100, SlowClientEvictingBodySender.MIN_BYTES_PER_SECOND / 10 + 1);
+        SharedResponseChunks body = body(100, SlowClientEvictingBodySender.MIN_BYTES_PER_SECOND / 10 + 1);
         writers.write(reader.request(), body);
 
         for (int i = 0; i < 3; i++) {
@@ -162,14 +162,14 @@ class SlowClientEvictingBodySenderTest {
 
     @Test
     void countsSharedChunksOnceAndSparesTheNewestDocument() {
-        ChunkedBody large = body(5, 4 * HALF);
+        SharedResponseChunks large = body(5, 4 * HALF);
         List<Buffer> more = new ArrayList<>(large.buffers());
         more.add(Buffer.buffer("changed"));
         ManualClient first = new ManualClient();
         ManualClient second = new ManualClient();
         SlowClientEvictingBodySender generous = writers(21L * HALF);
         generous.write(first.request(), large);
-        generous.write(second.request(), new ChunkedBody(more));
+        generous.write(second.request(), new SharedResponseChunks(more));
         assertThat(generous.abortedCount()).isZero();
 
         writers.write(first.request(), large);
@@ -189,7 +189,7 @@ class SlowClientEvictingBodySenderTest {
             int port = WebFixture.await(vertx.createHttpServer()
                             .requestHandler(request -> {
                                 request.connection().closeHandler(gone::tryComplete);
-                                ChunkedBody body = body(CHUNKS, ChunkedBodyBuilder.CHUNK_BYTES);
+                                SharedResponseChunks body = body(CHUNKS, ChunkedBodyBuilder.CHUNK_BYTES);
                                 request.response().putHeader("Content-Length", Long.toString(body.length()));
                                 real.write(request, body);
                                 Context context = vertx.getOrCreateContext();

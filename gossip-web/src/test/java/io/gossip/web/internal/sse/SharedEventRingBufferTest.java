@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.state.KeyChange;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.web.FakeNode;
-import io.gossip.web.internal.rendering.ChunkedBody;
+import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Objects;
@@ -61,12 +61,12 @@ class SharedEventRingBufferTest {
         log.restart(7, 0);
         log.add(publication(1, 1_000));
         SharedEventRingBuffer.Entry entry = Objects.requireNonNull(log.at(1));
-        log.setFrame(entry, new ChunkedBody(List.of(Buffer.buffer("x".repeat(3_000)))));
+        log.setFrame(entry, new SharedResponseChunks(List.of(Buffer.buffer("x".repeat(3_000)))));
 
         assertThat(log.bytes()).isBetween(3_000L, 3_500L);
         assertThat(entry.publication()).isNull();
         log.restart(8, 0);
-        log.setFrame(entry, new ChunkedBody(List.of()));
+        log.setFrame(entry, new SharedResponseChunks(List.of()));
         assertThat(log.bytes()).isZero();
     }
 }

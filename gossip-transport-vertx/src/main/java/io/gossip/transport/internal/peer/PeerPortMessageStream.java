@@ -22,7 +22,7 @@ import java.nio.ByteBuffer;
  * <p><b>Threads:</b> confined to the context of the node. No method calls the listener before it returns.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // closing or writing fails only if the channel is already closed
-public final class ReliablePeerStream {
+public final class PeerPortMessageStream {
     /** The maximum size of a message. */
     public static final int MAX_MESSAGE_BYTES = 10 << 20;
 
@@ -46,7 +46,7 @@ public final class ReliablePeerStream {
     private final Channel channel;
     private final NettyChannelContextBridge context;
 
-    ReliablePeerStream(Channel channel, NettyChannelContextBridge context) {
+    PeerPortMessageStream(Channel channel, NettyChannelContextBridge context) {
         this.channel = channel;
         this.context = context;
     }

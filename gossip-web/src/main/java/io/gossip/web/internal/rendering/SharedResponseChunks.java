@@ -11,12 +11,12 @@ import java.util.List;
  *     each
  * @param length the total size in bytes
  */
-public record ChunkedBody(List<Buffer> buffers, long length) {
-    public ChunkedBody {
+public record SharedResponseChunks(List<Buffer> buffers, long length) {
+    public SharedResponseChunks {
         buffers = List.copyOf(buffers);
     }
 
-    public ChunkedBody(List<Buffer> buffers) {
+    public SharedResponseChunks(List<Buffer> buffers) {
         this(buffers, buffers.stream().mapToLong(Buffer::length).sum());
     }
 }

@@ -49,8 +49,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Confined to one event loop, except for {@link #directory}, {@link #snapshot} and {@link #address}.
  */
-abstract class AbstractNodeOrProxyEndpoint implements ReconnectingLink.Listener, IncomingConnectionAcceptor.Listener {
-    private static final Logger LOG = LoggerProvider.of(AbstractNodeOrProxyEndpoint.class);
+abstract class AbstractPeerConnectionManager implements ReconnectingLink.Listener, IncomingConnectionAcceptor.Listener {
+    private static final Logger LOG = LoggerProvider.of(AbstractPeerConnectionManager.class);
 
     final Vertx vertx;
     final EventLoopExecutor loop;
@@ -86,7 +86,7 @@ abstract class AbstractNodeOrProxyEndpoint implements ReconnectingLink.Listener,
             @Nullable StreamTransport streams) {}
 
     /** Creates an endpoint that neither listens nor is advertised until {@link #open} is called. */
-    AbstractNodeOrProxyEndpoint(
+    AbstractPeerConnectionManager(
             Environment environment, MessagingOptions options, OptionalMetricsHolder metering, boolean isProxy) {
         this.vertx = environment.vertx();
         this.loop = new EventLoopExecutor(environment.context());

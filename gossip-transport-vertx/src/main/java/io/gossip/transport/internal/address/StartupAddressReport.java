@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param localRange the addresses of local discovery, including its own; empty if it does not use local discovery
  * @param encryption the state of encryption, for display
  */
-public record StartupAddresses(
+public record StartupAddressReport(
         NodeIdentity self,
         String clusterId,
         GossipAddress listen,
@@ -29,7 +29,7 @@ public record StartupAddresses(
         List<String> seeds,
         List<GossipAddress> localRange,
         String encryption) {
-    public StartupAddresses {
+    public StartupAddressReport {
         seeds = List.copyOf(seeds);
         localRange = List.copyOf(localRange);
     }

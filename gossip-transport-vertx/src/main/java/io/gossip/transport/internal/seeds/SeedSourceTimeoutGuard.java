@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Calls a {@link SeedSource}, and shields the node from its failures. Confined to the node's context. */
-public final class SeedSourcePoller {
+public final class SeedSourceTimeoutGuard {
     static final long TIMEOUT_MILLIS = 10_000;
     static final int MAX_SEEDS = 1_000;
 
@@ -32,18 +32,18 @@ public final class SeedSourcePoller {
     private boolean hasMalformed;
 
     /** The futures of {@code source} complete on the context of the node. */
-    public SeedSourcePoller(Supplier<Future<List<String>>> source, TimerScheduler timers, Logger logger) {
+    public SeedSourceTimeoutGuard(Supplier<Future<List<String>>> source, TimerScheduler timers, Logger logger) {
         this.source = source;
         this.timers = timers;
         this.logger = logger;
     }
 
     /** {@return null if there is no source} */
-    public static @Nullable SeedSourcePoller of(
+    public static @Nullable SeedSourceTimeoutGuard of(
             @Nullable SeedSource source, NodeEventLoopContext context, Logger logger) {
         return source == null
                 ? null
-                : new SeedSourcePoller(
+                : new SeedSourceTimeoutGuard(
                         () -> context.callApplication(
                                 () -> Objects.requireNonNull(source.seeds(context.vertx()), "it returned no future")),
                         context,
