@@ -13,11 +13,13 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs the doctor against real members, both healthy and misconfigured. */
 @Timeout(600)
+@Tag("slow")
 final class DoctorIT {
     private final Vertx vertx = Vertx.vertx();
 

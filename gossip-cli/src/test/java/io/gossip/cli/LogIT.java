@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,6 +25,7 @@ final class LogIT {
     private static final List<String> JVM_OPTIONS = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     @Test
+    @Tag("slow")
     void logsMembershipChangesAsJsonLines() throws IOException {
         Map<String, String> variables = Map.of("GOSSIP_LOG", "'debug,json'"); // docker run --env-file keeps the quotes
         try (ChildProcess first = ChildProcess.start(JVM_OPTIONS, variables, member("first"));

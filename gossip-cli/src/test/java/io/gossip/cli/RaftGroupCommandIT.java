@@ -21,6 +21,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -77,6 +78,7 @@ final class RaftGroupCommandIT {
     }
 
     @Test
+    @Tag("slow")
     void restartsGroupAfterLossOfQuorum() {
         GossipNode one = start("one", 2);
         GossipNode two = start("two", 2, one);
@@ -110,6 +112,7 @@ final class RaftGroupCommandIT {
     }
 
     @Test
+    @Tag("slow")
     void startsAnEmptyGroupOnlyIfThatIsAllowed() {
         serve(start("one", 3));
         await("it names the flag", () -> group("restart --node one").err().contains("--allow-empty"));

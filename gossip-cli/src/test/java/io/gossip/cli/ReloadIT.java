@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ final class ReloadIT {
     Path directory = Path.of("unset");
 
     @Test
+    @Tag("slow")
     void appliesReloadableSettingsUnderTraffic() throws IOException {
         write("tokens", OLD_TOKEN + "\n");
         write("gossip.yaml", "gossip-interval: 100ms\n" + HIGH_PHI_THRESHOLD + REST);
@@ -125,6 +127,7 @@ final class ReloadIT {
     }
 
     @Test
+    @Tag("slow")
     void invalidFileChangesNothingAndIsLoggedOnce() throws IOException {
         write("tokens", NEW_TOKEN);
         write("gossip.yaml", REST);

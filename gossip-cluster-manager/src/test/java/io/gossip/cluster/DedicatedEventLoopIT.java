@@ -38,6 +38,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The node of a cluster manager has an event loop that runs no application code. */
@@ -68,6 +69,7 @@ class DedicatedEventLoopIT {
     }
 
     @Test
+    @Tag("slow")
     void keepsItsLockWhileAllEventLoopsOfTheApplicationAreBlocked() throws Exception {
         Member holder = start(options().setExpectedMembers(3));
         Member other = start(seededBy(holder).setExpectedMembers(3));

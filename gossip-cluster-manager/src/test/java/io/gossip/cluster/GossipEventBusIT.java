@@ -3,8 +3,10 @@ package io.gossip.cluster;
 
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.ClusteredEventBusTest;
+import org.junit.experimental.categories.Category;
 
 /** The official suite for the clustered event bus. */
+@Category(SlowSuite.class)
 public class GossipEventBusIT extends ClusteredEventBusTest {
     private final ClusterManagers managers = new ClusterManagers();
 

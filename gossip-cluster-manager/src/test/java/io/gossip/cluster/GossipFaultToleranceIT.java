@@ -4,8 +4,10 @@ package io.gossip.cluster;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.FaultToleranceTest;
 import java.util.List;
+import org.junit.experimental.categories.Category;
 
 /** The official fault tolerance suite, which kills processes. They find the cluster manager as a service provider. */
+@Category(SlowSuite.class)
 public class GossipFaultToleranceIT extends FaultToleranceTest {
     private final String address = "127.0.0.1:" + ClusterManagers.freePort();
 

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
  * <p>The default is 600 rounds of 20 ms, which equals ten minutes at the default gossip interval. Set
  * {@code -Dgossip.followSeconds=600} to run for ten minutes of real time.
  */
+@Tag("slow")
 class ClusterViewChurnTest {
     private static final int MEMBERS = 5;
     private static final long FOLLOW_SECONDS = Long.getLong("gossip.followSeconds", 12);

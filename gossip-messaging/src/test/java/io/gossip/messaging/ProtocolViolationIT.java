@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,6 +108,7 @@ class ProtocolViolationIT {
     }
 
     @Test
+    @Tag("slow")
     void aFrameMayTakeLongerThanTheSilenceTimeout() {
         MessageNode a = cluster.start("a");
         List<String> delivered =

@@ -18,6 +18,7 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,7 @@ class CrashRecoveryTest {
     }
 
     @Test
+    @Tag("slow")
     void damageAtAnyByteLeavesOtherLinesReadable() throws IOException {
         for (int at = 0; at < log.length; at++) {
             ParsedStateLog parsed = read(damaged(at));

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * conflict with the current state (404, 409, 412, 429). An invalid one must be rejected. Every response must match the
  * document. Values come from a pool, and the schemas decide which are valid.
  */
+@Tag("slow")
 class ApiFuzzTest {
     private static final int ROUNDS = 25;
     private static final List<String> POOL = List.of(

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reconfigures three members on UDP under constant writes, and checks that none is declared dead. */
@@ -110,6 +111,7 @@ class ReconfigureIT {
     }
 
     @Test
+    @Tag("slow")
     void noMemberFlapsWhenIntervalSeedNodeAndTokenChangeUnderTraffic() {
         GossipServer a = start("a", List.of());
         GossipServer b = start("b", List.of(address(a)));

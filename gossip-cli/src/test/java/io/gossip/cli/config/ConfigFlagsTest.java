@@ -14,6 +14,7 @@ import io.gossip.eventbus.ServiceOffer;
 import io.gossip.transport.GossipNodeOptions;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -209,6 +210,7 @@ final class ConfigFlagsTest {
                 "--listen-addr",
                 "stray"
             })
+    @Tag("slow")
     void rejectsAnInvalidFlagWithOneLineAndStatusTwo(String argument) {
         for (CommandResult run : List.of(CommandResult.of(argument), CommandResult.of("node", argument))) {
             assertThat(run.status()).isEqualTo(2);

@@ -3,6 +3,7 @@ package io.gossip.core.engine;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks the invariants of {@link EngineFuzzRun} for arbitrary messages and calls. {@code JAZZER_FUZZ=1 mvn -pl
  * gossip-core test -Dtest=HostileEngineFuzzTest} explores new inputs. Otherwise the test uses random bytes.
  */
+@Tag("slow")
 class HostileEngineFuzzTest {
     @FuzzTest(maxDuration = "5m")
     void keepsInvariantsForFuzzedInput(byte[] choices) {

@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Sends a node a flood of corrupted test vectors, while a healthy peer must stay live.
  * {@code -Dgossip.storm.datagrams=N} sets their number.
  */
+@Tag("slow")
 class MutationStormTest {
     private static final int DATAGRAMS = Integer.getInteger("gossip.storm.datagrams", 50_000);
     private static final int PER_ROUND = 1_000;

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -74,6 +75,7 @@ class ReconfigurationTest {
 
     @ParameterizedTest(name = "random seed {0}")
     @MethodSource("io.gossip.core.RandomSeeds#seeds")
+    @Tag("slow")
     void randomChangesCauseNoFalsePositives(long randomSeed) {
         Random random = new Random(randomSeed);
         start(5, DetectorRule.SELF_DOUBTING);

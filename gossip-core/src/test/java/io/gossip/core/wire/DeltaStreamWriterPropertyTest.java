@@ -17,6 +17,7 @@ import io.gossip.core.state.NodeDelta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DeltaStreamWriterPropertyTest {
@@ -43,6 +44,7 @@ class DeltaStreamWriterPropertyTest {
     }
 
     @Test
+    @Tag("slow")
     void acceptedOperationsFitTheBudgetAndRoundTrip() {
         long randomSeed = RandomMessages.randomSeed();
         Random random = new Random(randomSeed);

@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -68,6 +69,7 @@ class HostileDatagramTest {
 
     @ParameterizedTest
     @MethodSource("valid")
+    @Tag("slow")
     void survivesTheChangeOfAnyByte(GoldenVector vector) {
         Random random = new Random(vector.name().hashCode());
         byte[] datagram = vector.datagram().clone();

@@ -7,6 +7,7 @@ import io.gossip.consistent.internal.simulation.GroupSimulation.Scenario;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,6 +31,7 @@ class GroupSimulationTest {
 
     @ParameterizedTest(name = "{0}, random seed {1}")
     @MethodSource("runs")
+    @Tag("slow")
     void keepsAllInvariants(Scenario scenario, long randomSeed) {
         GroupSimulation simulation = new GroupSimulation(scenario, randomSeed, SECONDS);
 

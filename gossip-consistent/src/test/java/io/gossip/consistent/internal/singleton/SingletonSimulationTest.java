@@ -13,12 +13,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Singletons in virtual time, with default settings. Unless a test says otherwise, stop() takes the whole stop margin. */
 @SuppressWarnings({"FutureReturnValueIgnored", "NullAway.Init"}) // start sets the fields
+@Tag("slow")
 class SingletonSimulationTest {
     private static final List<String> ONE = List.of("job");
     private static final List<String> SIX = List.of("a", "b", "c", "d", "e", "f");

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares replicas with a model under overlapping partitions, connection resets, freezes, restarts and wrong clocks.
  * The model is the list of all writes, of which the greatest version per key wins.
  */
+@Tag("slow")
 class ReplicaSimulationTest {
     private static final int KEYS = 300;
     private static final long SHORT_TTL_MILLIS = 3_000;
