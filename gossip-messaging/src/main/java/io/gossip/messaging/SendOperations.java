@@ -123,7 +123,8 @@ final class SendOperations {
                         : new DeliveryException(
                                 Reason.NO_REPLY,
                                 peer + " did not reply within " + timeout.toMillis()
-                                        + " ms. Check that it replies to requests, or raise the timeout.");
+                                        + " ms. Check that it replies to requests and that its messaging port is reachable,"
+                                        + " or raise the timeout.");
     }
 
     /** Sends a request to each live peer that matches the filter. */
@@ -199,7 +200,8 @@ final class SendOperations {
             throw new DeliveryException(
                     Reason.NO_SUCH_PEER,
                     "Cannot send to '" + nodeId + "': no other live member with that node id accepts messages."
-                            + " Check the node id, or wait until it appears in peers().");
+                            + " Check the node id and that the member runs a MessageNode, or wait until it appears in"
+                            + " peers().");
         }
         return peer;
     }

@@ -148,7 +148,8 @@ final class EngineDriver {
                     Level.WARNING,
                     "no seed node has responded within " + ALONE_WARNING_MILLIS / 1_000 + " s ("
                             + String.join(", ", asked)
-                            + "): this member is alone and keeps trying. Check the seed addresses, the cluster id and that UDP is not blocked");
+                            + "): this member is alone and keeps trying. Check the seed addresses, the cluster id and that UDP is not blocked,"
+                            + " and that all members have the same secret or none");
         }
     }
 

@@ -46,7 +46,8 @@ class HostResolverTest {
                         .resolve("six")
                         .cause())
                 .isInstanceOf(UnknownHostException.class)
-                .hasMessage("none of its addresses can be reached from 127.0.0.1:1");
+                .hasMessage("none of its addresses can be reached from 127.0.0.1:1, which uses another IP version;"
+                        + " change listenAddress (GOSSIP_GOSSIP_ADDR) or the host name");
     }
 
     @Test

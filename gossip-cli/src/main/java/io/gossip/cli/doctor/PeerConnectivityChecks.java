@@ -129,7 +129,8 @@ final class PeerConnectivityChecks {
         } else if (probe.udp() != Udp.RESPONDS) {
             diagnosis.warning(
                     "seed node " + seedNode + " does not respond",
-                    "start it, or remove it from --seed. If it is running, check that both members have the"
+                    "start it, or remove it from --seed. If it is running, check that no firewall blocks"
+                            + " its port, and that both members have the"
                             + " same secret or none");
         }
     }

@@ -75,7 +75,8 @@ public final class ConsumerDrainBarrier {
                     } else if (System.nanoTime() - deadlineNanos >= 0) {
                         done.fail(new TimeoutException("Member " + member + " did not confirm within "
                                 + TIMEOUT.toSeconds() + " s that its requests to " + consumerAddress
-                                + " were answered. Check that the handler replies to every request"));
+                                + " were answered. Check that the handler replies to every request,"
+                                + " and that the member is reachable on its event bus port"));
                     } else {
                         vertx.setTimer(POLL_MILLIS, timer -> poll(member, consumerAddress, deadlineNanos, done));
                     }

@@ -304,7 +304,8 @@ final class JoinSyncBarrier {
             return Optional.of(new Problem(
                     Kind.ALONE,
                     "No other cluster manager has responded. This is normal for the first member; otherwise check the"
-                            + " seed nodes and the UDP port, because this member has none of the cluster's data"));
+                            + " seed nodes, the cluster id, the secret and the UDP port, because this member has none of"
+                            + " the cluster's data"));
         }
         return expectedMembers == 0
                 ? Optional.empty()

@@ -21,7 +21,9 @@ public interface HostResolver {
                     ips.stream().filter(ip -> isReachable(local, ip)).toList();
             return reachable.isEmpty()
                     ? Future.failedFuture(
-                            new UnknownHostException("none of its addresses can be reached from " + local))
+                            new UnknownHostException(
+                                    "none of its addresses can be reached from " + local
+                                            + ", which uses another IP version; change listenAddress (GOSSIP_GOSSIP_ADDR) or the host name"))
                     : Future.succeededFuture(reachable);
         });
     }

@@ -70,7 +70,10 @@ public record IdentityKeyFile(KeyPair key, Optional<String> warning) {
                     .getBytes()
                     .orElseThrow();
         } catch (GeneralSecurityException | IllegalArgumentException another) {
-            throw new IllegalArgumentException(file + " holds a corrupt key, or not an Ed25519 key", another);
+            throw new IllegalArgumentException(
+                    file + " holds a corrupt key, or not an Ed25519 key;"
+                            + " restore the file, or create a key with 'gossip identity new'",
+                    another);
         }
     }
 

@@ -142,7 +142,8 @@ public final class SharedSecretManager {
             logger.log(
                     Level.WARNING,
                     "all secrets in " + file
-                            + " were replaced at once: members that have only the old ones are disconnected");
+                            + " were replaced at once: members that have only the old ones are disconnected."
+                            + " Give them the new file, or add an old secret again until all have the new one");
         }
         encryption.rotateKeys(changed.secrets());
         tls.rotateKeys(credentials);

@@ -104,7 +104,7 @@ public final class TlsCredentials {
             if (authorities.stream()
                     .noneMatch(authority -> authority.isNamedBy(presented) && authority.hasSigned(presented))) {
                 throw new CertificateException(
-                        "the peer's certificate is forged, or from another cluster with the same secret");
+                        "the peer's certificate is forged, or from another cluster with the same secret; compare the cluster ids");
             }
         }
 

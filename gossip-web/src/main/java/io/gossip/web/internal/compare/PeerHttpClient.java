@@ -101,7 +101,8 @@ public final class PeerHttpClient {
             case 401, 403 ->
                 new HttpProblemException(
                         409,
-                        "the member responded with " + status + ": it denies access, and comparisons send no token");
+                        "the member responded with " + status + ": it denies access, and comparisons send no token;"
+                                + " request each member's view with its token instead");
             case 404 ->
                 new HttpProblemException(
                         404,
@@ -114,8 +115,10 @@ public final class PeerHttpClient {
     /** Parses bodies one at a time, because a parsed object takes many times the memory of its text. */
     private Future<JsonObject> parse(Buffer body) {
         return vertx.executeBlocking(() -> new JsonObject(body), true)
-                .recover(failure -> Future.failedFuture(
-                        new HttpProblemException(502, "the member's response is not a JSON object")));
+                .recover(failure -> Future.failedFuture(new HttpProblemException(
+                        502,
+                        "the member's response is not a JSON object;"
+                                + " check that its --http-advertise-addr belongs to a gossip member")));
     }
 
     private static HttpProblemException problem(Throwable failure) {

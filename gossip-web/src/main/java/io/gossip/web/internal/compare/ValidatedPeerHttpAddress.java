@@ -35,11 +35,13 @@ public record ValidatedPeerHttpAddress(GossipAddress address, boolean secure) {
             throw conflict("the member is not live; choose a live member");
         }
         String advertised = other.value(ReservedKeys.HTTP)
-                .orElseThrow(() -> conflict("the member does not advertise an HTTP address in " + ReservedKeys.HTTP));
+                .orElseThrow(() -> conflict("the member does not advertise an HTTP address in " + ReservedKeys.HTTP
+                        + "; enable its web interface, or set its --http-advertise-addr"));
         boolean secure = advertised.startsWith(SECURE);
         GossipAddress address = parse(secure ? advertised.substring(SECURE.length()) : advertised);
         if (!Arrays.equals(address.ip(), other.identity().gossipAddress().ip())) {
-            throw conflict("the member's advertised HTTP address does not have its gossip IP address");
+            throw conflict("the member's advertised HTTP address does not have its gossip IP address;"
+                    + " set its --http-advertise-addr to that IP address");
         }
         checkScope(self.gossipAddress(), address);
         return new ValidatedPeerHttpAddress(address, secure);
@@ -59,17 +61,20 @@ public record ValidatedPeerHttpAddress(GossipAddress address, boolean secure) {
         } catch (IllegalArgumentException notAnAddress) {
             // reported below
         }
-        throw conflict("the member's key " + ReservedKeys.HTTP + " is not an IP address with a port");
+        throw conflict("the member's key " + ReservedKeys.HTTP + " is not an IP address with a port;"
+                + " set its --http-advertise-addr to IP:PORT");
     }
 
     private static void checkScope(GossipAddress local, GossipAddress remote) {
         IpAddressScope scope = IpAddressScope.of(remote);
         if (scope == IpAddressScope.NONE) {
-            throw conflict("the member advertises a wildcard, multicast or reserved address");
+            throw conflict("the member advertises a wildcard, multicast or reserved address;"
+                    + " correct its --advertise-addr and --http-advertise-addr");
         }
         if (scope.compareTo(IpAddressScope.of(local)) < 0) {
             throw conflict("the member advertises a loopback, link-local or private address with a narrower scope"
-                    + " than this node's address");
+                    + " than this node's address;"
+                    + " send the request to that member instead, and compare it with this one");
         }
     }
 

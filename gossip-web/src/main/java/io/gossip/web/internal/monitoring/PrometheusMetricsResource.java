@@ -35,7 +35,9 @@ public final class PrometheusMetricsResource {
 
     private void respond(RoutingContext context) {
         Supplier<String> scrape = text.orElseThrow(() -> new HttpProblemException(
-                404, "metrics are disabled: this node was started without a Prometheus registry"));
+                404,
+                "metrics are disabled: this node was started without a Prometheus registry;"
+                        + " pass one to GossipWebVerticle.meterRegistry"));
         shared(scrape)
                 .onComplete(
                         body -> context.response()

@@ -132,7 +132,8 @@ public final class SlowClientEvictingBodySender {
         if (abortedSinceLog > 0 && now - lastLogNanos >= LOG_INTERVAL_NANOS) {
             LOGGER.log(
                     System.Logger.Level.WARNING,
-                    "Closed " + abortedSinceLog + " HTTP connections whose clients read large responses too slowly");
+                    "Closed " + abortedSinceLog + " HTTP connections whose clients read large responses too slowly."
+                            + " Check those clients and any proxy in front of this node");
             abortedSinceLog = 0;
             lastLogNanos = now;
         }

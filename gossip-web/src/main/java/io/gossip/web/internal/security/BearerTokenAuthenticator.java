@@ -46,7 +46,8 @@ public final class BearerTokenAuthenticator {
                     context,
                     401,
                     CHALLENGE + ", error=\"invalid_token\"",
-                    "the bearer token is not valid for this node");
+                    "the bearer token is not valid for this node;"
+                            + " send one Authorization header, 'Bearer TOKEN', with a token from this node's configuration");
         }
         if (requiredAccess == AccessLevel.WRITE && allowed != AccessLevel.WRITE) {
             throw reject(

@@ -53,7 +53,8 @@ public final class CsrfGuard {
         List<String> sites = request.headers().getAll("Sec-Fetch-Site");
         for (String site : sites) {
             if (!SAME_ORIGIN_SITES.contains(site.trim().toLowerCase(Locale.ROOT))) {
-                throw forbidden("Sec-Fetch-Site is " + site);
+                throw forbidden("Sec-Fetch-Site is " + site
+                        + "; to allow writes from that page, pass its origin to --cors-origin");
             }
         }
         ForwardedRequestHeaders original = new ForwardedRequestHeaders(request);
