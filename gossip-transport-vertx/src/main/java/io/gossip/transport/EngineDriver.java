@@ -229,7 +229,8 @@ final class EngineDriver {
             rateLimitedLog.log(
                     Level.WARNING,
                     key,
-                    () -> "Cannot announce the reserved key '" + key + "' to other members: " + failure.getMessage());
+                    () -> "Cannot write the library's own key '" + key + "', so other members will not see its value: "
+                            + failure.getMessage());
         }
         perform(step.effects());
     }

@@ -24,10 +24,12 @@ public final class Handover {
         this.ended = ended;
     }
 
+    /** Sets the membership in the Raft group that is left first. */
     public void takePart(GroupPart current) {
         part = current;
     }
 
+    /** Returns the membership in the Raft group, if one was set. */
     public Optional<GroupPart> part() {
         return Optional.ofNullable(part);
     }
