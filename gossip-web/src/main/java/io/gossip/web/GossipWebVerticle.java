@@ -197,6 +197,9 @@ public class GossipWebVerticle extends VerticleBase {
      *     or TLS is not configured
      */
     public Future<Boolean> reloadTls() {
+        if (currentOptions == null) {
+            return Future.failedFuture(new IllegalStateException("the web interface has not started"));
+        }
         Promise<Boolean> reloaded = Promise.promise();
         context.runOnContext(ignored -> {
             WebHttpServer listening = listener;

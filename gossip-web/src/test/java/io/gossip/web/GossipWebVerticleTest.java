@@ -30,6 +30,11 @@ class GossipWebVerticleTest {
     }
 
     @Test
+    void reloadingTlsFailsBeforeDeployment() {
+        assertThat(new GossipWebVerticle().reloadTls().cause()).isInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
     void namesHostAndPortWhenThePortIsInUse() {
         web.startWebOnly();
         GossipWebVerticle second = new GossipWebVerticle(new GossipWebOptions().setPort(web.port()));
