@@ -133,6 +133,8 @@
       Modules with many such tests also set forkCount to 2; their test classes must not share a port or a file.
     -->
     <gossip.it.jvmOptions>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC</gossip.it.jvmOptions>
+    <!-- The same holds for the fast unit tests. Profiles that run long computations clear this property. -->
+    <gossip.unit.jvmOptions>${gossip.it.jvmOptions}</gossip.unit.jvmOptions>
     <argLine /> <!-- JaCoCo adds its agent here. -->
 
     <!-- `-DskipTests` leaves out all tests. Failsafe listens to its own property only; `-DskipITs` leaves out only *IT. -->
@@ -507,6 +509,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
+            <argLine>@{argLine} ${gossip.unit.jvmOptions}</argLine>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${gossip.skippedTags}</excludedGroups>
@@ -803,6 +806,7 @@
       <id>slow</id>
       <properties>
         <gossip.skippedTags>none</gossip.skippedTags>
+        <gossip.unit.jvmOptions />
         <groups>${gossip.slowTags}</groups>
       </properties>
     </profile>
@@ -817,6 +821,7 @@
       </activation>
       <properties>
         <gossip.skippedTags>none</gossip.skippedTags>
+        <gossip.unit.jvmOptions />
       </properties>
     </profile>
 
@@ -830,6 +835,7 @@
       </activation>
       <properties>
         <gossip.skippedTags>none</gossip.skippedTags>
+        <gossip.unit.jvmOptions />
       </properties>
     </profile>
 

@@ -191,6 +191,7 @@
       <id>kills</id>
       <properties>
         <gossip.skippedTags>none</gossip.skippedTags>
+        <gossip.unit.jvmOptions />
         <gossip.killRounds>200</gossip.killRounds>
         <gossip.killSeconds>5</gossip.killSeconds>
         <gossip.startRounds>50</gossip.startRounds>

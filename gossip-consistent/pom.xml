@@ -126,6 +126,7 @@
       <id>kills</id>
       <properties>
         <gossip.skippedTags>none</gossip.skippedTags>
+        <gossip.unit.jvmOptions />
         <gossip.runs>200</gossip.runs>
         <gossip.seconds>600</gossip.seconds>
         <gossip.starts>50</gossip.starts>

@@ -105,6 +105,7 @@
       <properties>
         <gossip.excludedTests>none</gossip.excludedTests>
         <gossip.skippedTags>none</gossip.skippedTags>
+        <gossip.unit.jvmOptions />
       </properties>
     </profile>
   </profiles>

@@ -13,10 +13,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing that users hold on to changes without being seen. */
+@Tag("slow")
 class OutsideIT {
     private static final Path FILES = SourceTree.path("distribution/src/test/outside");
     private static final Path TODAY = FILES.resolve("today.txt");

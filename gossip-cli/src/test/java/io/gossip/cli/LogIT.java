@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests the log that member processes write to standard error. */
 @Timeout(600)
+@Tag("slow")
 final class LogIT {
     private static final List<String> JVM_OPTIONS = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     @Test
-    @Tag("slow")
     void logsMembershipChangesAsJsonLines() throws IOException {
         Map<String, String> variables = Map.of("GOSSIP_LOG", "'debug,json'"); // docker run --env-file keeps the quotes
         try (ChildProcess first = ChildProcess.start(JVM_OPTIONS, variables, member("first"));

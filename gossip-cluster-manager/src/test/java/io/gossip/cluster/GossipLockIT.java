@@ -4,8 +4,10 @@ package io.gossip.cluster;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.shareddata.ClusteredAsynchronousLockTest;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** The official suite for locks, including the two tests that it disables for its fake cluster manager. */
+@Category(SlowSuite.class)
 public class GossipLockIT extends ClusteredAsynchronousLockTest {
     private final ClusterManagers managers = new ClusterManagers();
 

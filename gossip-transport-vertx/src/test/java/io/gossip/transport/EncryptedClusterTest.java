@@ -21,12 +21,14 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests clusters whose members share a secret against senders that do not have it. */
+@Tag("slow")
 class EncryptedClusterTest {
     private static final String CLUSTER = "a-cluster-of-ours";
     private static final String OLD = "0123456789abcdef0123456789abcdef";

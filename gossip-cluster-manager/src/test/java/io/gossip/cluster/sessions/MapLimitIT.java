@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The limits of a map with {@code -Xmx256m} and default settings. */
+@Tag("slow")
 class MapLimitIT {
     private static final int HEAP_MIB = 256;
     private static final int MIB = 1 << 20;
@@ -32,7 +33,6 @@ class MapLimitIT {
     }
 
     @Test
-    @Tag("slow")
     void rejectsWritesAtTheLimitAndKeepsWorking() {
         fillUntilRejected();
         int stored = sessions.model().size();

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.gossip.core.message.Message;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Fuzzes the decoder with {@code JAZZER_FUZZ=1 mvn -pl gossip-core test -Dtest=MessageCodecFuzzTest}. Without that
  * variable, it replays the stored inputs.
  */
+@Tag("slow")
 class MessageCodecFuzzTest {
     private static final int MAX_STREAM_BYTES = 1024 * 1024;
 
