@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli;
 
+import io.gossip.cli.config.ArgumentErrorCollector;
 import io.gossip.cli.config.ConfigCommand;
-import io.gossip.cli.config.LenientArgumentParser;
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.FailureMessageFormatter;
@@ -104,7 +104,7 @@ public final class CommandTreeBuilder {
 
     private static int reportUsageError(CommandStreams streams, ParameterException e, List<String> arguments) {
         CommandSpec command = e.getCommandLine().getCommandSpec();
-        List<String> mistakes = LenientArgumentParser.errors(e, arguments, typed -> option(typed, command));
+        List<String> mistakes = ArgumentErrorCollector.errors(e, arguments, typed -> option(typed, command));
         if (command.userObject() instanceof ConfigCommand && !mistakes.isEmpty()) {
             mistakes.forEach(streams::printError);
             return ExitCode.USAGE;

@@ -2,7 +2,7 @@
 package io.gossip.cluster;
 
 import io.gossip.cluster.internal.keyed.KeyedBusState;
-import io.gossip.cluster.internal.keyed.RefCountedConsumerTarget;
+import io.gossip.cluster.internal.keyed.RefCountedConsumerRoute;
 import io.gossip.cluster.internal.keyed.RoutingTable;
 import io.gossip.core.identity.Utf8;
 import io.vertx.core.Future;
@@ -126,7 +126,7 @@ public final class KeyedBus {
 
     /** {@return the node ID of the member that owns a key in this member's view; empty if too few members have a consumer} */
     public Optional<String> owner(String key) {
-        return Optional.ofNullable(target(key)).map(RefCountedConsumerTarget::nodeId);
+        return Optional.ofNullable(target(key)).map(RefCountedConsumerRoute::nodeId);
     }
 
     /** Sends a request with the default options, as {@link #request(String, Object, DeliveryOptions)} does. */
@@ -175,21 +175,21 @@ public final class KeyedBus {
         return new DeliveryOptions(options).setHeaders(headers.set(KEY_HEADER, key));
     }
 
-    private @Nullable RefCountedConsumerTarget target(String key) {
+    private @Nullable RefCountedConsumerRoute target(String key) {
         Objects.requireNonNull(key, "The key must not be null");
         RoutingTable table = state.routes().table(name);
         return table.members() < minMembers ? null : table.owner(key);
     }
 
     private <R> Future<R> route(String key, Function<String, Future<R>> deliver) {
-        RefCountedConsumerTarget target = target(key);
+        RefCountedConsumerRoute target = target(key);
         while (target != null && !target.retain()) {
             target = target(key);
         }
         if (target == null) {
             return routeWithoutOwner(key, deliver);
         }
-        RefCountedConsumerTarget retained = target;
+        RefCountedConsumerRoute retained = target;
         try {
             return deliver.apply(retained.address()).onComplete((result, failure) -> retained.release());
         } catch (RuntimeException rejected) { // for example, a body without a codec

@@ -2,7 +2,7 @@
 package io.gossip.cluster;
 
 import io.gossip.cluster.internal.keyed.KeyedBusState;
-import io.gossip.cluster.internal.keyed.RefCountedConsumerTarget;
+import io.gossip.cluster.internal.keyed.RefCountedConsumerRoute;
 import io.gossip.cluster.internal.keyed.RoutingTableRegistry;
 import io.gossip.transport.internal.logging.LoggerProvider;
 import io.vertx.core.Context;
@@ -36,7 +36,7 @@ public final class KeyedConsumer {
     private final ClusterManager manager;
     private final KeyedBusState state;
     private final String name;
-    private final Function<String, @Nullable RefCountedConsumerTarget> owner;
+    private final Function<String, @Nullable RefCountedConsumerRoute> owner;
     private final Promise<Void> registered = Promise.promise();
     private final Promise<Void> stopRequested = Promise.promise();
     private final Promise<Void> stopped = Promise.promise();
@@ -50,7 +50,7 @@ public final class KeyedConsumer {
             ClusterManager manager,
             KeyedBusState state,
             String name,
-            Function<String, @Nullable RefCountedConsumerTarget> owner) {
+            Function<String, @Nullable RefCountedConsumerRoute> owner) {
         this.vertx = state.vertx();
         this.context = vertx.getOrCreateContext();
         this.manager = manager;
@@ -63,7 +63,7 @@ public final class KeyedConsumer {
             ClusterManager manager,
             KeyedBusState state,
             String name,
-            Function<String, @Nullable RefCountedConsumerTarget> owner,
+            Function<String, @Nullable RefCountedConsumerRoute> owner,
             Handler<Message<T>> handler) {
         KeyedConsumer consumer = new KeyedConsumer(manager, state, name, owner);
         consumer.start(handler);
@@ -145,7 +145,7 @@ public final class KeyedConsumer {
      * too. A consumer owns nothing before it is registered, after it has begun to stop, or below the minimum number of members.
      */
     public boolean owns(String key) {
-        RefCountedConsumerTarget target = owner.apply(key);
+        RefCountedConsumerRoute target = owner.apply(key);
         return target != null && target.address().equals(address);
     }
 

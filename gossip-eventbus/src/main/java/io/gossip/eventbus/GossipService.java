@@ -4,7 +4,7 @@ package io.gossip.eventbus;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
-import io.gossip.eventbus.internal.service.GossipServiceClient;
+import io.gossip.eventbus.internal.service.InProcessGossipServiceClient;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
 import io.vertx.core.Future;
@@ -57,7 +57,7 @@ public interface GossipService {
      * @param addressPrefix the verticle's address prefix, by default {@value GossipAddresses#DEFAULT_PREFIX}
      */
     static GossipService create(Vertx vertx, String addressPrefix) {
-        return GossipServiceClient.create(vertx, new GossipAddresses(addressPrefix), WriteCondition.NONE);
+        return InProcessGossipServiceClient.create(vertx, new GossipAddresses(addressPrefix), WriteCondition.NONE);
     }
 
     /** {@return a snapshot of the whole cluster, with current heartbeats} */

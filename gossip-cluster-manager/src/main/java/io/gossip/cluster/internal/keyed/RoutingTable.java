@@ -15,17 +15,17 @@ import java.util.stream.Collectors;
 public final class RoutingTable {
     static final RoutingTable EMPTY = new RoutingTable(List.of());
 
-    private record Member(String nodeId, Rendezvous<RefCountedConsumerTarget> consumers) {}
+    private record Member(String nodeId, Rendezvous<RefCountedConsumerRoute> consumers) {}
 
-    private final Set<RefCountedConsumerTarget> targets;
+    private final Set<RefCountedConsumerRoute> targets;
     private final Rendezvous<Member> members;
 
-    RoutingTable(List<RefCountedConsumerTarget> targets) {
+    RoutingTable(List<RefCountedConsumerRoute> targets) {
         this.targets = Set.copyOf(targets);
         List<Member> grouped =
-                targets.stream().collect(Collectors.groupingBy(RefCountedConsumerTarget::nodeId)).entrySet().stream()
+                targets.stream().collect(Collectors.groupingBy(RefCountedConsumerRoute::nodeId)).entrySet().stream()
                         .map(member -> new Member(
-                                member.getKey(), Rendezvous.of(member.getValue(), RefCountedConsumerTarget::hashName)))
+                                member.getKey(), Rendezvous.of(member.getValue(), RefCountedConsumerRoute::hashName)))
                         .toList();
         members = Rendezvous.of(grouped, Member::nodeId);
     }
@@ -36,12 +36,12 @@ public final class RoutingTable {
     }
 
     /** {@return the consumer that owns a key} The table must not be empty. */
-    public RefCountedConsumerTarget owner(String key) {
+    public RefCountedConsumerRoute owner(String key) {
         long keyHash = Rendezvous.hash(key);
         return members.owner(keyHash).consumers().owner(keyHash);
     }
 
-    Set<RefCountedConsumerTarget> targets() {
+    Set<RefCountedConsumerRoute> targets() {
         return targets;
     }
 }

@@ -21,7 +21,7 @@ public final class RoutingTableRegistry implements RegistrationListener {
     private static final String OWNERS_PREFIX = "gossip.keyed/";
 
     private final Map<String, RoutingTable> tablesByName = new ConcurrentHashMap<>();
-    private final Map<String, RefCountedConsumerTarget> targetsByAddress = new ConcurrentHashMap<>();
+    private final Map<String, RefCountedConsumerRoute> targetsByAddress = new ConcurrentHashMap<>();
     private final Consumer<String> onChange;
 
     RoutingTableRegistry(Consumer<String> onChange) {
@@ -56,7 +56,7 @@ public final class RoutingTableRegistry implements RegistrationListener {
     @Override
     public void registrationsUpdated(RegistrationUpdateEvent event) {
         String name = event.address().substring(OWNERS_PREFIX.length());
-        List<RefCountedConsumerTarget> targets = new ArrayList<>();
+        List<RefCountedConsumerRoute> targets = new ArrayList<>();
         event.registrations().stream()
                 .filter(registration -> !registration.localOnly())
                 .distinct()
@@ -68,21 +68,21 @@ public final class RoutingTableRegistry implements RegistrationListener {
         } else {
             tablesByName.put(name, next);
         }
-        previous.targets().forEach(RefCountedConsumerTarget::release);
+        previous.targets().forEach(RefCountedConsumerRoute::release);
         if (!next.targets().equals(previous.targets())) {
             onChange.accept(name);
         }
     }
 
-    private RefCountedConsumerTarget retain(String name, RegistrationInfo registration) {
+    private RefCountedConsumerRoute retain(String name, RegistrationInfo registration) {
         String member = registration.nodeId();
         String address = consumerAddress(name, member, registration.seq());
-        RefCountedConsumerTarget known = targetsByAddress.get(address);
+        RefCountedConsumerRoute known = targetsByAddress.get(address);
         if (known != null && known.retain()) {
             return known;
         }
         String nodeId = member.substring(0, member.lastIndexOf('@')); // so that a restarted member gets its keys back
-        RefCountedConsumerTarget added = new RefCountedConsumerTarget(
+        RefCountedConsumerRoute added = new RefCountedConsumerRoute(
                 nodeId, registration.seq(), address, unused -> targetsByAddress.remove(address, unused));
         targetsByAddress.put(address, added);
         return added;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.bootstrap;
 
+import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
 import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
-import io.gossip.consistent.internal.group.RaftOperationErrors;
 import io.gossip.consistent.internal.message.InitialVoters;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.voters.VoterSpreadScorer;
@@ -97,7 +97,7 @@ public final class RaftBootstrapCoordinator {
     public String describeWait() {
         String obstacle = gate.obstacle();
         return obstacle == null
-                ? RaftOperationErrors.awaitingMembers(liveMembers, settings.expectedMembers())
-                : RaftOperationErrors.bootstrapDelayed(obstacle);
+                ? RaftFailureMessages.awaitingMembers(liveMembers, settings.expectedMembers())
+                : RaftFailureMessages.bootstrapDelayed(obstacle);
     }
 }

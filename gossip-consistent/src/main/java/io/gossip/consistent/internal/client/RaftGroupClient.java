@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.client;
 
+import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
-import io.gossip.consistent.internal.group.RaftOperationErrors;
 import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.message.RaftGroupMessage.Outcome;
@@ -368,7 +368,7 @@ public final class RaftGroupClient {
             case STATE_FULL ->
                 fail(
                         call,
-                        RaftOperationErrors.stateLimit(
+                        RaftFailureMessages.stateLimit(
                                 response == null ? 0 : response.number(), --call.openAttempts == 0));
             case LOCK_HELD -> {
                 if (--call.openAttempts == 0) {
@@ -418,13 +418,13 @@ public final class RaftGroupClient {
 
     /** Ends a session, unless another one has replaced it. Its calls in flight may or may not have been applied. */
     public void endSession(long ended) {
-        endSession(ended, RaftOperationErrors.SESSION_ENDED);
+        endSession(ended, RaftFailureMessages.SESSION_ENDED);
     }
 
     /** Abandons the session if no call has completed for this many ticks, so that lock releases do not pile up. */
     public void endSilentSession(long ticks) {
         if (silentTicks > ticks) {
-            endSession(session, RaftOperationErrors.NO_QUORUM_UNKNOWN_OUTCOME);
+            endSession(session, RaftFailureMessages.NO_QUORUM_UNKNOWN_OUTCOME);
         }
     }
 
@@ -451,14 +451,14 @@ public final class RaftGroupClient {
     public IllegalStateException timeoutFailure(boolean isCertain) {
         if (isResponsive()) {
             return isCertain
-                    ? RaftOperationErrors.overloaded(
+                    ? RaftFailureMessages.overloaded(
                             "the Raft group is working, but had no capacity for this operation in time")
-                    : new IllegalStateException(RaftOperationErrors.SLOW_UNKNOWN_OUTCOME);
+                    : new IllegalStateException(RaftFailureMessages.SLOW_UNKNOWN_OUTCOME);
         }
         return new IllegalStateException(
                 group.isEmpty()
                         ? bootstrapStatus.get()
-                        : isCertain ? RaftOperationErrors.NO_QUORUM : RaftOperationErrors.NO_QUORUM_UNKNOWN_OUTCOME);
+                        : isCertain ? RaftFailureMessages.NO_QUORUM : RaftFailureMessages.NO_QUORUM_UNKNOWN_OUTCOME);
     }
 
     /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}. */
@@ -505,7 +505,7 @@ public final class RaftGroupClient {
         session = 0;
         List<Call> calls = allCalls(call -> true);
         queue.clear();
-        IllegalStateException failure = new IllegalStateException(RaftOperationErrors.LEFT);
+        IllegalStateException failure = new IllegalStateException(RaftFailureMessages.LEFT);
         calls.forEach(call -> fail(call, failure));
     }
 }

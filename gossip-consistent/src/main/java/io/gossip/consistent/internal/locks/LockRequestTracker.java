@@ -3,9 +3,9 @@ package io.gossip.consistent.internal.locks;
 
 import io.gossip.consistent.internal.client.ClientSessionLease;
 import io.gossip.consistent.internal.client.RaftGroupClient;
+import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
-import io.gossip.consistent.internal.group.RaftOperationErrors;
 import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.StateMachineCommand;
@@ -221,7 +221,7 @@ public final class LockRequestTracker {
     /** Requests a lock. With a timeout of 0 it is granted only if it is free. Cancelling the result withdraws the request. */
     public CompletableFuture<HeldLock> acquire(String lock, long timeoutMillis) {
         if (waiting.size() >= MAX_WAITING || waitingCharacters >= MAX_WAITING_CHARACTERS) {
-            return CompletableFuture.failedFuture(RaftOperationErrors.overloaded(
+            return CompletableFuture.failedFuture(RaftFailureMessages.overloaded(
                     waiting.size() + " lock requests of this member are already waiting"));
         }
         LockRequest request = new LockRequest(lock);

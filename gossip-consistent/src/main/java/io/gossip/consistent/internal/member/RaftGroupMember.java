@@ -7,10 +7,10 @@ import io.gossip.consistent.internal.client.ClientSessionLease;
 import io.gossip.consistent.internal.client.PagedMapReader;
 import io.gossip.consistent.internal.client.RaftGroupClient;
 import io.gossip.consistent.internal.group.PeerRaftRoleTable;
+import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
 import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
-import io.gossip.consistent.internal.group.RaftOperationErrors;
 import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.locks.LockRequestTracker;
@@ -125,7 +125,7 @@ public final class RaftGroupMember {
         otherGroup = group == null ? null : peers.rivalOf(group);
         if (group != null && otherGroup != null) {
             // The other group may have granted the same locks.
-            locks.failAll(RaftOperationErrors.twoGroups(group, otherGroup));
+            locks.failAll(RaftFailureMessages.twoGroups(group, otherGroup));
             client.endSession(client.session());
         }
         updateClient();
@@ -229,7 +229,7 @@ public final class RaftGroupMember {
      */
     public boolean restart(boolean allowEmpty) {
         if (hasLeft()) {
-            throw new IllegalStateException(RaftOperationErrors.LEFT);
+            throw new IllegalStateException(RaftFailureMessages.LEFT);
         }
         view().requireRestartable(unavailableTicks * RaftMemberSettings.TICK_MILLIS, allowEmpty);
         return replaceGroup(false);
@@ -420,9 +420,9 @@ public final class RaftGroupMember {
 
     private @Nullable String unavailableReason() {
         if (hasLeft()) {
-            return RaftOperationErrors.LEFT;
+            return RaftFailureMessages.LEFT;
         }
-        return group == null || otherGroup == null ? null : RaftOperationErrors.twoGroups(group, otherGroup);
+        return group == null || otherGroup == null ? null : RaftFailureMessages.twoGroups(group, otherGroup);
     }
 
     /** {@return the group as this member sees it} */
@@ -434,7 +434,7 @@ public final class RaftGroupMember {
         }
         String trouble = unavailableReason();
         if (trouble == null && (leader == null || client.isSilentFor(RaftGroupClient.TIMEOUT_NANOS))) {
-            trouble = group == null ? bootstrap.describeWait() : RaftOperationErrors.NO_QUORUM;
+            trouble = group == null ? bootstrap.describeWait() : RaftFailureMessages.NO_QUORUM;
         }
         List<String> voters = node == null ? peers.voters(group) : node.voters();
         return new LocalRaftGroupView(group, leader, voters, node != null, otherGroup, refused, trouble);
@@ -460,7 +460,7 @@ public final class RaftGroupMember {
         if (left == null) {
             left = new RaftLeaveProgress(environment.nanoTime(), locks.hasWatchedLocks());
             gracefulLeave = left;
-            locks.failAll(RaftOperationErrors.LEFT);
+            locks.failAll(RaftFailureMessages.LEFT);
             closeSessionIfDue();
             if (voter != null) {
                 sendKeepAlive();
@@ -489,7 +489,7 @@ public final class RaftGroupMember {
             isStopped = true;
             stopVoting();
             timer.cancel();
-            locks.failAll(RaftOperationErrors.LEFT);
+            locks.failAll(RaftFailureMessages.LEFT);
             client.stop();
         }
         if (gracefulLeave != null) {

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If no local member has the prefix, other code can still reply at its address. The call is then sent there as a
  * JSON request, which asks for a record as the reply.
  */
-public final class GossipServiceClient implements GossipService {
+public final class InProcessGossipServiceClient implements GossipService {
     /** The same as the default reply timeout of the event bus. */
     private static final long TIMEOUT_SECONDS = 30;
 
@@ -51,14 +51,14 @@ public final class GossipServiceClient implements GossipService {
     private final GossipAddresses addresses;
     private final WriteCondition condition;
 
-    private GossipServiceClient(Vertx vertx, GossipAddresses addresses, WriteCondition condition) {
+    private InProcessGossipServiceClient(Vertx vertx, GossipAddresses addresses, WriteCondition condition) {
         this.vertx = vertx;
         this.addresses = addresses;
         this.condition = condition;
     }
 
     public static GossipService create(Vertx vertx, GossipAddresses addresses, WriteCondition condition) {
-        return new GossipServiceClient(vertx, addresses, condition);
+        return new InProcessGossipServiceClient(vertx, addresses, condition);
     }
 
     @Override

@@ -10,14 +10,14 @@ import java.util.function.Consumer;
  *
  * <p><b>Threads:</b> thread-safe.
  */
-public final class RefCountedConsumerTarget {
+public final class RefCountedConsumerRoute {
     private final String nodeId;
     private final long number;
     private final String address;
-    private final Consumer<RefCountedConsumerTarget> onUnused;
+    private final Consumer<RefCountedConsumerRoute> onUnused;
     private final AtomicInteger references = new AtomicInteger(1);
 
-    RefCountedConsumerTarget(String nodeId, long number, String address, Consumer<RefCountedConsumerTarget> onUnused) {
+    RefCountedConsumerRoute(String nodeId, long number, String address, Consumer<RefCountedConsumerRoute> onUnused) {
         this.nodeId = nodeId;
         this.number = number;
         this.address = address;

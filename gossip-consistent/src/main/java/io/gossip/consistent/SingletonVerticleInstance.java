@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * and without a time limit, and a {@code stop()} that hangs would keep the lock for ever. The verticle is wrapped in order to see
  * its end also when Vert.x undeploys it, and to end the deployment without it.
  */
-final class SingletonVerticleDeployment implements SingletonInstance {
+final class SingletonVerticleInstance implements SingletonInstance {
     private static final Logger LOG = LoggerProvider.of(ClusterSingleton.class);
 
     private final String name;
@@ -53,7 +53,7 @@ final class SingletonVerticleDeployment implements SingletonInstance {
     private volatile @Nullable VerticleTreeUndeployer tree;
 
     /** Creates an undeployed instance. {@code node} runs tasks on the node's context. */
-    SingletonVerticleDeployment(
+    SingletonVerticleInstance(
             String name, long token, LongFunction<? extends Deployable> factory, Vertx vertx, Executor node) {
         this.name = name;
         this.token = token;
@@ -63,7 +63,7 @@ final class SingletonVerticleDeployment implements SingletonInstance {
     }
 
     /** Deploys the verticle. Must be called on the node's context. */
-    SingletonVerticleDeployment deploy(DeploymentOptions options) {
+    SingletonVerticleInstance deploy(DeploymentOptions options) {
         Wrapper wrapper = new Wrapper(vertx.getOrCreateContext());
         attempt(() -> vertx.deployVerticle(wrapper, options))
                 .onSuccess(deployed -> {

@@ -25,7 +25,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * Parses a command line again after picocli has stopped at its first error. This parser continues after errors, so that
  * all of them can be reported at once, together with those in the environment and the file.
  */
-public final class LenientArgumentParser {
+public final class ArgumentErrorCollector {
     private final Map<String, OptionSpec> options;
     private final ConfigKeyCatalog keys = ProgramOptionTable.KEYS;
     private final Map<ConfigKey, List<String>> values = new LinkedHashMap<>();
@@ -35,7 +35,7 @@ public final class LenientArgumentParser {
 
     private final boolean hasCommands;
 
-    private LenientArgumentParser(CommandSpec command) {
+    private ArgumentErrorCollector(CommandSpec command) {
         options = command.optionsMap();
         hasCommands = !command.subcommands().isEmpty();
     }
@@ -61,7 +61,7 @@ public final class LenientArgumentParser {
             return List.of();
         }
         int from = command.parent() == null ? 0 : arguments.indexOf(command.name()) + 1;
-        LenientArgumentParser parser = new LenientArgumentParser(command);
+        ArgumentErrorCollector parser = new ArgumentErrorCollector(command);
         try {
             parser.read(arguments.subList(from, arguments.size()), suggestion);
             return ConfigSources.of(parser.file, System.getenv(), parser.settings())

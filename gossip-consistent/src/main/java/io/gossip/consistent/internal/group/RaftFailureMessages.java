@@ -4,7 +4,7 @@ package io.gossip.consistent.internal.group;
 /**
  * The messages and exceptions with which operations fail. The messages are clauses, because status reports embed them.
  */
-public final class RaftOperationErrors {
+public final class RaftFailureMessages {
     public static final String LEFT = "this member has left the Raft group. Use the consistent data of a running node";
     public static final String SESSION_ENDED =
             "this member's session ended, because it could not reach the Raft group for too long or the"
@@ -22,7 +22,7 @@ public final class RaftOperationErrors {
     public static final String SLOW_UNKNOWN_OUTCOME =
             "the Raft group is working, but did not confirm the operation in time. It may still be applied";
 
-    private RaftOperationErrors() {}
+    private RaftFailureMessages() {}
 
     /** Explains the wait for a bootstrap that no seed node delays. {@code live} includes this member. */
     public static String awaitingMembers(int live, int expected) {
