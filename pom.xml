@@ -839,9 +839,12 @@
       </properties>
     </profile>
 
-    <!-- `mvn -Pquick,javadoc -DskipTests package javadoc:aggregate` writes the Javadoc of the whole API to target/reports/apidocs. -->
+    <!-- `mvn -Pquick,javadoc javadoc:aggregate` writes the Javadoc of the whole API to target/reports/apidocs. -->
     <profile>
       <id>javadoc</id>
+      <properties>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -852,7 +855,6 @@
                 <execution>
                   <id>default-cli</id>
                   <configuration>
-                    <skip>false</skip>
                     <skippedModules>gossip-bom,gossip-test-kit,gossip-cli,gossip-distribution,gossip-examples,gossip-benchmarks,gossip-interop,gossip-browser-tests</skippedModules>
                   </configuration>
                 </execution>

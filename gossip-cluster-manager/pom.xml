@@ -200,5 +200,19 @@
         <forkCount>1</forkCount> <!-- The suites with fixed ports cannot run side by side. -->
       </properties>
     </profile>
+
+    <!-- Release 0.1.0 does not have this module, and japicmp mistakes a new class that implements a Vert.x interface for a break. -->
+    <profile>
+      <id>api-check-0.1.0</id>
+      <activation>
+        <property>
+          <name>gossip.baseline.version</name>
+          <value>0.1.0</value>
+        </property>
+      </activation>
+      <properties>
+        <japicmp.skip>true</japicmp.skip>
+      </properties>
+    </profile>
   </profiles>
 </project>
