@@ -42,7 +42,8 @@ public final class Waiting {
     /** Starts an asynchronous task on a Vert.x context, and returns its future. */
     public static <T> Future<T> onContext(Vertx vertx, Supplier<Future<T>> task) {
         Promise<T> promise = Promise.promise();
-        vertx.runOnContext(ignored -> task.get().onComplete(promise));
+        vertx.runOnContext(ignored ->
+                Future.succeededFuture().compose(started -> task.get()).onComplete(promise));
         return promise.future();
     }
 
@@ -57,24 +58,9 @@ public final class Waiting {
         }
     }
 
-    /** Polls an asynchronous condition on a Vert.x context until it holds. */
+    /** Polls an asynchronous condition on a Vert.x context until it holds. A poll starts after the previous one has ended. */
     public static void until(Vertx vertx, Supplier<Future<Boolean>> condition) {
-        Promise<Void> done = Promise.promise();
-        long timer = vertx.setPeriodic(
-                1,
-                POLL_MILLIS,
-                id -> condition.get().onComplete(poll -> {
-                    if (poll.failed()) {
-                        done.tryFail(poll.cause());
-                    } else if (poll.result()) {
-                        done.tryComplete();
-                    }
-                }));
-        try {
-            result(done.future());
-        } finally {
-            vertx.cancelTimer(timer);
-        }
+        until(() -> result(onContext(vertx, condition)), () -> "the condition does not hold");
     }
 
     private static <T> T await(Future<T> future) throws ExecutionException {
