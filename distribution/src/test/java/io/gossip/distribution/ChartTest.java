@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** The chart, rendered by Helm and read by Kubernetes' own model. */
+/** Renders the chart with Helm, and parses the result with the Kubernetes model classes. */
 class ChartTest {
     private static final Path CHART = SourceTree.path("deploy/helm/gossip");
 
-    /** The oldest one that the chart asks for. */
+    /** The oldest Kubernetes version that the chart supports. */
     private static final String KUBERNETES = "1.26.0";
 
     private static final List<String> SERVICE_NAMES = Stream.of(
@@ -35,15 +35,15 @@ class ChartTest {
     Path directory;
 
     @Test
-    void helmHasNothingToSay() {
+    void passesHelmLint() {
         LintResult result = new Helm(CHART).lint().strict().call();
         assertThat(result.isFailed()).as(result.getMessages().toString()).isFalse();
     }
 
     @Test
-    void fitsTogetherAsItIs() throws IOException {
-        Members members = rendered("{}");
-        members.fitTogether();
+    void isConsistentWithDefaultValues() throws IOException {
+        DeploymentAssertions members = rendered("{}");
+        members.areConsistent();
         assertThat(members.container().getImage()).isEqualTo("gossip:" + SourceTree.version());
         assertThat(members.container().getArgs())
                 .contains(
@@ -54,8 +54,9 @@ class ChartTest {
     }
 
     @Test
-    void numbersArriveAsTheyAreTyped() throws IOException {
-        Members members = rendered("env: {GOSSIP_REPLY_LIMIT: 1000000, GOSSIP_PHI_THRESHOLD: 8.25, GOSSIP_LOG: debug}");
+    void rendersNumbersUnchanged() throws IOException {
+        DeploymentAssertions members =
+                rendered("env: {GOSSIP_REPLY_LIMIT: 1000000, GOSSIP_PHI_THRESHOLD: 8.25, GOSSIP_LOG: debug}");
         assertThat(members.container().getEnv())
                 .extracting(variable -> variable.getName() + "=" + variable.getValue())
                 .contains("GOSSIP_REPLY_LIMIT=1000000", "GOSSIP_PHI_THRESHOLD=8.25", "GOSSIP_LOG=debug");
@@ -63,12 +64,12 @@ class ChartTest {
 
     @Test
     void envReplacesTheVariablesOfTheChart() throws IOException {
-        Members members = rendered("""
+        DeploymentAssertions members = rendered("""
                 gossipSecret: shared
                 javaOptions: -Xmx64m
                 env: {GOSSIP_LOG: debug, GOSSIP_SECRET_FILE: /other, JDK_JAVA_OPTIONS: -Xmx99m, POD_IP: 192.0.2.7}
                 """);
-        members.fitTogether();
+        members.areConsistent();
         assertThat(members.container().getEnv())
                 .extracting(variable -> variable.getName() + "=" + variable.getValue())
                 .contains(
@@ -98,7 +99,7 @@ class ChartTest {
     }
 
     @Test
-    void takesHostsAndTimesAsAMemberDoes() throws IOException {
+    void acceptsTheSameHostsAndDurationsAsAMember() throws IOException {
         assertThat(rendered("extraAllowedHosts: [my_gossip, b\u00fccher.example]\nreadyTimeout: 1m30s")
                         .container()
                         .getArgs())
@@ -139,8 +140,8 @@ class ChartTest {
     }
 
     @Test
-    void fitsTogetherWithEverythingOn() throws IOException {
-        Members members = rendered("""
+    void isConsistentWithAllFeaturesEnabled() throws IOException {
+        DeploymentAssertions members = rendered("""
                 replicas: 5
                 clusterId: "a cluster"
                 image: {repository: registry.example/gossip, tag: "1", pullSecrets: [pull]}
@@ -159,7 +160,7 @@ class ChartTest {
                 tolerations: [{key: dedicated, operator: Exists}]
                 affinity: {podAntiAffinity: {}}
                 """);
-        members.fitTogether();
+        members.areConsistent();
         assertThat(members.manifests().only(NetworkPolicy.class).getSpec().getIngress())
                 .as("gossip with the seed outside of this release")
                 .anySatisfy(rule -> {
@@ -191,23 +192,24 @@ class ChartTest {
     }
 
     @Test
-    void leavesOutWhatIsOff() throws IOException {
-        Members members = rendered("disruptionBudget: {enabled: false}\nnetworkPolicy: {enabled: false}\n");
-        members.fitTogether();
+    void omitsDisabledResources() throws IOException {
+        DeploymentAssertions members =
+                rendered("disruptionBudget: {enabled: false}\nnetworkPolicy: {enabled: false}\n");
+        members.areConsistent();
         assertThat(members.manifests().all(PodDisruptionBudget.class)).isEmpty();
         assertThat(members.manifests().all(NetworkPolicy.class)).isEmpty();
     }
 
     @Test
-    void valuesThatTheSchemaDoesNotAllowAreRefused() {
+    void rejectsValuesThatViolateTheSchema() {
         assertThatThrownBy(() -> rendered("replica: 5")).hasMessageContaining("replica");
         assertThatThrownBy(() -> rendered("replicas: many")).hasMessageContaining("replicas");
         assertThatThrownBy(() -> rendered("readyTimeout: soon")).hasMessageContaining("readyTimeout");
         assertThatThrownBy(() -> rendered("extraArgs: [fanout]")).hasMessageContaining("extraArgs");
     }
 
-    private Members rendered(String values) throws IOException {
-        return new Members(Manifests.parse(yaml("one", values)));
+    private DeploymentAssertions rendered(String values) throws IOException {
+        return new DeploymentAssertions(Manifests.parse(yaml("one", values)));
     }
 
     private String yaml(String release, String values) throws IOException {

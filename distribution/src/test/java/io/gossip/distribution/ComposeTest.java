@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** The five members of the compose file. Its merge keys are for whoever runs it to resolve. */
+/** Checks the five members of the Compose file. YAML merge keys are not resolved. */
 class ComposeTest {
     private final JsonNode compose =
             Manifests.tree(SourceTree.read(SourceTree.path("deploy/docker/docker-compose.yml")));

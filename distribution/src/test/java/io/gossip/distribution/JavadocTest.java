@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class JavadocTest {
     @Test
-    void everythingPublicSaysWhatItMeans() throws IOException {
+    void allPublicTypesAndMethodsHaveJavadoc() throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         JavacTask task = (JavacTask) compiler.getTask(
                 null,
@@ -33,14 +33,14 @@ class JavadocTest {
                 null,
                 null,
                 compiler.getStandardFileManager(null, null, null).getJavaFileObjectsFromPaths(sourcesWithAnApi()));
-        Silence silence = new Silence(DocTrees.instance(task));
+        MissingJavadocScanner scanner = new MissingJavadocScanner(DocTrees.instance(task));
         for (CompilationUnitTree file : task.parse()) {
             if (!String.valueOf(file.getPackageName()).contains(".internal")) {
-                silence.scan(file, null);
+                scanner.scan(file, null);
             }
         }
-        assertThat(silence.found).isEmpty();
-        assertThat(silence.heard).isGreaterThan(500);
+        assertThat(scanner.found).isEmpty();
+        assertThat(scanner.checked).isGreaterThan(500);
     }
 
     private static List<Path> sourcesWithAnApi() throws IOException {
@@ -54,19 +54,19 @@ class JavadocTest {
     }
 
     /** Finds public classes and methods without a comment. */
-    private static final class Silence extends TreePathScanner<Void, Void> {
+    private static final class MissingJavadocScanner extends TreePathScanner<Void, Void> {
         private final DocTrees comments;
         private final TreeSet<String> found = new TreeSet<>();
-        private int heard;
+        private int checked;
 
-        Silence(DocTrees comments) {
+        MissingJavadocScanner(DocTrees comments) {
             this.comments = comments;
         }
 
         @Override
         public Void visitClass(ClassTree type, Void nothing) {
             if (isPublic(type.getModifiers())) {
-                listen(type.getSimpleName().toString());
+                check(type.getSimpleName().toString());
                 super.visitClass(type, null);
             }
             return null;
@@ -75,17 +75,18 @@ class JavadocTest {
         @Override
         public Void visitMethod(MethodTree method, Void nothing) {
             boolean isOfRecord = getCurrentPath().getParentPath().getLeaf().getKind() == Tree.Kind.RECORD;
-            boolean isConstructor = method.getName().contentEquals("<init>"); // of a record: its components say it all
+            boolean isConstructor =
+                    method.getName().contentEquals("<init>"); // the record's Javadoc describes its components
             if (isPublic(method.getModifiers())
                     && !(isOfRecord && isConstructor)
                     && !method.getModifiers().getAnnotations().toString().contains("@Override")) {
-                listen(method.getName().toString());
+                check(method.getName().toString());
             }
             return null;
         }
 
-        private void listen(String name) {
-            heard++;
+        private void check(String name) {
+            checked++;
             if (comments.getDocComment(getCurrentPath()) == null) {
                 found.add(getCurrentPath().getCompilationUnit().getSourceFile().getName() + ": " + name);
             }

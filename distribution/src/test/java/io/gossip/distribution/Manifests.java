@@ -18,10 +18,7 @@ import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/**
- * What some YAML asks of Kubernetes. Whatever Kubernetes does not know is an error: a misspelt field, a text in the place of
- * a number, a key that is given twice.
- */
+/** Parsed Kubernetes resources. Parsing is strict: an unknown field, a wrong type or a duplicate key is an error. */
 record Manifests(List<HasMetadata> resources) {
     private static final Map<String, Class<? extends HasMetadata>> KINDS = Map.of(
             "v1/Service", Service.class,
@@ -36,9 +33,9 @@ record Manifests(List<HasMetadata> resources) {
             .build();
 
     /**
-     * Reads documents.
+     * Parses YAML documents.
      *
-     * @throws AssertionError saying what Kubernetes would not understand
+     * @throws AssertionError if Kubernetes would reject one
      */
     static Manifests parse(String yaml) {
         List<HasMetadata> resources = new ArrayList<>();
@@ -76,12 +73,12 @@ record Manifests(List<HasMetadata> resources) {
         return MAPPER.treeToValue(document, type);
     }
 
-    /** {@return some YAML as a tree} */
+    /** {@return YAML as a tree} */
     static JsonNode tree(String yaml) {
         return MAPPER.readTree(yaml);
     }
 
-    /** The model keeps fields that it does not know beside the others; here they must fail instead. */
+    /** Makes unknown fields an error. The model classes would otherwise keep them as additional properties. */
     private static final class WithoutAnySetters extends JacksonAnnotationIntrospector {
         private static final long serialVersionUID = 1;
 

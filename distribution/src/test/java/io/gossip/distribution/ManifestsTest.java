@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The manifests, by Kubernetes' own model. */
+/** Parses the manifests with the Kubernetes model classes. */
 class ManifestsTest {
     @Test
-    void everyFileIsUnderstood() throws IOException {
+    void parsesEveryFile() throws IOException {
         try (Stream<Path> files = Files.walk(SourceTree.path("deploy/kubernetes"))) {
             List<Path> manifests = files.filter(file -> file.toString().endsWith(".yaml"))
                     .filter(file -> !file.endsWith("kustomization.yaml"))
@@ -32,7 +32,7 @@ class ManifestsTest {
     }
 
     @Test
-    void whatKubernetesDoesNotKnowIsAnError() {
+    void rejectsUnknownFields() {
         String service = "apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {%s}\n";
         assertThat(Manifests.parse(service.formatted("clusterIP: None")).resources())
                 .hasSize(1);
@@ -45,17 +45,17 @@ class ManifestsTest {
     }
 
     @Test
-    void theBaseFitsTogether() {
-        Members members = new Members(built("base"));
-        members.fitTogether();
+    void theBaseIsConsistent() {
+        DeploymentAssertions members = new DeploymentAssertions(built("base"));
+        members.areConsistent();
         assertThat(members.set().getSpec().getReplicas()).isEqualTo(3);
         assertThat(members.container().getImage()).isEqualTo("gossip:" + SourceTree.version());
     }
 
     @Test
-    void theOverlayKeepsDataAndWantsTokens() {
-        Members members = new Members(built("overlays/production"));
-        members.fitTogether();
+    void theOverlayPersistsDataAndRequiresTokens() {
+        DeploymentAssertions members = new DeploymentAssertions(built("overlays/production"));
+        members.areConsistent();
         assertThat(members.set().getSpec().getReplicas()).isEqualTo(5);
         assertThat(members.set().getSpec().getVolumeClaimTemplates()).hasSize(1);
         assertThat(members.container().getEnv().stream().map(EnvVar::getName))

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A member that was started by the script of the tarball. */
+/** A member that was started by the tarball's launcher. */
 final class Program implements AutoCloseable {
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(90);
 
@@ -26,7 +26,7 @@ final class Program implements AutoCloseable {
         this.address = address;
     }
 
-    /** Starts a member and waits until it says where it serves HTTP. */
+    /** Starts a member and waits until it prints its HTTP address. */
     static Program start(Path script, List<String> arguments, Map<String, String> environment) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(script.toString());
@@ -48,7 +48,7 @@ final class Program implements AutoCloseable {
         throw new AssertionError("the member did not start:\n" + said);
     }
 
-    /** {@return the status line of the answer to a request by some name} */
+    /** {@return the status line of the response to a request with the given Host header} */
     String get(String path, String host) throws IOException {
         try (Socket socket = new Socket(address.getHost(), address.getPort())) {
             socket.setSoTimeout((int) LONGEST_WAIT.toMillis());
@@ -61,7 +61,7 @@ final class Program implements AutoCloseable {
         }
     }
 
-    /** Asks it to stop, as service managers do, and returns its exit status. */
+    /** Sends SIGTERM, as service managers do, and returns the exit status. */
     int stop() throws InterruptedException {
         process.destroy();
         if (!process.waitFor(LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS)) {

@@ -47,9 +47,9 @@ final class SourceTree {
     }
 
     /**
-     * Runs a program to its end and returns what it wrote.
+     * Runs a program to its end and returns its output.
      *
-     * @throws AssertionError if it failed, with what it complained of
+     * @throws AssertionError if it failed, with that output
      */
     static String run(List<String> command) {
         try {

@@ -39,7 +39,7 @@ class TarballIT {
     }
 
     @Test
-    void holdsAllThatIsPromised() {
+    void containsTheDocumentedFiles() {
         assertThat(List.of(
                         "bin/gossip",
                         "completion/gossip",
@@ -118,7 +118,7 @@ class TarballIT {
         "-XX:MaxHeapFreeRatio=50, false",
         "@/dev/null, false"
     })
-    void keepsTheHeapTightUnlessToldOtherwise(String option, boolean isTight) {
+    void usesASmallHeapByDefault(String option, boolean isTight) {
         String said = SourceTree.run(List.of(
                 "env",
                 "JAVA_OPTS=" + option + " -XX:+PrintCommandLineFlags -version",
@@ -135,7 +135,7 @@ class TarballIT {
         "simulate, -Xmx64m, false",
         "node, -XX:-ExitOnOutOfMemoryError, false"
     })
-    void aMemberEndsWithoutMemoryUnlessToldOtherwise(String first, String option, boolean ends) {
+    void exitsOnOutOfMemoryErrorByDefault(String first, String option, boolean ends) {
         String said = SourceTree.run(List.of(
                 "env",
                 "JDK_JAVA_OPTIONS=" + option,
@@ -146,11 +146,11 @@ class TarballIT {
         assertThat(said.contains("+ExitOnOutOfMemoryError")).isEqualTo(ends);
     }
 
-    /** What the manifests say on the command line is what the program understands. */
+    /** The program accepts the arguments that the manifests pass. */
     @Test
     void runsWithTheArgumentsOfTheManifests() throws Exception {
-        Members members =
-                new Members(Manifests.parse(SourceTree.read(SourceTree.path("deploy/kubernetes/base/members.yaml"))));
+        DeploymentAssertions members = new DeploymentAssertions(
+                Manifests.parse(SourceTree.read(SourceTree.path("deploy/kubernetes/base/members.yaml"))));
         List<String> arguments = members.container().getArgs().stream()
                 .map(argument -> argument.replace("0.0.0.0:8080", "127.0.0.1:0")
                         .replace("0.0.0.0:7280", "127.0.0.1:0")

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What carries the version of the build without being told it by Maven. */
+/** Checks the files in which the version is written by hand. */
 class VersionsTest {
     @Test
     void theBillOfMaterialsListsEveryModuleWithAnApi() throws IOException {
@@ -24,7 +24,7 @@ class VersionsTest {
         assertThat(listed).isEqualTo(modulesWithAnApi()).isNotEmpty();
     }
 
-    /** It has no parent to take them from. */
+    /** The BOM has no parent to inherit them from. */
     @Test
     void theBillOfMaterialsIsBuiltWithThePluginsOfTheOtherModules() {
         String parent = SourceTree.read(SourceTree.path("pom.xml"));

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * All that is deployed: the tarball, manifests, the chart, and the versions they carry. No build of ours runs a
- * container engine or a cluster, so the files are read by the programs that read them there: Helm, and the model of
- * Kubernetes.
+ * Tests of the tarball, the manifests and the chart. The build runs no container engine or cluster, so these tests read
+ * the files with Helm and the Kubernetes model classes.
  */
 @NullMarked
 package io.gossip.distribution;

@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What must fit together for members on Kubernetes to find one another, whoever wrote the manifests. */
-record Members(Manifests manifests) {
+/** Assertions that the resources of a deployment are consistent, so that its members can form a cluster. */
+record DeploymentAssertions(Manifests manifests) {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\(([A-Z_]+)\\)");
 
     StatefulSet set() {
@@ -38,7 +38,7 @@ record Members(Manifests manifests) {
         return pod().getContainers().get(0);
     }
 
-    /** {@return the service that stands for the addresses of all members} */
+    /** {@return the headless Service, whose name resolves to all members} */
     Service headless() {
         String name = set().getSpec().getServiceName();
         return manifests.all(Service.class).stream()
@@ -83,7 +83,7 @@ record Members(Manifests manifests) {
         assertThat(used).contains("POD_IP", "POD_NAME");
     }
 
-    void areAskedForTheirHealth() {
+    void haveHealthProbes() {
         assertThat(container().getLivenessProbe().getHttpGet().getPath()).isEqualTo("/health/live");
         assertThat(container().getReadinessProbe().getHttpGet().getPath()).isEqualTo("/health/ready");
         Set<String> ports = container().getPorts().stream()
@@ -94,7 +94,7 @@ record Members(Manifests manifests) {
         assertThat(pod().getTerminationGracePeriodSeconds()).isGreaterThan(5);
     }
 
-    /** What the restricted pod security standard wants, and a root file system that nobody writes to. */
+    /** Checks the restricted pod security standard, and that the root file system is read-only. */
     void areRestricted() {
         assertThat(pod().getSecurityContext().getRunAsNonRoot()).isTrue();
         assertThat(pod().getSecurityContext().getSeccompProfile().getType()).isEqualTo("RuntimeDefault");
@@ -107,7 +107,7 @@ record Members(Manifests manifests) {
         assertThat(container().getResources().getLimits()).containsKey("memory");
     }
 
-    void mountWhatThereIs() {
+    void mountOnlyDeclaredVolumes() {
         Set<String> volumes = Stream.concat(
                         pod().getVolumes().stream().map(volume -> volume.getName()),
                         set().getSpec().getVolumeClaimTemplates().stream()
@@ -148,13 +148,13 @@ record Members(Manifests manifests) {
         }
     }
 
-    /** All of it. */
-    void fitTogether() {
+    /** Runs all assertions. */
+    void areConsistent() {
         selectEachOther();
         findEachOtherByName();
-        areAskedForTheirHealth();
+        haveHealthProbes();
         areRestricted();
-        mountWhatThereIs();
+        mountOnlyDeclaredVolumes();
         surviveAClientSideApply();
         reachEachOthersPorts();
     }

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nothing that users hold on to changes without being seen. */
+/** Detects changes of the external interface, by comparing it with recorded lists. */
 @Tag("slow")
-class OutsideIT {
+class ExternalInterfaceIT {
     private static final Path FILES = SourceTree.path("distribution/src/test/outside");
     private static final Path TODAY = FILES.resolve("today.txt");
 
@@ -31,11 +31,11 @@ class OutsideIT {
     @BeforeAll
     static void look() throws IOException, InterruptedException {
         SourceTree.run(List.of("tar", "-xzf", SourceTree.property("gossip.tarball"), "-C", directory.toString()));
-        outside = Outside.of(directory.resolve("gossip-" + SourceTree.version() + "/bin/gossip"));
+        outside = ExternalInterface.of(directory.resolve("gossip-" + SourceTree.version() + "/bin/gossip"));
     }
 
     @Test
-    void isWhatTheFileSays() throws IOException {
+    void matchesTheRecordedList() throws IOException {
         if (Boolean.getBoolean("gossip.rewrite")) {
             Files.write(TODAY, outside);
         }
@@ -48,9 +48,9 @@ class OutsideIT {
                 .containsExactlyElementsOf(Files.readAllLines(TODAY));
     }
 
-    /** But for corrections of wrong results, each with its reason in the line above it. */
+    /** The exceptions are corrections of wrong results, each with its reason in the line above it. */
     @Test
-    void stillHasAllThatAnyReleaseHad() throws IOException {
+    void keepsEverythingFromTheReleases() throws IOException {
         Set<String> corrections = Files.readAllLines(FILES.resolve("corrections.txt")).stream()
                 .filter(line -> !line.startsWith("#"))
                 .collect(Collectors.toSet());

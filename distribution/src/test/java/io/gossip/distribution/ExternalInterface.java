@@ -22,10 +22,10 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What programs and people hold on to from outside: commands and their options, exit statuses, settings, HTTP requests with
- * the fields of their answers, and meters. One line each, found by asking the program.
+ * Lists the program's external interface by querying it: commands, options, exit statuses, settings, HTTP routes with
+ * their response fields, and meters. Each item is one line.
  */
-final class Outside {
+final class ExternalInterface {
     private static final Pattern COMMAND = Pattern.compile("(?m)^ {2}([a-z][a-z-]*)(?:,| {2})");
     private static final Pattern OPTION =
             Pattern.compile("(?m)^ {2,6}(?:-\\w, )?(--[\\w-]+(?:=[^\\s,]+)?(?:, --[\\w-]+)*)");
@@ -44,12 +44,12 @@ final class Outside {
     private final Path program;
     private final SortedSet<String> lines = new TreeSet<>();
 
-    private Outside(Path program) {
+    private ExternalInterface(Path program) {
         this.program = program;
     }
 
     static SortedSet<String> of(Path program) throws IOException, InterruptedException {
-        Outside outside = new Outside(program);
+        ExternalInterface outside = new ExternalInterface(program);
         outside.readHelp();
         outside.readExits();
         outside.readSettings();
@@ -115,7 +115,7 @@ final class Outside {
                 .body();
     }
 
-    /** Requests, their parameters, statuses, and the fields of JSON answers. */
+    /** Lists the routes with their parameters, statuses and response fields. */
     private final class Api {
         private final JsonNode document;
 
