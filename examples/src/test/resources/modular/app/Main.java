@@ -11,6 +11,8 @@ import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Session;
+import io.vertx.ext.web.sstore.ClusteredSessionStore;
 import java.net.HttpURLConnection;
 import java.net.URI;
 
@@ -21,20 +23,37 @@ public final class Main {
                 .setListenAddress("127.0.0.1:0")
                 .setSecretFile(args[0])
                 .setExpectedMembers(1));
-        Vertx vertx = Vertx.builder().withClusterManager(manager).buildClustered().await();
+        Vertx vertx =
+                Vertx.builder().withClusterManager(manager).buildClustered().await();
         try {
-            System.out.println("module " + GossipClusterManager.class.getModule().getName());
+            System.out.println(
+                    "module " + GossipClusterManager.class.getModule().getName());
 
-            vertx.eventBus().consumer("echo", message -> message.reply(message.body())).completion().await();
-            System.out.println("reply " + vertx.eventBus().request("echo", "hello").await().body());
+            vertx.eventBus()
+                    .consumer("echo", message -> message.reply(message.body()))
+                    .completion()
+                    .await();
+            System.out.println(
+                    "reply " + vertx.eventBus().request("echo", "hello").await().body());
 
-            System.out.println("counter " + vertx.sharedData().getCounter("c").await().incrementAndGet().await());
+            System.out.println("counter "
+                    + vertx.sharedData()
+                            .getCounter("c")
+                            .await()
+                            .incrementAndGet()
+                            .await());
 
             var map = vertx.sharedData().<String, JsonObject>getAsyncMap("m").await();
             map.put("k", JsonObject.of("n", 1)).await();
             System.out.println("map " + map.get("k").await());
 
-            vertx.deployVerticle(new GossipVerticle(new GossipOptions(), manager.node())).await();
+            ClusteredSessionStore sessions = ClusteredSessionStore.create(vertx);
+            Session session = sessions.createSession(600_000).put("user", "guest");
+            sessions.put(session).await();
+            System.out.println("session " + sessions.get(session.id()).await().get("user"));
+
+            vertx.deployVerticle(new GossipVerticle(new GossipOptions(), manager.node()))
+                    .await();
             MessageNode.join(vertx, "gossip", new MessagingOptions()).await();
             GossipWebVerticle web = new GossipWebVerticle(new GossipWebOptions().setPort(0));
             vertx.deployVerticle(web).await();

@@ -30,6 +30,7 @@ class ModulePathIT {
         Process application = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "--add-opens=io.vertx.core/io.vertx.core.eventbus.impl.clustered=io.gossip.cluster",
+                        "--add-opens=io.vertx.web/io.vertx.ext.web.sstore.impl=io.gossip.common",
                         "--module-path=" + classes + File.pathSeparator + jars,
                         "--module=app/app.Main",
                         secretFile(directory).toString())
@@ -45,6 +46,7 @@ class ModulePathIT {
                             "reply hello",
                             "counter 1",
                             "map {\"n\":1}",
+                            "session guest",
                             "/members 200",
                             "/dashboard 200");
             assertThat(ended).isTrue();

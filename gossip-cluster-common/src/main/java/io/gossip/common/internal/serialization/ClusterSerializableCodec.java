@@ -16,7 +16,8 @@ import java.util.Optional;
 final class ClusterSerializableCodec {
     private static final int INITIAL_BUFFER_BYTES = 2048;
 
-    private static final String NO_CONSTRUCTOR = "needs an accessible constructor without parameters";
+    private static final String NO_CONSTRUCTOR = "needs an accessible constructor without parameters"
+            + " (on the module path, open its package to io.gossip.common)";
 
     private static final ClassValue<Optional<Constructor<?>>> CONSTRUCTORS = new ClassValue<>() {
         @Override
