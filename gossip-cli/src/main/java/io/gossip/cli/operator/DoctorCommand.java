@@ -49,7 +49,7 @@ public final class DoctorCommand extends AbstractHttpApiCommand {
     boolean tokenForPeers;
 
     @Option(
-            names = "--patience",
+            names = {"--probe-timeout", "--patience"},
             paramLabel = "DURATION",
             description = "Timeout of each probe. A UDP probe is sent up to three times (default: 500ms).")
     Duration probeTimeout = Duration.ofMillis(500);
