@@ -64,8 +64,8 @@ jobs:
         include:
           # Fresh random seeds. With -Dgossip.randomSeed, a test runs only that seed instead of its fixed range of seeds.
           - name: random-all-modules
-            command: mvn -Pquick verify -Dgossip.randomSeed=$RANDOM_SEED
-            minutes: 45
+            command: mvn -Pquick,all-tests verify -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 60
           - name: random-interop
             command: mvn -Pquick,interop verify -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 60
@@ -131,10 +131,10 @@ jobs:
               -Dgossip.seal.members=10 -Dgossip.seal.phi=8
             minutes: 30
           - name: vertx-suite-v0
-            command: mvn -Pquick -pl gossip-cluster-manager -am verify -Dsuite.protocol=V0
+            command: mvn -Pquick,all-tests -pl gossip-cluster-manager -am verify -Dsuite.protocol=V0
             minutes: 45
           - name: vertx-suite-v1
-            command: mvn -Pquick -pl gossip-cluster-manager -am verify -Dsuite.protocol=V1
+            command: mvn -Pquick,all-tests -pl gossip-cluster-manager -am verify -Dsuite.protocol=V1
             minutes: 45
           - name: discovery
             build: -Pquick -DskipTests package
