@@ -153,7 +153,7 @@ final class SendOperations {
             throw new DeliveryException(
                     Reason.TOO_LARGE,
                     "The payload has " + payload.length() + " bytes, at most " + limit
-                            + " are allowed. Split it, or raise maxPayloadBytes.");
+                            + " are allowed. Split it, or raise maxPayloadBytes here, on the receivers and on all proxies.");
         }
         return sender.send(target, receivers, kind, replyTo, payload);
     }

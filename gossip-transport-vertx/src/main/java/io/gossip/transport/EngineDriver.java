@@ -361,7 +361,10 @@ final class EngineDriver {
             }
             phase = Phase.STOPPED;
             timers.cancelAll();
-            pendingAcks.values().forEach(waiting -> waiting.fail(new IllegalStateException("the node is closed")));
+            pendingAcks
+                    .values()
+                    .forEach(waiting -> waiting.fail(new IllegalStateException(
+                            "the node closed while waiting for acknowledgements; other members may have the write")));
             pendingAcks.clear();
             rounds.stop();
             seeds.stop();

@@ -212,7 +212,7 @@ final class NodeStarter {
             if (step.failure() != null) {
                 logger.log(
                         Level.WARNING,
-                        ErrorText.oneLine("skipped a persisted key that is no longer valid: "
+                        ErrorText.oneLine("skipped a persisted key, which this member no longer publishes: "
                                 + ErrorText.oneLine(step.failure())));
             }
         }
