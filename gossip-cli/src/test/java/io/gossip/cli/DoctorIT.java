@@ -4,6 +4,7 @@ package io.gossip.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.ReservedKeys;
+import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Vertx;

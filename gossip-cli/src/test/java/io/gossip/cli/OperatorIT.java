@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gossip.eventbus.GossipService;
+import io.gossip.testkit.FreePorts;
 import io.gossip.web.AccessToken;
 import io.gossip.web.TokenRole;
 import io.vertx.core.Future;

@@ -3,6 +3,7 @@ package io.gossip.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.FreePorts;
 import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.internal.security.SharedSecret;
 import io.vertx.core.Vertx;

@@ -4,6 +4,7 @@ package io.gossip.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.messaging.frame.PeerId;
+import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -8,6 +8,7 @@ import io.gossip.eventbus.GossipService;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.Role;
+import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.HostPort;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

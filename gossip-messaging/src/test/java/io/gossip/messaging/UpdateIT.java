@@ -11,6 +11,7 @@ import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.messaging.internal.peers.MessagingAdvertisement;
+import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;

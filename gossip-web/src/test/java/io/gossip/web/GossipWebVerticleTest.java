@@ -7,16 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.event.MemberState;
+import io.gossip.testkit.FreePorts;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -46,23 +43,9 @@ class GossipWebVerticleTest {
                 .doesNotContain("\n");
     }
 
-    /** Returns a free port below the ephemeral range, so that the system does not assign it before it is used. */
-    private static int freePort() throws IOException {
-        Random random = new Random();
-        for (int attempt = 0; attempt < 100; attempt++) {
-            int port = 20_000 + random.nextInt(10_000);
-            try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return free.getLocalPort();
-            } catch (BindException taken) {
-                // Try another port.
-            }
-        }
-        throw new AssertionError("no free port");
-    }
-
     @Test
     void twoClustersOfOneVertxDoNotShareAPort() throws IOException {
-        int port = freePort();
+        int port = FreePorts.next();
         GossipWebOptions red = new GossipWebOptions().setPort(port).setAddressPrefix("red");
         GossipWebOptions green = new GossipWebOptions().setPort(port).setAddressPrefix("green");
         String first = WebFixture.await(web.vertx.deployVerticle(new GossipWebVerticle(red)));
@@ -76,7 +59,7 @@ class GossipWebVerticleTest {
 
     @Test
     void aPortIsTakenUntilTheLastVerticleOfItsPrefixIsGone() throws IOException {
-        int port = freePort();
+        int port = FreePorts.next();
         GossipWebOptions red = new GossipWebOptions().setPort(port).setAddressPrefix("red");
         GossipWebOptions green = new GossipWebOptions().setPort(port).setAddressPrefix("green");
         String first = WebFixture.await(web.vertx.deployVerticle(new GossipWebVerticle(red)));

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.messaging;
+package io.gossip.testkit;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -9,9 +9,9 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Finds free loopback ports below the ephemeral range, so that the system cannot assign one before it is used. */
-final class FreePorts {
-    private static final int FIRST = 20_000;
-    private static final int COUNT = 10_000;
+public final class FreePorts {
+    private static final int FIRST = 22_000; // above the fixed ports of the scripts in .ci
+    private static final int COUNT = 8_000;
     private static final int ATTEMPTS = 100;
 
     // Ensures that no two callers get the same port.
@@ -20,7 +20,7 @@ final class FreePorts {
     private FreePorts() {}
 
     /** Returns a port that is free for both TCP and UDP. */
-    static int next() {
+    public static int next() {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), COUNT);
             try (ServerSocket tcp = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
