@@ -201,6 +201,7 @@ class KeyedBusIT {
         Promise<Message<Object>> held = Promise.promise();
         String deployment = a.deploy(held::complete);
         Future<Message<String>> reply = b.orders.request("key", "");
+        reply.onFailure(held::tryFail);
         held.future().await();
 
         Future<Void> undeployed = a.vertx.undeploy(deployment);

@@ -254,12 +254,16 @@ final class EngineDriver {
 
     // ---- effects
 
-    // Datagrams go first, so that the application's handlers cannot delay a response. Each group keeps its order.
+    /**
+     * Sends datagrams first, so that the application's handlers cannot delay a response. Receipts go last, because the
+     * writer may act as soon as it has one, and expects that the handlers here have seen its write. Each group keeps its
+     * order.
+     */
     private Future<Void> perform(List<Effect> effects) {
         Future<Void> sent = DONE;
         int sends = 0;
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Send send) {
+            if (effect instanceof Effect.Send send && send.purpose() != Effect.Purpose.RECEIPT) {
                 if (phase == Phase.LEAVING) {
                     leaveAcks.sent(send);
                 }
@@ -270,11 +274,22 @@ final class EngineDriver {
         log.logStep(effects);
         if (sends < effects.size()) {
             report(effects);
+            sent = both(sent, sendReceipts(effects));
         }
         if (phase == Phase.LEAVING) {
             lastSent = both(lastSent, sent);
             if (leaveAcks.isComplete()) {
                 lastSent.onComplete(ignored -> stop());
+            }
+        }
+        return sent;
+    }
+
+    private Future<Void> sendReceipts(List<Effect> effects) {
+        Future<Void> sent = DONE;
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.Send send && send.purpose() == Effect.Purpose.RECEIPT) {
+                sent = both(sent, socket.send(send.datagram(), send.target(), send.purpose()));
             }
         }
         return sent;

@@ -3,6 +3,7 @@ package io.gossip.cluster.internal.vertx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.core.engine.ReservedKeys;
@@ -31,6 +32,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
 import javax.net.ssl.SSLException;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -178,10 +180,17 @@ class EventBusSharedSecretTlsIT {
                 .await();
         Logger.getLogger("").addHandler(handler);
         try {
-            for (int i = 0; i < 5; i++) {
-                assertThatThrownBy(() ->
-                                one.vertx.eventBus().sender("other").write("?").await())
-                        .isInstanceOf(SSLException.class);
+            ThrowingCallable send =
+                    () -> one.vertx.eventBus().sender("other").write("?").await();
+            assertThatThrownBy(send).isInstanceOf(SSLException.class);
+            for (int failedHandshakes = 1; failedHandshakes < 5; ) {
+                Throwable failure = catchThrowable(send);
+                if (failure instanceof SSLException) {
+                    failedHandshakes++;
+                } else {
+                    // Vert.x chose the previous connection for this message, and closed it before the write.
+                    assertThat(failure).hasMessage("Connection was closed");
+                }
             }
         } finally {
             Logger.getLogger("").removeHandler(handler);
