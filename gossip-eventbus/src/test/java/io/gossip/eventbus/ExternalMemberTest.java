@@ -12,6 +12,7 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
@@ -68,6 +69,21 @@ class ExternalMemberTest {
         assertThat(requests.take())
                 .isEqualTo(new JsonObject("{'action':'awaitKnown','version':9,'timeout_ms':50}".replace('\'', '"')));
         assertThat(Waiting.failure(service.touch("k"))).hasMessage("not supported");
+    }
+
+    @Test
+    void clientSendsItsWriteCondition() throws InterruptedException {
+        GossipService service = GossipService.create(vertx, "gossip");
+
+        Waiting.result(service.onlyIf(WriteCondition.absent()).set("k", "v"));
+        assertThat(requests.take().encode().replace('"', '\''))
+                .isEqualTo("{'action':'set','key':'k','value':'v','if_version_in':[0]}");
+
+        Waiting.result(service.onlyIf(new WriteCondition(-1L, Set.of(), Set.of(-2L, 3L)))
+                .set("k", "v"));
+        assertThat(requests.take().encode().replace('"', '\''))
+                .isEqualTo("{'action':'set','key':'k','value':'v','if_generation':18446744073709551615,"
+                        + "'if_version_in':[],'if_version_not_in':[3,18446744073709551614]}");
     }
 
     @Test
