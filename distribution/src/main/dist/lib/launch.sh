@@ -24,8 +24,10 @@ find_java() {
     java=java
     if [[ -n ${JAVA_HOME:-} ]]; then
         java=$JAVA_HOME/bin/java
+        command -v -- "$java" >/dev/null ||
+            fail "cannot find $java. Set JAVA_HOME to an installation of Java 17 or later, or unset it to use java from the PATH."
     fi
-    command -v -- "$java" >/dev/null || fail "cannot find $java. Install Java 17 or later, or set JAVA_HOME to its directory."
+    command -v -- "$java" >/dev/null || fail "cannot find java on the PATH. Install Java 17 or later, or set JAVA_HOME to its directory."
 }
 
 # Sets the array "jvm_options" and tunes malloc. The defaults come first, so that JAVA_OPTS overrides them.

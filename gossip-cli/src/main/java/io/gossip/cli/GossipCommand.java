@@ -62,7 +62,9 @@ public final class GossipCommand implements Callable<Integer> {
             return NodeCommand.run(flags, self.commandLine(), streams);
         }
         if (self.commandLine().getParseResult().matchedOptions().size() > 1) {
-            throw new ParameterException(self.commandLine(), "--demo cannot be combined with other options");
+            throw new ParameterException(
+                    self.commandLine(),
+                    "--demo cannot be combined with other options. Remove them, or run 'gossip node' with them");
         }
         return new DemoCommand(streams).call();
     }

@@ -73,7 +73,10 @@ final class ConfigCommandTest {
         assertThat(rejected.err().lines()).hasSize(3).allMatch(line -> line.startsWith("gossip: " + bad + ":"));
         assertThat(CommandResult.of(
                         "config", "--check", directory.resolve("none.yaml").toString()))
-                .isEqualTo(new CommandResult(1, "", "gossip: cannot read " + directory + "/none.yaml: no such file\n"));
+                .isEqualTo(new CommandResult(
+                        1,
+                        "",
+                        "gossip: cannot read the configuration file " + directory + "/none.yaml: no such file\n"));
     }
 
     @Test
@@ -105,7 +108,7 @@ final class ConfigCommandTest {
                         .replaceFirst("\\b(expected|must|starts).*?(, (got|was) .*|$)", "$2"))
                 .containsExactlyInAnyOrder(
                         "unknown option '--fanuot=3', did you mean '--fanout'?",
-                        "unexpected argument 'stray'",
+                        "unexpected argument 'stray': put its option before it, or remove it",
                         "--gossip-interval: the value is missing",
                         file + ":1: max-members: , was 0",
                         "--fanout: , got 'many'",
@@ -130,7 +133,7 @@ final class ConfigCommandTest {
                 .isEqualTo(new CommandResult(
                         2,
                         "",
-                        "gossip: cannot read " + file
+                        "gossip: cannot read the configuration file " + file
                                 + ": no such file\ngossip: --fanout: must be between 1 and 64, was 99\n"));
         assertThat(CommandResult.of("config", "--config", file, "--fanout=9").status())
                 .isEqualTo(1);

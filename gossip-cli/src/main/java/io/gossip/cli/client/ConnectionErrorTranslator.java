@@ -2,6 +2,7 @@
 package io.gossip.cli.client;
 
 import io.gossip.cli.console.CommandException;
+import io.gossip.cli.console.FailureMessageFormatter;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -52,15 +53,15 @@ final class ConnectionErrorTranslator {
         return CommandException.retryable(
                 closed && !url.isSecure()
                         ? url
-                                + " closed the connection without a response. If the member uses TLS, use https:// in --url"
-                        : "the connection to " + url + " failed: " + failure.getMessage()
+                                + " closed the connection without a response. If the member uses TLS, use https:// in --url. Otherwise, check its log"
+                        : "the connection to " + url + " failed: " + FailureMessageFormatter.reason(failure)
                                 + ". Check that the member is running, and try again",
                 failure);
     }
 
     /** Returns the error for a response with an unsuccessful status. */
     CommandException httpError(int status, Optional<String> detail, boolean tokenSent) {
-        String reason = detail.orElse("HTTP status " + status);
+
         return switch (status) {
             case 401 ->
                 new CommandException(
@@ -69,10 +70,15 @@ final class ConnectionErrorTranslator {
                                         + " rejected the token. Check --token-file or GOSSIP_TOKEN against the member's token files"
                                 : "401: the member at " + url
                                         + " requires a bearer token. Pass it with --token-file, GOSSIP_TOKEN_FILE or GOSSIP_TOKEN");
-            case 503 -> CommandException.retryable("503: the member at " + url + " is unavailable: " + reason, null);
+            case 503 ->
+                CommandException.retryable(
+                        "503: the member at " + url + " is unavailable: "
+                                + detail.orElse(
+                                        "no reason was given, so a proxy may have responded. Check that the member is running, and try again"),
+                        null);
             default ->
                 detail.isPresent()
-                        ? new CommandException(status + ": " + reason)
+                        ? new CommandException(status + ": " + detail.get())
                         : new CommandException("the server at " + url + " responded with HTTP status " + status
                                 + " and no details. Check that --url points to a gossip member whose version supports this"
                                 + " command");

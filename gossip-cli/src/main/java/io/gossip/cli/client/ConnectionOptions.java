@@ -83,11 +83,15 @@ public final class ConnectionOptions {
      */
     public NodeHttpClient connect() {
         if (timeout.compareTo(Duration.ofMillis(1)) < 0) {
-            throw usageError("--timeout must be at least 1ms");
+            throw usageError("--timeout must be at least 1ms, got " + timeout.toMillis() + "ms");
         }
         Path trusted = tlsTrust == null ? file("GOSSIP_TLS_TRUST") : tlsTrust;
+        String trustSource = tlsTrust == null ? "GOSSIP_TLS_TRUST" : "--tls-trust";
         return new NodeHttpClient(
-                nodeUrl(), timeout, bearer(), Optional.ofNullable(trusted).map(PemTrustContextFactory::in));
+                nodeUrl(),
+                timeout,
+                bearer(),
+                Optional.ofNullable(trusted).map(file -> PemTrustContextFactory.in(file, trustSource)));
     }
 
     private NodeUrl nodeUrl() {
@@ -113,13 +117,17 @@ public final class ConnectionOptions {
         }
         String given = token;
         Path file = tokenFile;
+        String source = file == null ? "--token" : "--token-file";
         if (given == null && file == null) {
             given = variable("GOSSIP_TOKEN");
             file = given == null ? file("GOSSIP_TOKEN_FILE") : null;
+            source = file == null ? "GOSSIP_TOKEN" : "GOSSIP_TOKEN_FILE";
         }
-        Optional<String> found = file != null ? Optional.of(firstLine(file)) : Optional.ofNullable(given);
+        Optional<String> found = file != null ? Optional.of(firstLine(file, source)) : Optional.ofNullable(given);
         if (found.isPresent() && !found.get().matches("[A-Za-z0-9._~+/=-]+")) {
-            throw usageError("invalid token: it must consist of letters, digits and the characters -._~+/=");
+            throw usageError(
+                    source
+                            + ": the token may contain only letters, digits and the characters -._~+/=. Copy it again from the member's token file");
         }
         return found;
     }
@@ -135,7 +143,7 @@ public final class ConnectionOptions {
     }
 
     // The file may be a pipe, for example from a password manager. A token is short, so only the start is read.
-    private static String firstLine(Path file) {
+    private static String firstLine(Path file, String source) {
         try (InputStream in = Files.newInputStream(file)) {
             return BomAwareTextDecoder.decode(in.readNBytes(MAX_TOKEN_FILE_BYTES))
                     .lines()
@@ -143,12 +151,11 @@ public final class ConnectionOptions {
                     .findFirst()
                     .map(String::strip)
                     .orElseThrow(() -> new CommandException(
-                            "--token-file: " + file + " is empty. Write the token on its first line"));
+                            source + ": " + file + " is empty. Write the token on its first line"));
         } catch (IOException unreadable) {
             throw new CommandException(
                     CredentialRedactor.ofFile(
-                            file,
-                            "--token-file: cannot read " + file + ": " + FailureMessageFormatter.reason(unreadable)),
+                            file, source + ": cannot read " + file + ": " + FailureMessageFormatter.reason(unreadable)),
                     unreadable);
         }
     }

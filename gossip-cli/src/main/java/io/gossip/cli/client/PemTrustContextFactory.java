@@ -22,29 +22,30 @@ import javax.net.ssl.TrustManagerFactory;
 
 /** Builds a TLS context that trusts the certificates in a PEM file instead of the JVM's trust store. */
 final class PemTrustContextFactory {
+    private static final String ADVICE = "Pass a PEM file with the member's certificate or that of its issuer";
+
     private PemTrustContextFactory() {}
 
     /**
      * Loads the certificates of a file.
      *
+     * @param source the option or environment variable that names the file, for error messages
      * @throws CommandException if the file cannot be read or contains no certificate
      */
-    static SSLContext in(Path file) {
+    static SSLContext in(Path file, String source) {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             Collection<? extends Certificate> certificates =
                     CertificateFactory.getInstance("X.509").generateCertificates(withoutBom(in));
             if (certificates.isEmpty()) {
-                throw new CommandException("--tls-trust: " + file
-                        + " contains no certificate. Pass a PEM file with the member's certificate or that of its"
-                        + " issuer");
+                throw new CommandException(source + ": " + file + " contains no certificate. " + ADVICE);
             }
             return trusting(certificates);
         } catch (IOException unreadable) {
             throw new CommandException(
-                    "--tls-trust: cannot read " + file + ": " + FailureMessageFormatter.reason(unreadable), unreadable);
+                    source + ": cannot read " + file + ": " + FailureMessageFormatter.reason(unreadable), unreadable);
         } catch (GeneralSecurityException malformed) {
             throw new CommandException(
-                    "--tls-trust: " + file + " is not a PEM certificate file: " + malformed.getMessage());
+                    source + ": " + file + " is not a PEM certificate file: " + malformed.getMessage() + ". " + ADVICE);
         }
     }
 

@@ -103,7 +103,7 @@ public final class ArgumentErrorCollector {
             if (hasCommands) {
                 throw new IllegalArgumentException("unknown command: " + argument);
             }
-            errors.add("unexpected argument '" + argument + "'");
+            errors.add("unexpected argument '" + argument + "': put its option before it, or remove it");
             return;
         }
         errors.add("unknown option '" + argument + "'" + suggestion.apply(argument));

@@ -114,7 +114,8 @@ public record ConfigSources(@Nullable Path file, EnvironmentVariableSettings env
             return file == null ? ParsedConfigFile.empty() : ConfigFileReader.read(file, ProgramOptionTable.KEYS);
         } catch (IOException unreadable) {
             throw new CommandException(
-                    "cannot read " + file + ": " + FailureMessageFormatter.reason(unreadable), unreadable);
+                    "cannot read the configuration file " + file + ": " + FailureMessageFormatter.reason(unreadable),
+                    unreadable);
         }
     }
 
@@ -129,7 +130,7 @@ public record ConfigSources(@Nullable Path file, EnvironmentVariableSettings env
         try {
             return text.isBlank() ? null : Path.of(text);
         } catch (InvalidPathException e) {
-            throw new InvalidOptionException(ConfigFileReader.VARIABLE, "the file name is not valid in this locale", e);
+            throw new InvalidOptionException(ConfigFileReader.VARIABLE, FailureMessageFormatter.reason(e), e);
         }
     }
 }

@@ -134,7 +134,9 @@ public record MemberLibraryOptions(
     private static void checkCredentials(JsonObject node, ValidationErrorCollector errors) {
         String secretFile = node.getString("secretFile");
         if (secretFile == null && node.containsKey("plain")) {
-            errors.add("--plain", "needs --secret-file, because without a secret all datagrams are unencrypted");
+            errors.add(
+                    "--plain",
+                    "needs --secret-file, because without a secret all datagrams are unencrypted. Set --secret-file, or remove this setting");
         }
         checkFile("--secret-file", secretFile, SecretFile::read, errors);
         checkFile("--identity-key", node.getString("identityKey"), IdentityKeyFile::read, errors);

@@ -12,7 +12,12 @@ public final class CommandException extends RuntimeException {
     private final boolean retryable;
 
     private CommandException(List<String> lines, boolean retryable, @Nullable Throwable cause) {
-        super(lines.get(0) + (lines.size() == 1 ? "" : " (and " + (lines.size() - 1) + " more)"), cause);
+        super(
+                lines.get(0)
+                        + (lines.size() == 1
+                                ? ""
+                                : " (and " + (lines.size() - 1) + " more; 'gossip config' lists all errors)"),
+                cause);
         this.lines = List.copyOf(lines);
         this.retryable = retryable;
     }
@@ -25,7 +30,7 @@ public final class CommandException extends RuntimeException {
         this(List.of(message), false, cause);
     }
 
-    /** Creates an exception for several errors. Its message has the first one and the number of the others. */
+    /** Creates an exception for several configuration errors. Its message has the first one and the number of the others. */
     public CommandException(List<String> lines, Throwable cause) {
         this(lines, false, cause);
     }

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.console;
 
+import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** Formats failures as one-line messages. */
@@ -21,10 +23,18 @@ public final class FailureMessageFormatter {
             return "permission denied";
         }
         if (failure instanceof InvalidPathException) {
-            return "the file name is not valid in this locale";
+            return "the file name is not valid in this locale. Use a UTF-8 locale, such as LC_ALL=C.UTF-8";
         }
         String message = failure.getMessage();
         return message == null || message.isBlank() ? failure.getClass().getSimpleName() : oneLine(message);
+    }
+
+    /** {@return the message for a file that cannot be created or written} */
+    public static String cannotWrite(Path file, IOException failure) {
+        return "cannot write " + file + ": "
+                + (failure instanceof NoSuchFileException
+                        ? "its directory does not exist. Create it, or choose another path"
+                        : reason(failure));
     }
 
     /** {@return the text as one line, with its middle omitted if it is very long} */

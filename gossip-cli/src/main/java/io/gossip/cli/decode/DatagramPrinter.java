@@ -11,6 +11,7 @@ import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.core.wire.DecodeError;
 import io.gossip.core.wire.Dissection;
 import io.gossip.core.wire.Malformed;
+import io.gossip.transport.internal.security.ReplayProtectedDatagramEncryption;
 
 /** Prints one datagram as indented JSON, or reports why it is malformed. */
 final class DatagramPrinter {
@@ -44,13 +45,19 @@ final class DatagramPrinter {
         }
     }
 
+    private static String advice(Malformed malformed, byte[] datagram) {
+        if (malformed.error() == DecodeError.BAD_MAGIC && isHex(datagram)) {
+            return "; the input looks like hexadecimal text, so add --hex";
+        }
+        return ReplayProtectedDatagramEncryption.isEncrypted(datagram)
+                ? "; the datagram is encrypted, and only unencrypted datagrams can be decoded"
+                : "; check that the input is one complete UDP payload, without IP and UDP headers";
+    }
+
     private static int printError(Malformed malformed, byte[] datagram, CommandStreams streams) {
-        String advice = malformed.error() == DecodeError.BAD_MAGIC && isHex(datagram)
-                ? "; the input looks like hexadecimal text, so add --hex"
-                : "";
         streams.err()
                 .print(malformed.error() + " at offset " + malformed.offset() + ": "
-                        + FailureMessageFormatter.oneLine(malformed.reason()) + advice + "\n");
+                        + FailureMessageFormatter.oneLine(malformed.reason()) + advice(malformed, datagram) + "\n");
         streams.err().flush();
         return 1;
     }

@@ -84,7 +84,8 @@ public final class DecodeCommand implements Callable<Integer> {
         try {
             return DatagramPrinter.print(datagram(input), streams);
         } catch (HexParser.NotHexException e) {
-            throw usageError(e.getMessage());
+            throw usageError("invalid hexadecimal input: " + e.getMessage()
+                    + ". Pass two digits per byte, or omit --hex to read raw bytes");
         }
     }
 
@@ -99,8 +100,11 @@ public final class DecodeCommand implements Callable<Integer> {
             throw usageError("unexpected argument '" + source + "'. To read a file, use --file");
         }
         int sources = (givenHex() != null ? 1 : 0) + (file != null ? 1 : 0) + (source != null ? 1 : 0);
-        if (sources > 1 || (lines && givenHex() != null)) {
-            throw usageError("conflicting inputs: use only one of --hex HEX, --file, --lines and -");
+        if (sources > 1) {
+            throw usageError("conflicting inputs: use only one of --hex HEX, --file and -");
+        }
+        if (lines && givenHex() != null) {
+            throw usageError("--lines reads --file or standard input, so it cannot be combined with --hex HEX");
         }
         return file != null ? file : STANDARD_INPUT;
     }
@@ -150,8 +154,8 @@ public final class DecodeCommand implements Callable<Integer> {
         return bytes;
     }
 
-    private ParameterException usageError(@Nullable String message) {
-        return new ParameterException(Objects.requireNonNull(spec).commandLine(), String.valueOf(message));
+    private ParameterException usageError(String message) {
+        return new ParameterException(Objects.requireNonNull(spec).commandLine(), message);
     }
 
     /** A function that reads from an open input. */

@@ -16,11 +16,11 @@ public final class DiagnosticCheckRunner {
             PeerConnectivityChecks::seedNodes,
             PeerConnectivityChecks::reachability,
             PeerConnectivityChecks::fragments,
-            PeerConnectivityChecks::signatures,
+            PeerCompatibilityChecks::signatures,
             ExaminedNodeChecks::duplicates,
-            PeerConnectivityChecks::clocks,
+            PeerCompatibilityChecks::clocks,
             ExaminedNodeChecks::digest,
-            PeerConnectivityChecks::protocols,
+            PeerCompatibilityChecks::protocols,
             ExaminedNodeChecks::deadMembers);
 
     private final List<Finding> findings = new ArrayList<>();

@@ -172,8 +172,13 @@ public final class EvidenceCollector {
                     Optional.of(reader.node()),
                     reader.members(Map.of("node_id", self.nodeId())));
         } catch (CommandException | IllegalArgumentException failure) {
-            return new PeerReport(peer, Optional.of(String.valueOf(failure.getMessage())), Optional.empty(), List.of());
+            return new PeerReport(peer, Optional.of(withoutAdvice(failure)), Optional.empty(), List.of());
         }
+    }
+
+    /** Returns the first sentence of a request's error. The rest is advice about {@code --url}, which a finding replaces. */
+    static String withoutAdvice(RuntimeException failure) {
+        return String.valueOf(failure.getMessage()).replaceFirst("\\. [A-Z].*", "");
     }
 
     private Map<GossipAddress, CompletableFuture<ProbeResult>> probes(

@@ -38,13 +38,17 @@ final class ExaminedNodeChecks {
         health.storeError()
                 .ifPresent(error -> diagnosis.problem(
                         "the member cannot persist its keys: " + error,
-                        "free up space on the disk of the data directory, or fix the disk. The member retries"
+                        "check the free space, the permissions and the disk of its --data-dir. The member retries"
                                 + " automatically"));
         if (!health.ready()) {
+            boolean awaitsPeer = !health.answered()
+                    && !health.superseded()
+                    && health.socketState().equals("open");
             diagnosis.warning(
                     "the member is not ready: " + health.readiness(),
-                    "check that its seed nodes are running and reachable. --ready-timeout sets how long it"
-                            + " waits for a peer");
+                    awaitsPeer
+                            ? "check that its seed nodes are running and reachable. If it is the first member of a new cluster, start a second one or set --ready-timeout"
+                            : "fix this cause first. The other findings and the member's log have the details");
         }
     }
 
@@ -77,8 +81,7 @@ final class ExaminedNodeChecks {
                 case ENCRYPTED ->
                     diagnosis.note(
                             "gossip is encrypted, so UDP ports were not probed and Rust members cannot join",
-                            "pass --secret-file to probe the ports. 'gossip secret status' shows the secrets of each"
-                                    + " member");
+                            "nothing needs to be fixed. To probe the ports, pass the member's secret file to the doctor with --secret-file");
                 case OTHER_CLUSTER ->
                     diagnosis.problem(
                             "a member of another cluster responds at the advertised address " + own,
@@ -143,16 +146,19 @@ final class ExaminedNodeChecks {
         if (isCompact && V2_BYTES_PER_MEMBER * evidence.members().size() < HIGH_DIGEST * digest.limit()) {
             return;
         }
-        String advice = "lower --dead-node-grace-period"
-                + (isCompact ? ", or raise --max-datagram" : ", use shorter node ids, and set --protocol auto");
+        String advice =
+                "the digest grows with the member list, including dead members. On all members, lower --dead-node-grace-period"
+                        + (isCompact ? " or raise --max-datagram" : ", set --protocol auto, or use shorter node ids");
         if (digest.partial() > 0) {
             diagnosis.problem(
                     "the digest does not fit in a datagram, so " + digest.partial()
-                            + " messages carried a partial digest",
+                            + " messages have carried a partial digest since the member started",
                     advice);
         } else if (digest.bytes() >= HIGH_DIGEST * digest.limit()) {
             diagnosis.warning(
-                    "the digest takes " + 100L * digest.bytes() / digest.limit() + " % of a datagram", advice);
+                    "the digest takes " + 100L * digest.bytes() / digest.limit() + " % of a datagram (" + digest.bytes()
+                            + " of " + digest.limit() + " bytes)",
+                    advice);
         }
     }
 
@@ -166,14 +172,14 @@ final class ExaminedNodeChecks {
                                     .map(ExaminedNodeChecks::describeDeath)
                                     .collect(Collectors.joining(", "))
                             + (dead.size() > MAX_NAMES ? " and " + (dead.size() - MAX_NAMES) + " more" : ""),
-                    "restart the members that should be running, and remove the others with 'gossip remove NODE'");
+                    "restart the members that should be running, and remove the others with 'gossip remove NODE' or let them expire after --dead-node-grace-period");
         }
         long live = evidence.members().stream().filter(ListedMember::isLive).count();
         long gone = evidence.members().size() - live;
         if (gone >= MANY_DEAD && gone > live) {
             diagnosis.warning(
                     gone + " of " + evidence.members().size() + " listed members are dead or have left",
-                    "lower --dead-node-grace-period and use stable node ids, or remove individual members"
+                    "lower --dead-node-grace-period on all members and give each a fixed --node-id, or remove individual members"
                             + " with 'gossip remove NODE'");
         }
     }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.doctor;
 
+import java.util.List;
+
 /**
  * A result of the doctor that an operator should know about.
  *
@@ -16,5 +18,12 @@ public record Finding(Level level, String text, String advice) {
         WARNING,
         /** Something is broken now. */
         PROBLEM
+    }
+
+    /** Lists the first three names for the text of a finding, and counts the rest. */
+    static String abbreviate(List<String> names) {
+        int shown = Math.min(3, names.size());
+        return String.join(", ", names.subList(0, shown))
+                + (names.size() > shown ? " and " + (names.size() - shown) + " more" : "");
     }
 }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.doctor;
 
-import io.gossip.cli.doctor.DiagnosticEvidence.ClockOffset;
 import io.gossip.cli.doctor.DiagnosticEvidence.ListedMember;
 import io.gossip.cli.doctor.DiagnosticEvidence.PeerReport;
 import io.gossip.cli.doctor.DiagnosticEvidence.ProbeResult;
@@ -9,23 +8,16 @@ import io.gossip.cli.doctor.DiagnosticEvidence.Tcp;
 import io.gossip.cli.doctor.DiagnosticEvidence.Udp;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
-/** Checks that the examined member and its peers can reach and understand each other. */
+/** Checks that the examined member and its peers can reach each other. */
 final class PeerConnectivityChecks {
-    private static final long CLOCK_TOLERANCE_MILLIS = 5_000;
-
     /** The UDP payload that fits the minimum MTU of IPv6, and therefore one packet on almost any network. */
     private static final int ONE_PACKET_BYTES = 1_232;
 
     private static final String SECRET_ADVICE =
-            "start both members with the same secrets in --secret-file and the same --cluster-id."
-                    + " 'gossip secret status' shows the secrets of each member";
+            "give both members the same secrets in --secret-file, the same --plain and the same --cluster-id. To compare their secrets, run 'gossip secret status' against each of them";
 
     private PeerConnectivityChecks() {}
 
@@ -39,12 +31,13 @@ final class PeerConnectivityChecks {
         if (evidence.peers().stream().allMatch(peer -> peer.error().isPresent())) {
             live.stream()
                     .findFirst()
-                    .ifPresent(first -> diagnosis.note(
-                            "no peer could be queried for its view of this member. The request to "
-                                    + name(first.member()) + " failed: "
-                                    + first.error().orElse(""),
-                            "run the doctor on a machine that can reach the peers' HTTP ports. If they require the"
-                                    + " same token, add --token-for-peers"));
+                    .ifPresent(
+                            first -> diagnosis.note(
+                                    "no peer could be queried for its view of this member. The request to "
+                                            + name(first.member()) + " failed: "
+                                            + first.error().orElse(""),
+                                    "run the doctor on a machine that can reach the peers' HTTP ports. If they require the"
+                                            + " same token, add --token-for-peers, and if their certificates are not trusted, add --tls-trust"));
         }
     }
 
@@ -73,8 +66,8 @@ final class PeerConnectivityChecks {
                             + describe(examinedMemberEntries
                                     .get(examinedMemberEntries.size() - 1)
                                     .identity()) + ", not as " + describe(self),
-                    "if the member has just started, run the doctor again. Otherwise, restart it with a"
-                            + " higher --generation than before, and check that no other process uses its --node-id");
+                    "if the member has just started, run the doctor again. Otherwise, restart it with a --generation above the one that "
+                            + name + " knows, and check that no other process uses its --node-id");
         }
     }
 
@@ -160,7 +153,7 @@ final class PeerConnectivityChecks {
 
     /** Checks whether the network drops datagrams of a size that the member may send. */
     static void fragments(DiagnosticEvidence evidence, DiagnosticCheckRunner diagnosis) {
-        String addresses = abbreviate(evidence.probes().entrySet().stream()
+        String addresses = Finding.abbreviate(evidence.probes().entrySet().stream()
                 .filter(probe -> probe.getValue().lostBytes() > 0)
                 .map(probe -> probe.getKey().toString())
                 .sorted()
@@ -173,83 +166,13 @@ final class PeerConnectivityChecks {
             diagnosis.problem(
                     "the network drops IP fragments: small datagrams reach " + addresses + ", but datagrams of about "
                             + bytes + " bytes do not",
-                    "allow IP fragments, or start all members with --max-datagram "
+                    "allow IP fragments in the firewalls between the members, or start all members with --max-datagram "
                             + (bytes > ONE_PACKET_BYTES ? ONE_PACKET_BYTES + " or " : "set to ")
                             + "the path MTU minus 48");
         }
     }
 
-    /** Reports members whose state failed signature verification, with one finding per reason. */
-    static void signatures(DiagnosticEvidence evidence, DiagnosticCheckRunner diagnosis) {
-        Map<String, List<String>> byReason = new TreeMap<>();
-        new TreeMap<>(evidence.verificationFailures())
-                .forEach((nodeId, why) -> byReason.computeIfAbsent(why, first -> new ArrayList<>())
-                        .add(nodeId));
-        byReason.forEach((why, nodeIds) -> diagnosis.problem(
-                "the state of " + abbreviate(nodeIds) + " failed signature verification: " + why,
-                "a legitimate member needs an --identity-key whose public key is a --trusted-signer of"
-                        + " this member, and the same --signature-form. If it has both, restart it"));
-    }
-
-    /**
-     * Checks for clock skew, allowing for the round-trip times. Generations are start times, so a member that moves to
-     * a machine whose clock is behind may restart with a lower generation.
-     */
-    static void clocks(DiagnosticEvidence evidence, DiagnosticCheckRunner diagnosis) {
-        ClockOffset own = evidence.node().clock();
-        evidence.peers().stream().flatMap(peer -> peer.node().stream()).forEach(node -> {
-            long difference = own.aheadMillis() - node.clock().aheadMillis();
-            long uncertainty = own.uncertaintyMillis() + node.clock().uncertaintyMillis();
-            if (Math.abs(difference) > CLOCK_TOLERANCE_MILLIS + uncertainty) {
-                diagnosis.warning(
-                        "the clock of this member is " + Math.abs(difference) / 1_000 + " s "
-                                + (difference > 0 ? "ahead of" : "behind") + " that of "
-                                + node.self().nodeId(),
-                        "synchronize both clocks with NTP. A restarted member needs a higher generation, which"
-                                + " is its start time unless --generation is set");
-            }
-        });
-    }
-
-    /** Checks that all members support the examined member's protocol version, and that the peers use the same one. */
-    static void protocols(DiagnosticEvidence evidence, DiagnosticCheckRunner diagnosis) {
-        String own = evidence.node().protocolVersion();
-        String incompatible = names(evidence.others().stream()
-                .filter(ListedMember::isLive)
-                .filter(member -> member.protocolVersions()
-                        .filter(versions -> !versions.contains(own))
-                        .isPresent()));
-        if (!incompatible.isEmpty()) {
-            diagnosis.problem(
-                    "this member starts handshakes with protocol " + own + ", which " + incompatible + " cannot read",
-                    "start this member with a --protocol that they support, or upgrade them first");
-        }
-        String different = names(evidence.peers().stream()
-                .filter(peer -> peer.member().isLive())
-                .filter(peer -> peer.node()
-                        .filter(node -> !node.protocolVersion().equals(own))
-                        .isPresent())
-                .map(PeerReport::member));
-        if (!different.isEmpty()) {
-            diagnosis.note(
-                    "this member starts handshakes with protocol " + own + ", which differs from that of " + different,
-                    "mixed protocol versions work. To complete the upgrade, set the same --protocol on all"
-                            + " members");
-        }
-    }
-
     private static String name(ListedMember member) {
         return member.identity().nodeId();
-    }
-
-    /** Lists the first three node ids, or returns an empty string if there are none. */
-    private static String names(Stream<ListedMember> members) {
-        return abbreviate(members.map(PeerConnectivityChecks::name).toList());
-    }
-
-    private static String abbreviate(List<String> names) {
-        int shown = Math.min(3, names.size());
-        return String.join(", ", names.subList(0, shown))
-                + (names.size() > shown ? " and " + (names.size() - shown) + " more" : "");
     }
 }

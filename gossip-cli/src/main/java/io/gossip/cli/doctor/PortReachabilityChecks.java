@@ -44,17 +44,20 @@ public final class PortReachabilityChecks {
         PEER(
                 "peer port",
                 Level.PROBLEM,
-                "set a fixed port with peer-port, and allow TCP to it between all members. Locks, shared"
+                "if that member is running, give it a fixed --peer-port, and allow TCP to the port between all members. Locks, shared"
                         + " maps and fast crash detection need it"),
-        BUS("event bus port", Level.PROBLEM, "set a fixed port with bus-port, and allow TCP to it between all members"),
+        BUS(
+                "event bus port",
+                Level.PROBLEM,
+                "if that member is running, give it a fixed bus-port (GOSSIP_BUS_PORT), and allow TCP to the port between all members"),
         MESSAGES(
                 "port for direct messages",
                 Level.WARNING,
-                "allow TCP to it between the members that exchange messages, unless they use a proxy"),
+                "allow TCP to it between the members that exchange messages, unless they use a proxy. Also check that member's MessagingOptions.setListenAddress, whose default is 127.0.0.1"),
         HTTP(
                 "HTTP port",
                 Level.NOTE,
-                "allow TCP to it if clients need access from this machine, or correct --http-advertise-addr");
+                "no action is needed unless clients on this machine use it. If they do, allow TCP to it, and check that member's --listen-addr and --http-advertise-addr");
 
         private final String label;
         private final Level level;
@@ -111,16 +114,18 @@ public final class PortReachabilityChecks {
         }
         unreadable.stream()
                 .findFirst()
-                .ifPresent(why -> findings.add(new Finding(
-                        Level.NOTE,
-                        "some ports were not tested, because the member did not list them: " + why,
-                        "run the doctor again. Release 0.1.0 does not list event bus ports")));
+                .ifPresent(
+                        why -> findings.add(
+                                new Finding(
+                                        Level.NOTE,
+                                        "some ports were not tested, because the member did not list them: " + why,
+                                        "run the doctor again. If the member runs release 0.1.0, which does not list event bus ports, no action is needed")));
         long live = evidence.members().stream().filter(ListedMember::isLive).count();
         if (live > members.size()) {
             findings.add(new Finding(
                     Level.NOTE,
                     "only the ports of " + members.size() + " of " + live + " live members were tested",
-                    "point --url at another member to test its ports"));
+                    "no action is needed. To test the ports of a particular member, point --url at it"));
         }
         return findings;
     }
@@ -137,11 +142,12 @@ public final class PortReachabilityChecks {
         return evidence.probe(address)
                 .filter(probe -> probe.udp() == Udp.SILENT || probe.udp() == Udp.REFUSED)
                 .filter(probe -> !isPeer || probe.tcp() != Tcp.CONNECTS)
-                .map(probe -> new Finding(
-                        Level.PROBLEM,
-                        "the gossip port of " + member.identity().nodeId() + " does not respond at " + address
-                                + " (UDP)",
-                        "allow UDP to this port between all members, or correct the member's advertise-addr"));
+                .map(
+                        probe -> new Finding(
+                                Level.PROBLEM,
+                                "the gossip port of " + member.identity().nodeId() + " does not respond at " + address
+                                        + " (UDP)",
+                                "if that member is running, allow UDP to this port between all members, or correct its --advertise-addr"));
     }
 
     private Optional<Finding> test(Port port) {
@@ -216,7 +222,7 @@ public final class PortReachabilityChecks {
         try {
             return client.get(path, query);
         } catch (CommandException unanswered) {
-            unreadable.add(String.valueOf(unanswered.getMessage()));
+            unreadable.add(EvidenceCollector.withoutAdvice(unanswered));
             return MissingNode.getInstance();
         }
     }

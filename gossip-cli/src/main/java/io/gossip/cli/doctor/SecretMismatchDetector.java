@@ -48,8 +48,8 @@ record SecretMismatchDetector(
             return Optional.of(describe(other) + ", but this member " + describe(own));
         }
         return own.encrypting().isPresent() && !clusterId.equals(node.clusterId())
-                ? Optional.of("has the same secret but the cluster id '" + clusterId
-                        + "', so neither can decrypt the other's datagrams")
+                ? Optional.of("has the same secret but the cluster id '" + clusterId + "' instead of '"
+                        + node.clusterId() + "', so neither can decrypt the other's datagrams")
                 : Optional.empty();
     }
 

@@ -200,7 +200,9 @@ final class ConfigReloadingMember {
             LOG.info("Configuration reloaded, applied: {}", String.join(", ", applied));
         }
         if (!needRestart.isEmpty() && !needRestart.equals(lastNeedRestart)) {
-            LOG.warn("Configuration changes that need a restart: {}", String.join(", ", needRestart));
+            LOG.warn(
+                    "Configuration changes that need a restart: {}. The member keeps the old values until you restart it",
+                    String.join(", ", needRestart));
         }
         lastNeedRestart = needRestart;
         return new JsonObject().put("applied", new JsonArray(applied)).put("need_restart", new JsonArray(needRestart));
@@ -210,7 +212,9 @@ final class ConfigReloadingMember {
         String error = brief(failure);
         if (!error.equals(lastLoggedError)) {
             lastLoggedError = error;
-            LOG.warn("Configuration reload rejected, nothing was changed: {}", error);
+            LOG.warn(
+                    "Configuration reload rejected, nothing was changed: {}. The member keeps its previous configuration. Correct the error; changed files are reloaded automatically",
+                    error);
         }
     }
 

@@ -52,7 +52,7 @@ final class ForegroundRunner {
             streams.out().print(String.join("\n", lines) + "\n");
         } catch (OutputWriteError lost) {
             // A closed standard output must not stop a member that others rely on.
-            streams.printError(lost.reason() + "; the member keeps running");
+            streams.printError(lost.reason() + ". Only the startup summary was lost, and the member keeps running");
         }
     }
 
@@ -88,7 +88,7 @@ final class ForegroundRunner {
         try {
             return future.toCompletionStage().toCompletableFuture().get();
         } catch (InterruptedException e) {
-            throw new CommandException("interrupted while starting", e);
+            throw new CommandException("the command was interrupted before the member had started. Run it again", e);
         }
     }
 }

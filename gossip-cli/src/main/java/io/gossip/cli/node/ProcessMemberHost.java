@@ -71,7 +71,8 @@ final class ProcessMemberHost {
      */
     synchronized Future<RunningMember> start(MemberLibraryOptions settings, UnaryOperator<GossipWebVerticle> setup) {
         if (stopped != null) {
-            return Future.failedFuture(new IllegalStateException("the process is stopping"));
+            return Future.failedFuture(
+                    new IllegalStateException("the member was not started, because the process is shutting down"));
         }
         MeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         GossipVerticle gossip = new GossipVerticle(settings.gossip()).meterRegistry(registry);

@@ -82,6 +82,11 @@ final class ShutdownHook {
     }
 
     private static void log(String text, Exception e) {
-        System.getLogger(ShutdownHook.class.getName()).log(System.Logger.Level.WARNING, text, e);
+        System.getLogger(ShutdownHook.class.getName())
+                .log(
+                        System.Logger.Level.WARNING,
+                        text
+                                + ". The process exits anyway, and peers may list the member as dead instead of left. No action is needed unless this recurs",
+                        e);
     }
 }

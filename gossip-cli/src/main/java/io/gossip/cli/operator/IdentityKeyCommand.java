@@ -3,7 +3,7 @@ package io.gossip.cli.operator;
 
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.CommandStreams;
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.core.signature.TrustedSigner;
 import io.gossip.transport.internal.security.IdentityKeyFile;
 import java.io.IOException;
@@ -47,7 +47,7 @@ public final class IdentityKeyCommand implements Callable<Integer> {
         try {
             IdentityKeyFile.create(file);
         } catch (IOException unwritable) {
-            throw new CommandException("cannot write " + file + ": " + ErrorText.ofFile(unwritable), unwritable);
+            throw new CommandException(FailureMessageFormatter.cannotWrite(file, unwritable), unwritable);
         }
         return show(file);
     }

@@ -284,7 +284,8 @@ public final class SimulateCommand implements Callable<Integer> {
         } catch (ScenarioException e) {
             throw usageError(source + ": " + e.getMessage());
         } catch (IOException | RuntimeException e) {
-            throw usageError("cannot read " + source + ": " + FailureMessageFormatter.reason(e));
+            throw usageError("cannot read " + source + ": " + FailureMessageFormatter.reason(e)
+                    + ". Pass a scenario file, or a name from 'gossip simulate --list'");
         }
     }
 
@@ -293,7 +294,7 @@ public final class SimulateCommand implements Callable<Integer> {
             try {
                 Files.writeString(target, text, StandardCharsets.UTF_8);
             } catch (IOException e) {
-                throw new CommandException("cannot write " + target + ": " + FailureMessageFormatter.reason(e), e);
+                throw new CommandException(FailureMessageFormatter.cannotWrite(target, e), e);
             }
         }
     }

@@ -31,9 +31,9 @@ class ProcessMemberHostIT {
         stopping.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS); // as the shutdown hook does
         LocalNode.await("the start has ended", starting::isComplete);
         if (starting.failed()) { // usually; it succeeds if this thread was paused until the start completed
-            assertThat(starting.cause()).hasMessage("the process is stopping");
+            assertThat(starting.cause()).hasMessage("the member was not started, because the process is shutting down");
         }
-        assertThat(late.cause()).hasMessage("the process is stopping");
+        assertThat(late.cause()).hasMessage("the member was not started, because the process is shutting down");
         assertThat(unhandled).isEmpty();
     }
 
