@@ -7,7 +7,8 @@ import io.vertx.core.spi.cluster.ClusterManager;
 
 /** Finds the cluster manager of a Vert.x instance, which the public API of Vert.x does not expose. */
 final class ClusterManagerLookup {
-    static final String NOT_JOINED = "The cluster manager has not joined a cluster, or has left it";
+    static final String NOT_JOINED = "The cluster manager has not joined a cluster, or has left it."
+            + " It can be used only after buildClustered() has succeeded," + " and until Vert.x is closed";
 
     private ClusterManagerLookup() {}
 

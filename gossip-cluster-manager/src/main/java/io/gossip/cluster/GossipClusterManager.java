@@ -279,7 +279,8 @@ public class GossipClusterManager implements ClusterManager {
         Supplier<NodeInfo> lookUp = () -> registry()
                 .info(nodeId)
                 .orElseThrow(() -> new IllegalArgumentException("Cannot find the event bus address of member " + nodeId
-                        + ": it is not in the cluster, or has not finished joining"));
+                        + ": it has left the cluster, or has not finished joining."
+                        + " Retry if getNodes() still lists it"));
         whileJoined(running -> running.onContext(lookUp), promise);
     }
 
@@ -315,7 +316,8 @@ public class GossipClusterManager implements ClusterManager {
     @Override
     public <K, V> void getAsyncMap(String name, Completable<AsyncMap<K, V>> promise) {
         if (!Utf8.isWellFormed(name)) {
-            promise.fail(new IllegalArgumentException("The name of a map must not contain an unpaired surrogate"));
+            promise.fail(new IllegalArgumentException("The name of a map contains an unpaired surrogate,"
+                    + " which UTF-8 cannot encode. Remove it from the name"));
             return;
         }
         whileJoined(running -> map(running, name), promise);
@@ -360,7 +362,7 @@ public class GossipClusterManager implements ClusterManager {
     public void getLockWithTimeout(String name, long timeoutMillis, Completable<Lock> promise) {
         ConsistentBackend data = consistent;
         if (data == null) {
-            promise.fail(ConsistentDataUnavailableErrors.notEnabled("a lock"));
+            promise.fail(unavailable("a lock"));
         } else {
             data.lock(name, timeoutMillis).onComplete(promise);
         }
@@ -370,7 +372,7 @@ public class GossipClusterManager implements ClusterManager {
     public void getCounter(String name, Completable<Counter> promise) {
         ConsistentBackend data = consistent;
         if (data == null) {
-            promise.fail(ConsistentDataUnavailableErrors.notEnabled("a counter"));
+            promise.fail(unavailable("a counter"));
         } else {
             promise.succeed(data.counter(name));
         }
@@ -393,6 +395,12 @@ public class GossipClusterManager implements ClusterManager {
         } else {
             task.apply(running).onComplete(promise);
         }
+    }
+
+    private UnsupportedOperationException unavailable(String feature) {
+        return isActive()
+                ? ConsistentDataUnavailableErrors.notEnabled(feature)
+                : new UnsupportedOperationException("Cannot use " + feature + ". " + ClusterManagerLookup.NOT_JOINED);
     }
 
     private ClusterManagerNode joined() {

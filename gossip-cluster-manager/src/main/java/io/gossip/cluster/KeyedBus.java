@@ -76,7 +76,7 @@ public final class KeyedBus {
         KeyedBusState state = manager.keyedBusState();
         if (state == null) {
             throw new IllegalStateException(
-                    ClusterManagerLookup.NOT_JOINED + ". Call KeyedBus.create after buildClustered() has succeeded");
+                    "Cannot create the keyed bus '" + name + "'. " + ClusterManagerLookup.NOT_JOINED);
         }
         state.drain().startResponding();
         return new KeyedBus(manager, state, name, 1);

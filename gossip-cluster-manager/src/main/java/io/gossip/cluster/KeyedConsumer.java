@@ -90,7 +90,8 @@ public final class KeyedConsumer {
                 .compose(listening -> isUndeployed
                         ? Future.<Void>failedFuture(
                                 new IllegalStateException("Cannot register a consumer of the keyed bus '" + name
-                                        + "', because its verticle is being undeployed"))
+                                        + "', because its verticle is being undeployed."
+                                        + " No action is needed if the undeployment is intended"))
                         : Future.<Void>future(added -> manager.addRegistration(owners, share, added)))
                 .onFailure(failure -> stopRequested.tryComplete())
                 .onComplete(registered);
@@ -107,7 +108,9 @@ public final class KeyedConsumer {
                     if (outcome.failed()) {
                         LOG.log(
                                 Level.WARNING,
-                                "A consumer of the keyed bus '" + name + "' stopped, and may have lost messages: "
+                                "A consumer of the keyed bus '" + name
+                                        + "' stopped before all senders had finished with it,"
+                                        + " so their last messages may be lost. Cause: "
                                         + outcome.cause().getMessage());
                     }
                     stopped.handle(outcome);

@@ -104,7 +104,12 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
         return validated(() -> removeEncoded(lookupKey(key)))
                 .compose(removed -> decode(removed, loader).otherwise(failure -> {
                     // The entry is gone, and a failed future would tell the caller otherwise.
-                    LOG.log(Level.WARNING, "Removed an entry with an unreadable value: " + failure.getMessage());
+                    LOG.log(
+                            Level.WARNING,
+                            "Removed an entry of a shared map as requested,"
+                                    + " but returned null because its value is unreadable."
+                                    + " Act only if you need other values of this type. Cause: "
+                                    + failure.getMessage());
                     return null;
                 }));
     }

@@ -53,7 +53,10 @@ final class ClusterSerializableCodec {
             object.writeToBuffer(content);
         } catch (RuntimeException | StackOverflowError failure) {
             throw SerializationExceptionFactory.notWritable(
-                    object, "writeToBuffer threw " + SerializationExceptionFactory.describe(failure), failure);
+                    object,
+                    "its writeToBuffer method threw " + SerializationExceptionFactory.describe(failure)
+                            + ". Check that method and the values that the object contains",
+                    failure);
         }
         if (checkReadable) {
             checkReadable(object, content.length());
@@ -64,14 +67,19 @@ final class ClusterSerializableCodec {
     private static void checkReadable(ClusterSerializable object, int contentBytes) {
         if (!isAllowed(object.getClass(), contentBytes)) {
             throw SerializationExceptionFactory.notWritable(
-                    object, SerializationExceptionFactory.rejectedByFilter("it"), null);
+                    object,
+                    SerializationExceptionFactory.rejectedByFilter("it")
+                            + ". Allow the class in that filter on every member",
+                    null);
         }
         boolean isInstantiable;
         try {
             isInstantiable = INSTANTIABLE.get(object.getClass());
         } catch (IllegalStateException failure) {
             throw SerializationExceptionFactory.notWritable(
-                    object, "its constructor without parameters failed", failure.getCause());
+                    object,
+                    "its constructor without parameters failed. Correct it, because every reader calls it",
+                    failure.getCause());
         }
         if (!isInstantiable) {
             throw SerializationExceptionFactory.notWritable(

@@ -33,13 +33,23 @@ final class JavaSerializableCodec {
             stream.writeObject(object);
         } catch (NotSerializableException failure) {
             throw SerializationExceptionFactory.notWritable(
-                    object, failure.getMessage() + " is not Serializable, or may not be serialized here", failure);
+                    object,
+                    failure.getMessage() + " is not Serializable, or refuses to be serialized. Make it Serializable,"
+                            + " mark the field that holds it as transient, or store a String or Buffer instead",
+                    failure);
         } catch (StackOverflowError failure) {
             throw SerializationExceptionFactory.notWritable(
-                    object, "objects are nested more than " + DeserializationFilter.MAX_DEPTH + " levels deep", null);
+                    object,
+                    "objects are nested more than " + DeserializationFilter.MAX_DEPTH
+                            + " levels deep. Flatten the structure, or store a String or Buffer instead",
+                    null);
         } catch (IOException | RuntimeException failure) {
             throw SerializationExceptionFactory.notWritable(
-                    object, "serialization threw " + SerializationExceptionFactory.describe(failure), failure);
+                    object,
+                    "serialization threw " + SerializationExceptionFactory.describe(failure)
+                            + ". Check the serialization methods of its classes,"
+                            + " and that no other thread modifies it",
+                    failure);
         }
         MapKeyValueSerializer.checkSize(bytes.size());
         byte[] encoded = bytes.toByteArray();
@@ -48,7 +58,10 @@ final class JavaSerializableCodec {
                 deserialize(encoded, MapKeyValueSerializer.callerClassLoader(), written);
             } catch (UnreadableException failure) {
                 throw SerializationExceptionFactory.notWritable(
-                        object, "it could not be read back: " + failure.reason, failure.getCause());
+                        object,
+                        "it could not be read back: " + failure.reason
+                                + ". Change what prevents its deserialization, or store a String or Buffer instead",
+                        failure.getCause());
             }
         }
         return encoded;

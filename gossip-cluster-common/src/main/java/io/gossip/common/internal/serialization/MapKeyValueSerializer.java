@@ -305,10 +305,13 @@ public final class MapKeyValueSerializer {
     }
 
     private static IllegalArgumentException unknownKind() {
-        return malformed("its kind is unknown; a member of a later version may have written it");
+        return malformed("its kind is unknown");
     }
 
     private static IllegalArgumentException malformed(String reason) {
-        return new IllegalArgumentException("Malformed key or value of a shared map: " + reason);
+        return new IllegalArgumentException("Malformed key or value of a shared map: " + reason
+                + ". If another member runs a later release,"
+                + " upgrade this one. Otherwise the stored data is corrupt:"
+                + " remove the entry, and report this bug");
     }
 }

@@ -25,7 +25,10 @@ final class SerializationExceptionFactory {
 
     static IllegalStateException notReadable(String reason, @Nullable Throwable cause) {
         return new IllegalStateException(
-                "Cannot read a key or value of a shared map: " + reason, redacted(cause, MAX_CAUSES));
+                "Cannot read a key or value of a shared map: " + reason
+                        + ". Check that this member has compatible" + " versions of the writer's classes and that its"
+                        + " deserialization filter allows them, or remove the entry",
+                redacted(cause, MAX_CAUSES));
     }
 
     static String rejectedByFilter(String what) {

@@ -157,7 +157,12 @@ public final class ManagerListenerDispatcher implements NodeListener, Registrati
                 try {
                     call.run();
                 } catch (RuntimeException failure) {
-                    LOG.log(Level.ERROR, "The " + listener + " of the cluster manager threw an exception", failure);
+                    LOG.log(
+                            Level.ERROR,
+                            "The " + listener
+                                    + " that is set on the cluster manager threw an exception, and still receives"
+                                    + " later events. Correct the listener where the stack trace points",
+                            failure);
                 }
             });
         } catch (RejectedExecutionException closed) {

@@ -32,7 +32,10 @@ public final class DegradedStateTracker implements ClusterManagerStatusSupplier 
     private static final long REJECTION_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final ClusterManagerStatus JOINING = new ClusterManagerStatus(
-            List.of(new Problem(Kind.MISSING_DATA, "This member is still joining the cluster")),
+            List.of(new Problem(
+                    Kind.MISSING_DATA,
+                    "This member is still joining the cluster."
+                            + " Wait until buildClustered() completes; if it fails, it names the cause")),
             List.of(),
             0,
             0,

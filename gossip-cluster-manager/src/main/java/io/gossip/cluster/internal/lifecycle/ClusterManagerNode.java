@@ -103,7 +103,7 @@ public final class ClusterManagerNode {
     private StateVersionAckTracker tracker(Operation operation, Duration timeout, Supplier<Set<NodeIdentity>> readers) {
         String change = switch (operation) {
             case WRITE -> "a map write through the gossip fallback";
-            case LEAVE -> "that this member is closing";
+            case LEAVE -> "the announcement that this member is closing";
             case JOIN, REGISTRATION -> "a change of this member's event bus registrations";
         };
         return new StateVersionAckTracker(
@@ -112,7 +112,9 @@ public final class ClusterManagerNode {
                 late -> monitor.timedOut(
                         operation,
                         () -> "No acknowledgement from " + MemberListFormatter.of(late) + " within "
-                                + timeout.toSeconds() + " s for " + change + ". Gossip keeps sending it"));
+                                + timeout.toSeconds() + " s for " + change
+                                + ". Gossip keeps sending it, so act only if this repeats:"
+                                + " check for pauses or overload there, and for UDP packet loss"));
     }
 
     /**

@@ -122,7 +122,8 @@ final class JoinSyncBarrier {
 
     private boolean check(ClusterAccess access) {
         if (maps.isClosed()) {
-            throw failure("the node was closed");
+            throw failure("this member was closed during the join."
+                    + " If that was not intended, look for an earlier error in the log," + " and start it again");
         }
         List<NodeIdentity> live = access.liveNodes();
         local.observe(live);
@@ -182,7 +183,11 @@ final class JoinSyncBarrier {
         if (hasSeeds) { // a local port may belong to any program
             isAlone = true;
             monitor.timedOut(
-                    Operation.JOIN, () -> "Found no other cluster manager in time, so this member starts alone");
+                    Operation.JOIN,
+                    () -> "Found no other cluster manager in time,"
+                            + " so this member starts alone. This is normal for the"
+                            + " first member; otherwise check the seed nodes,"
+                            + " the cluster id, the secret and the UDP port");
         }
         return true;
     }
@@ -202,7 +207,10 @@ final class JoinSyncBarrier {
         }
         ignoredBy.addAll(missing);
         monitor.timedOut(
-                Operation.JOIN, () -> "Joined without an acknowledgement from " + MemberListFormatter.of(missing));
+                Operation.JOIN,
+                () -> "Joined without an acknowledgement from " + MemberListFormatter.of(missing)
+                        + ", because members that sign their state ignore unsigned ones."
+                        + " Give this member an identity-key that they list as a trusted-signer");
         return true;
     }
 
@@ -242,11 +250,13 @@ final class JoinSyncBarrier {
                 monitor.timedOut(
                         Operation.JOIN,
                         () -> "Joined with the map entries of other members, because " + name + " did not respond at "
-                                + MapProblemReporter.peerPort(peer));
+                                + MapProblemReporter.peerPort(peer) + ". Check that it is running,"
+                                + " and that this port (peer-port) is open between the members");
             } else {
                 throw failure("the map entries of " + name + " did not arrive, and nothing changed for "
-                        + STALL_TIMEOUT_MILLIS / 1_000 + " s. Check the connection to "
-                        + MapProblemReporter.peerPort(peer));
+                        + STALL_TIMEOUT_MILLIS / 1_000
+                        + " s. Check that it is not paused or overloaded, and that this member can reach "
+                        + MapProblemReporter.peerPort(peer) + " (peer-port)");
             }
         }
         if (peers.isEmpty()) {
@@ -261,8 +271,12 @@ final class JoinSyncBarrier {
      */
     private void requireOfferedEntries() {
         if (maps.replica().lacksOfferedEntries()) {
-            throw failure("the members that have the map entries went away before this member had received them all."
-                    + " Stop a member only after its replacement is ready");
+            throw failure(
+                    "the members that have the map entries stopped" + " or became unreachable before this member had"
+                            + " received them all. Check the network,"
+                            + " and start this member again; if they have all stopped,"
+                            + " it starts with empty maps. In a rolling update,"
+                            + " stop a member only after its replacement is ready");
         }
     }
 
@@ -277,7 +291,10 @@ final class JoinSyncBarrier {
         }
         expectedMembers = seenByOthers;
         monitor.timedOut(
-                Operation.JOIN, () -> "Joined after hearing from " + present + " of " + seenByOthers + " members");
+                Operation.JOIN,
+                () -> "Joined after hearing from only " + present + " of " + seenByOthers
+                        + " members. No action is needed if a member has just failed;"
+                        + " otherwise check the UDP port between all members");
         return true;
     }
 

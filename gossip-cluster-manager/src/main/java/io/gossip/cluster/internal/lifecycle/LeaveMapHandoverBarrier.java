@@ -72,7 +72,9 @@ final class LeaveMapHandoverBarrier {
             passed.complete();
         } else if (now - Math.max(startMillis, replica.status().lastTransferMillis()) > STALL_TIMEOUT_MILLIS
                 || now - startMillis > TIMEOUT_MILLIS) {
-            fail(MemberListFormatter.of(others) + " did not confirm them in time");
+            fail(MemberListFormatter.of(others)
+                    + " did not confirm them in time. Check the load there and the TCP peer port"
+                    + " (peer-port), and stop members one at a time");
         } else if (maps.fallback().isActive() && !maps.fallback().hasWork()) {
             awaitFallbackReaders();
         } else {

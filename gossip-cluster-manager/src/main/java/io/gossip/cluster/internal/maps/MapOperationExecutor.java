@@ -161,7 +161,8 @@ public final class MapOperationExecutor {
             @Nullable ClusterAccess access,
             Promise<byte @Nullable []> result) {
         if (maps.isClosed()) {
-            throw new IllegalStateException("Cannot write " + key + ": this member has left the cluster");
+            throw new IllegalStateException("Cannot write " + key
+                    + ": this member has left the cluster. Complete all writes before you close Vert.x");
         }
         MapReplica replica = maps.replica();
         VersionedMapEntry entry = replica.prepare(key, value, ttlMillis);
@@ -244,7 +245,13 @@ public final class MapOperationExecutor {
                 }
             });
         } catch (RejectedExecutionException closed) {
-            complete(result, null, new IllegalStateException("This member has left the cluster", closed));
+            complete(
+                    result,
+                    null,
+                    new IllegalStateException(
+                            "Cannot use the map: this member has left the cluster."
+                                    + " Complete all map operations before you close Vert.x",
+                            closed));
         }
     }
 

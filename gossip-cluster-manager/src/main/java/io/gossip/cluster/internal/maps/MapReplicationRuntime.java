@@ -179,7 +179,9 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
                 Level.WARNING,
                 GossipKeyMapMirror.class,
                 () -> "Failed to update the map entries of the gossip fallback (" + cause + "), and will retry."
-                        + " Until that succeeds, the members that depend on the fallback may miss entries",
+                        + " Until that succeeds, the members that depend on the fallback may miss entries."
+                        + " If this repeats, report it as a bug,"
+                        + " and end the fallback as the GOSSIP_FALLBACK warning describes",
                 failure instanceof RefusedWriteException ? null : failure);
     }
 
@@ -286,7 +288,9 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
         monitor.timedOut(
                 Operation.WRITE,
                 () -> "Member " + peer.nodeId() + " did not acknowledge a map write within 1 s. Writes do not wait for"
-                        + " it until it has caught up, and it may serve stale entries until then");
+                        + " it until it has caught up,"
+                        + " and it may serve stale entries until then. If this repeats, check"
+                        + " its GC pauses, its load and the TCP peer port (peer-port)");
     }
 
     @Override
@@ -294,6 +298,8 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
         monitor.timedOut(
                 Operation.JOIN,
                 () -> "This member was paused and could not catch up with " + MemberListFormatter.of(peers)
-                        + " afterwards, so it may serve stale map entries");
+                        + " afterwards, so it may serve stale map entries until it has."
+                        + " If this repeats, check this"
+                        + " member's GC pauses and the TCP peer port (peer-port)");
     }
 }

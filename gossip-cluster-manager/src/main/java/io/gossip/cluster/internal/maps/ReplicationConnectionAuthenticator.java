@@ -62,7 +62,10 @@ final class ReplicationConnectionAuthenticator {
         try {
             return KeyPairGenerator.getInstance(CURVE).generateKeyPair();
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("Signed state needs " + CURVE + ", which this JDK lacks", missing);
+            throw new IllegalStateException(
+                    "Signed state needs " + CURVE + ", which this JDK lacks. Use a JDK that provides it,"
+                            + " or add the module jdk.crypto.ec to a custom runtime image",
+                    missing);
         }
     }
 

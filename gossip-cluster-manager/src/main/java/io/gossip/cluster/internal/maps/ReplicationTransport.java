@@ -144,7 +144,10 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
                         Level.WARNING,
                         ReplicationTransport.class,
                         () -> "Closed a map replication connection that claims to be from member " + peer.nodeId()
-                                + ": " + invalid.getMessage());
+                                + ": " + invalid.getMessage()
+                                + ". The members reconnect by themselves."
+                                + " If this repeats, check that member's release and"
+                                + " signing settings, and that only members can reach the peer port");
                 close();
             } catch (RuntimeException | Error failure) {
                 close(); // the stream must not continue after a message that was only partly applied

@@ -50,7 +50,8 @@ public final class EventBusAddressConfigurer {
             }
         } catch (ReflectiveOperationException | InaccessibleObjectException inaccessible) {
             throw new IllegalStateException(
-                    "Cannot apply bus-port. Use EventBusOptions.setPort instead or, on the module path, add "
+                    "Cannot apply bus-port, because the options of the event bus are not accessible."
+                            + " Use EventBusOptions.setPort instead or, on the module path, add "
                             + EventBusPrivateFieldAccessor.ADD_OPENS,
                     inaccessible);
         }

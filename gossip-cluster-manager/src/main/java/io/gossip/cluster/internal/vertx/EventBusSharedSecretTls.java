@@ -85,7 +85,8 @@ public final class EventBusSharedSecretTls {
     /** Throws if the bus should be protected but is not. Call it once the bus is listening. */
     public void verify() {
         if (isServerUnprotected) {
-            throw cannotProtect(new IllegalStateException("The event bus started to listen before TLS was installed"));
+            throw cannotProtect(new IllegalStateException("The event bus started to listen before TLS was installed,"
+                    + " so this version of Vert.x is not supported" + " with secret-file. Use Vert.x 5.0 to 5.2"));
         }
     }
 
@@ -129,7 +130,9 @@ public final class EventBusSharedSecretTls {
         return ClientTlsHandshake.perform(security, socket).otherwise(failure -> {
             if (!(failure instanceof SSLException)) { // the node has already logged those
                 warn("The TLS handshake of the event bus with " + socket.remoteAddress() + " failed: "
-                        + ErrorText.oneLine(failure));
+                        + ErrorText.oneLine(failure)
+                        + ". Check that the member there is running,"
+                        + " and that it has the same secret-file and EventBusOptions");
             }
             return FailedTlsSocketStub.of(vertx, socket, failure);
         });

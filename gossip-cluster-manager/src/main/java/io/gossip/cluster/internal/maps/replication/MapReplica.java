@@ -117,7 +117,8 @@ public final class MapReplica {
     /** Stores and forwards the entry that was just prepared and {@linkplain #fits fits}. The callback runs later. */
     public void write(VersionedMapEntry entry, Consumer<WriteOutcome> callback) {
         if (store.merge(entry) != EntryStore.Merge.APPLIED) {
-            throw new IllegalStateException("the store did not accept " + entry.key());
+            throw new IllegalStateException("Cannot write " + entry.key()
+                    + ": the local store unexpectedly rejected it. Please report this bug");
         }
         lastWriteSequence = entry.sequence();
         store.seen().advance(writeOrigin, lastWriteSequence);

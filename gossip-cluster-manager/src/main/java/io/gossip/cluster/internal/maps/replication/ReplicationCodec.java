@@ -168,7 +168,7 @@ public final class ReplicationCodec {
             require(!in.hasRemaining());
             return message;
         } catch (BufferUnderflowException truncated) {
-            throw new IllegalArgumentException("truncated replication message", truncated);
+            throw new IllegalArgumentException("it sent a truncated message", truncated);
         }
     }
 
@@ -188,7 +188,7 @@ public final class ReplicationCodec {
             case IN_SYNC -> new ReplicationMessage.InSync();
             case HANDOVER -> new ReplicationMessage.Handover();
             case HANDED_OVER -> new ReplicationMessage.HandedOver();
-            default -> throw new IllegalArgumentException("unknown replication message type " + type);
+            default -> throw new IllegalArgumentException("it sent a message of the unknown type " + type);
         };
     }
 
@@ -260,7 +260,7 @@ public final class ReplicationCodec {
 
     private static void require(boolean isValid) {
         if (!isValid) {
-            throw new IllegalArgumentException("malformed replication message");
+            throw new IllegalArgumentException("it sent a malformed message");
         }
     }
 }
