@@ -172,7 +172,11 @@ final class SecretIT {
                 .startsWith("gossip: --secret-file: any user can write " + open)
                 .contains("chmod 600");
         assertThat(CommandResult.of("node", "--secret-file", none.toString()))
-                .isEqualTo(new CommandResult(1, "", "gossip: --secret-file: cannot read " + none + ": no such file\n"));
+                .isEqualTo(new CommandResult(
+                        1,
+                        "",
+                        "gossip: --secret-file: cannot read the secrets from " + none
+                                + ": no such file. Check the path and the file's permissions\n"));
         Path good = Files.writeString(directory.resolve("good"), "0123456789abcdef0123456789abcdef");
         assertThat(CommandResult.of("node", "--secret-file=" + good, "--max-datagram=512", "--listen-addr=127.0.0.1:0")
                         .err())

@@ -67,8 +67,11 @@ final class SignedStateIT {
     void memberDoesNotStartWithInvalidKey() {
         Path none = directory.resolve("none");
         assertThat(CommandResult.of("node", "--identity-key=" + none))
-                .isEqualTo(
-                        new CommandResult(1, "", "gossip: --identity-key: cannot read " + none + ": no such file\n"));
+                .isEqualTo(new CommandResult(
+                        1,
+                        "",
+                        "gossip: --identity-key: cannot read the identity key from " + none
+                                + ": no such file. Check the path and the file's permissions\n"));
         assertThat(CommandResult.of("node", "--trusted-signer=one.pub").err())
                 .startsWith("gossip: --trusted-signer: must be an Ed25519 public key");
     }

@@ -32,7 +32,8 @@ abstract class AbstractGossipSocket implements GossipSocket {
         }
         return datagram.length > UdpTransport.MAX_DATAGRAM_BYTES
                 ? Future.failedFuture(new IllegalArgumentException("a datagram must be at most "
-                        + UdpTransport.MAX_DATAGRAM_BYTES + " bytes, was " + datagram.length))
+                        + UdpTransport.MAX_DATAGRAM_BYTES + " bytes, was " + datagram.length
+                        + ". A transport that adds bytes must subtract them in Transport.payloadBytes"))
                 : doSend(datagram, target);
     }
 

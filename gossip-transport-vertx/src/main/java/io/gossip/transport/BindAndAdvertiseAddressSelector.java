@@ -74,7 +74,7 @@ final class BindAndAdvertiseAddressSelector {
                 advertise == null
                         || advertise.literal().filter(GossipAddress::isWildcard).isEmpty(),
                 "advertiseAddress",
-                "must not be a wildcard, was '" + advertise + "'");
+                "must not be a wildcard, was '" + advertise + "'; set an address that the other members can reach");
     }
 
     private static @Nullable HostPort advertised(GossipNodeOptions options) {
@@ -163,7 +163,8 @@ final class BindAndAdvertiseAddressSelector {
             BindException all =
                     new BindException("Cannot listen on any of the " + candidates.size() + " UDP addresses from "
                             + candidates.get(0) + " to " + candidates.get(index)
-                            + "; stop a member, or set listenAddress (GOSSIP_GOSSIP_ADDR) and a seed");
+                            + ". Other members on this machine probably use them all. Stop one, or set"
+                            + " listenAddress (GOSSIP_GOSSIP_ADDR) to a free port and give this member a seed");
             all.initCause(failure);
             return Future.failedFuture(all);
         });
@@ -267,7 +268,8 @@ final class BindAndAdvertiseAddressSelector {
                 .map(Future::succeededFuture)
                 .orElseGet(() -> resolver.resolve(address.host())
                         .map(ips -> GossipAddress.of(ips.get(0), address.port()))
-                        .recover(failure -> Future.failedFuture(new UnknownHostException(setting + " " + address
-                                + ": unknown host '" + address.host() + "'; set another " + setting))));
+                        .recover(failure -> Future.failedFuture(
+                                new UnknownHostException(setting + " " + address + ": unknown host '" + address.host()
+                                        + "'; check the name and DNS, or use an IP address"))));
     }
 }

@@ -75,8 +75,8 @@ final class EngineConfigFactory {
         OptionException.unless(
                 datagramBytes >= min,
                 "maxDatagramBytes",
-                "must be at least " + min + ", because the transport adds " + (datagramBytes - payloadBytes) + ", was "
-                        + datagramBytes);
+                "must be at least " + min + ", because encryption or the transport adds "
+                        + (datagramBytes - payloadBytes) + " bytes, was " + datagramBytes);
         return payloadBytes;
     }
 

@@ -230,7 +230,7 @@ final class EngineDriver {
                     Level.WARNING,
                     key,
                     () -> "Cannot write the library's own key '" + key + "', so other members will not see its value: "
-                            + failure.getMessage());
+                            + failure.getMessage() + ". Raise the limit that it exceeds, and restart this member");
         }
         perform(step.effects());
     }
@@ -379,7 +379,8 @@ final class EngineDriver {
             pendingAcks
                     .values()
                     .forEach(waiting -> waiting.fail(new IllegalStateException(
-                            "the node closed while waiting for acknowledgements; other members may have the write")));
+                            "The gossip node was closed while it waited for acknowledgements, so other members may or may not"
+                                    + " have the write. If it matters, repeat it after the node has restarted")));
             pendingAcks.clear();
             rounds.stop();
             seeds.stop();

@@ -545,7 +545,8 @@ public final class GossipNode {
             return invoker.whileRunning(() -> port == null
                     ? Future.failedFuture(
                             new IllegalStateException(
-                                    "the node has no peer port; enable lifeLine or set expectedMembers, and use a transport with TCP"))
+                                    "This member has no TCP peer port. Enable life-line or set expected-members, and use a transport"
+                                            + " with TCP, such as UdpTransport. If that is already so, the log says why the port could not be opened"))
                     : Future.succeededFuture(port.openChannel(receiver)));
         }
 

@@ -1003,7 +1003,7 @@ public class GossipNodeOptions {
         OptionException.unless(
                 getSecretFile() != null || !values.isSet(PLAIN),
                 "plain",
-                "needs a secretFile, because without one no traffic is encrypted");
+                "needs a secretFile, because without one no traffic is encrypted; set secret-file, or remove plain");
     }
 
     /** {@return all options that have a value, in the form that the JSON constructor reads} */

@@ -95,8 +95,8 @@ public final class InMemoryNetwork {
     public synchronized InMemoryNetwork delay(Duration min, Duration max) {
         OptionException.unless(
                 !min.isNegative() && min.compareTo(max) <= 0,
-                "delay",
-                "must be between 0 and the longest delay " + max + ", was " + min);
+                "the minimum delay",
+                "must be between 0 and the maximum delay " + max + ", was " + min);
         minDelayMillis = min.toMillis();
         maxDelayMillis = max.toMillis();
         return this;
@@ -175,7 +175,8 @@ public final class InMemoryNetwork {
             GossipAddress address = listenAddress.port() == 0 ? withFreePort(listenAddress) : listenAddress;
             if (address == null || address.isWildcard() || sockets.containsKey(address)) {
                 return Future.failedFuture(new BindException("cannot listen on " + listenAddress
-                        + ": address already in use, or a wildcard, which the in-memory network does not support"));
+                        + " in the in-memory network: the address is already in use, or is a wildcard."
+                        + " Give each member its own listenAddress with a specific IP address"));
             }
             InMemorySocket socket = new InMemorySocket(vertx, context, address);
             sockets.put(address, socket);

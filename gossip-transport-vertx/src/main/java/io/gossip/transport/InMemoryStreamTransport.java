@@ -36,7 +36,10 @@ final class InMemoryStreamTransport implements StreamTransport {
         HostPort bound = address.port() == 0 ? withFreePort(address.host()) : address;
         Server server = new Server(vertx.getOrCreateContext(), member, handler);
         if (servers.putIfAbsent(bound, server) != null) {
-            return Future.failedFuture(new BindException("cannot listen on " + address + ": address already in use"));
+            return Future.failedFuture(
+                    new BindException(
+                            "cannot listen on " + address
+                                    + " in the in-memory network: address already in use. Give each member its own port, or use port 0"));
         }
         return Future.succeededFuture(new Listener() {
             @Override
@@ -75,7 +78,12 @@ final class InMemoryStreamTransport implements StreamTransport {
                 return later(vertx, Future.succeededFuture(client));
             }
         }
-        return later(vertx, Future.failedFuture(new ConnectException("cannot reach " + address)));
+        return later(
+                vertx,
+                Future.failedFuture(
+                        new ConnectException(
+                                "cannot reach " + address
+                                        + " in the in-memory network. Start the member that listens there, or heal() the network if the link is cut")));
     }
 
     // As with TCP, the result is never reported before the call has returned.

@@ -212,8 +212,9 @@ final class NodeStarter {
             if (step.failure() != null) {
                 logger.log(
                         Level.WARNING,
-                        ErrorText.oneLine("skipped a persisted key, which this member no longer publishes: "
-                                + ErrorText.oneLine(step.failure())));
+                        "A stored key was not restored, because the current settings reject it: "
+                                + ErrorText.oneLine(step.failure())
+                                + ". The member runs without it. To get it back, undo the change of settings and restart");
             }
         }
     }
@@ -255,12 +256,14 @@ final class NodeStarter {
                     String reason =
                             "cannot listen on TCP " + address + " (the peer port): " + ErrorText.oneLine(failure);
                     if (number != 0) {
-                        return Future.failedFuture(new BindException(reason + "; set another peerPort (--peer-port)"));
+                        return Future.failedFuture(new BindException(reason
+                                + "; stop the process that uses the port, or set another peerPort (--peer-port)"));
                     }
                     logger.log(
                             Level.WARNING,
                             reason
-                                    + "; crashes are detected more slowly, and Raft and map replication over TCP are unavailable");
+                                    + ". The member runs without it, so crashes are detected more slowly, and Raft and map"
+                                    + " replication over TCP are unavailable. Allow the process to listen on TCP, and restart it");
                     return Future.succeededFuture(null);
                 });
     }
@@ -289,7 +292,8 @@ final class NodeStarter {
         GossipNode node = new GossipNode(context, engine.config().self(), socket, memory, driver, port);
         if (!context.closeWithOwner(node::close)) {
             throw new IllegalStateException(
-                    "cannot start the node, because Vert.x is closed or the calling verticle was undeployed");
+                    "Cannot start the gossip node, because Vert.x is closed or the calling verticle was undeployed."
+                            + " Unless the application is shutting down, start the node from a running verticle or Vert.x instance");
         }
         if (keyring != null) {
             keyring.setSnapshotSource(node::snapshot);

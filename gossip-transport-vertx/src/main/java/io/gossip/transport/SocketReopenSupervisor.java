@@ -9,6 +9,7 @@ import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.security.SharedSecretManager;
 import io.gossip.transport.internal.timer.ExponentialBackoff;
 import io.gossip.transport.internal.timer.TimerScheduler;
+import io.gossip.transport.internal.vertx.NodeContextInvoker;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -116,10 +117,10 @@ final class SocketReopenSupervisor {
     Future<Void> send(byte[] datagram, GossipAddress target, Purpose purpose) {
         GossipSocket current = socket;
         if (isClosed()) {
-            return Future.failedFuture(new IllegalStateException("the node is closed"));
+            return Future.failedFuture(NodeContextInvoker.closedFailure());
         }
         Future<Void> sent = current == null
-                ? Future.failedFuture(new IOException("the socket is being re-opened"))
+                ? Future.failedFuture(new IOException("the UDP socket broke and is being re-opened; try again shortly"))
                 : current.send(datagram, target);
         return sent.succeeded() ? sent : sent.onFailure(failure -> sendFailed(target, purpose, failure));
     }
@@ -156,7 +157,10 @@ final class SocketReopenSupervisor {
         String reason = ErrorText.oneLine(failure);
         lastError = Optional.of(reason);
         setState(State.REOPENING);
-        logger.log(Level.WARNING, "the socket on " + address + " broke, re-opening it: " + reason);
+        logger.log(
+                Level.WARNING,
+                "The UDP socket on " + address + " broke: " + reason
+                        + ". The member re-opens it by itself. If this repeats, check the network interface");
         pending = which.close().onComplete(ignored -> reopenLater());
     }
 
@@ -202,7 +206,10 @@ final class SocketReopenSupervisor {
             rateLimitedLog.log(
                     Level.WARNING,
                     state,
-                    () -> "cannot re-open the socket on " + address + ", will keep trying: " + reason);
+                    () -> "Cannot re-open the UDP socket on " + address
+                            + ", so this member cannot gossip. It keeps trying."
+                            + " Check that the machine still has this address, and that no other process took the port. Cause: "
+                            + reason);
             reopenLater();
         }
     }
@@ -212,7 +219,10 @@ final class SocketReopenSupervisor {
         sendFailures++;
         lastError = Optional.of(line);
         publishHealth();
-        rateLimitedLog.log(level(purpose), purpose, () -> line);
+        rateLimitedLog.log(
+                level(purpose),
+                purpose,
+                () -> line + ". If this repeats, check the route and the firewall to that address");
     }
 
     private static String text(Purpose purpose) {

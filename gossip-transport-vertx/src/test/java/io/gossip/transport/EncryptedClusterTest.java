@@ -166,7 +166,8 @@ class EncryptedClusterTest {
     void rejectsDatagramSizeTooSmallForEncryptionOverhead() {
         assertThat(Waiting.failure(fixture.tryStart(encrypted("one", OLD).setMaxDatagramBytes(512))))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("maxDatagramBytes must be at least 559, because the transport adds 47, was 512");
+                .hasMessage(
+                        "maxDatagramBytes must be at least 559, because encryption or the transport adds 47 bytes, was 512");
     }
 
     @Test

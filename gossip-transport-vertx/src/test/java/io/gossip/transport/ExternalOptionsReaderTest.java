@@ -163,7 +163,8 @@ class ExternalOptionsReaderTest {
         Path file = directory.resolve("a.yaml");
         Map<String, String> environment = Map.of("GOSSIP_CONFIG", file.toString());
         assertThatThrownBy(() -> optionsOf(properties, environment))
-                .hasMessage("cannot read " + file + ": no such file");
+                .hasMessage("cannot read " + file
+                        + ": no such file. Check the configuration file that -Dgossip.config or GOSSIP_CONFIG names");
         Files.writeString(file, "fanout: 65");
         assertThatThrownBy(() -> optionsOf(properties, environment))
                 .hasMessage(file + ":1: fanout: must be between 1 and 64, was 65");

@@ -149,7 +149,8 @@ class GossipNodeTest {
                         udp.options("b").setListenAddress(node.listenAddress().toString()))))
                 .isInstanceOf(BindException.class)
                 .hasMessage("cannot listen on UDP " + node.listenAddress()
-                        + ": Address already in use; set another listenAddress");
+                        + ": Address already in use; stop the process that uses the port, or set listenAddress"
+                        + " (GOSSIP_GOSSIP_ADDR) to a free port on an address of this machine");
     }
 
     @Test
@@ -170,18 +171,20 @@ class GossipNodeTest {
         String host = "x".repeat(64); // a label that is too long for DNS fails without a query
         assertThat(Waiting.failure(udp.tryStart(udp.options("b").setListenAddress(host + ":0"))))
                 .isInstanceOf(UnknownHostException.class)
-                .hasMessage("listenAddress " + host + ":0: unknown host '" + host + "'; set another listenAddress");
+                .hasMessage("listenAddress " + host + ":0: unknown host '" + host
+                        + "'; check the name and DNS, or use an IP address");
         assertThat(Waiting.failure(udp.tryStart(udp.options("b").setAdvertiseAddress(host + ":7"))))
                 .isInstanceOf(UnknownHostException.class)
-                .hasMessage(
-                        "advertiseAddress " + host + ":7: unknown host '" + host + "'; set another advertiseAddress");
+                .hasMessage("advertiseAddress " + host + ":7: unknown host '" + host
+                        + "'; check the name and DNS, or use an IP address");
     }
 
     @Test
     void rejectsWildcardAsAdvertisedAddress() {
         assertThat(Waiting.failure(udp.tryStart(udp.options("b").setAdvertiseAddress("[::]:1"))))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("advertiseAddress must not be a wildcard, was '[::]:1'");
+                .hasMessage(
+                        "advertiseAddress must not be a wildcard, was '[::]:1'; set an address that the other members can reach");
     }
 
     @Test
@@ -411,8 +414,8 @@ class GossipNodeTest {
         Waiting.result(a.abort());
         Waiting.result(a.termination());
         assertThat(a.health().state()).isEqualTo(State.CLOSED);
-        assertThat(Waiting.failure(a.gossip(b.listenAddress()))).hasMessage("the node is closed");
-        assertThat(Waiting.failure(a.leave())).hasMessage("the node is closed");
+        assertThat(Waiting.failure(a.gossip(b.listenAddress()))).hasMessageStartingWith("The gossip node is closed");
+        assertThat(Waiting.failure(a.leave())).hasMessageStartingWith("The gossip node is closed");
         long rounds = Waiting.result(a.stats()).rounds();
         fixture.untilSees(b, a.self(), MemberState.LEFT);
         assertThat(Waiting.result(a.stats()).rounds()).isEqualTo(rounds);
@@ -439,7 +442,7 @@ class GossipNodeTest {
         udp.untilSees(a, b.self(), MemberState.LEFT);
         Waiting.result(b.termination());
         Waiting.result(b.close());
-        assertThat(Waiting.failure(b.liveNodes())).hasMessage("Vert.x is closed");
+        assertThat(Waiting.failure(b.liveNodes())).hasMessageContaining("Vert.x is closed");
     }
 
     @Test

@@ -46,7 +46,7 @@ class HostResolverTest {
                         .resolve("six")
                         .cause())
                 .isInstanceOf(UnknownHostException.class)
-                .hasMessage("none of its addresses can be reached from 127.0.0.1:1, which uses another IP version;"
+                .hasMessage("six has only IPv6 addresses, which cannot be reached from 127.0.0.1:1;"
                         + " change listenAddress (GOSSIP_GOSSIP_ADDR) or the host name");
     }
 
@@ -69,7 +69,7 @@ class HostResolverTest {
 
         assertThat(logger.lines)
                 .containsExactly(
-                        "WARNING cannot resolve advertiseAddress late, the node will start once it resolves: late");
+                        "WARNING cannot resolve advertiseAddress late, the node will start once it resolves: late. If this lasts, check the name and DNS");
         timers.fire();
         timers.fire();
         assertThat(found.isComplete()).isFalse();

@@ -10,6 +10,8 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
+import io.gossip.core.wire.DecodeError;
+import io.gossip.core.wire.Malformed;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.internal.event.NodeActivityLogger;
 import io.gossip.transport.internal.logging.RecordingLogger;
@@ -85,6 +87,18 @@ class NodeActivityLoggerTest {
                 IntStream.range(0, 300).mapToObj(i -> set("k" + i)).toList()));
 
         assertThat(logger.lines).singleElement().asString().contains(" 300 keys, among them: set 'k0', ", "'k19'");
+    }
+
+    @Test
+    void advisesOnRejectedDatagramsAccordingToTheCause() {
+        assertThat(rejection(DecodeError.SHORT_HEADER, 1)).endsWith("needs no action");
+        assertThat(rejection(DecodeError.SHORT_HEADER, 2)).contains("check which program");
+        assertThat(rejection(DecodeError.BAD_MAGIC, 100)).contains("the same secret file");
+        assertThat(rejection(DecodeError.STREAM_TOO_LARGE, 100)).contains("max-stream-bytes");
+    }
+
+    private static String rejection(DecodeError error, int bytes) {
+        return NodeActivityLogger.text(new Effect.Refused(new Malformed(error, 0, "reason"), B.gossipAddress(), bytes));
     }
 
     @Test

@@ -110,7 +110,8 @@ class PersistentNodeTest {
 
         assertThat(Waiting.failure(node.withState(state -> state.set("k", "v"))))
                 .isInstanceOf(NotStoredException.class)
-                .hasMessage("the change is in effect, but not stored: the disk is on fire");
+                .hasMessage("the change is in effect, but not stored: the disk is on fire."
+                        + " The member retries, so the write need not be repeated. Check the disk");
         assertThat(node.storeHealth().state()).isEqualTo(StoreHealth.State.FAILING);
         assertThat(node.storeHealth().lastError()).contains("the disk is on fire");
         fixture.untilReads(other, node.self(), "k", Optional.of("v"));
@@ -163,6 +164,16 @@ class PersistentNodeTest {
         assertThat(Waiting.failure(start(options(), NOW, Map.of())))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("generation 18446744073709551615 was used before and is the maximum");
+        assertThat(store.isOpen()).isFalse();
+    }
+
+    @Test
+    void failsToStartWhenTheDiskIsBroken() {
+        store.broken = true;
+
+        assertThat(Waiting.failure(start(options(), NOW, Map.of())))
+                .hasMessageStartingWith(
+                        "The member cannot start, because it cannot store its state: the disk is on fire");
         assertThat(store.isOpen()).isFalse();
     }
 

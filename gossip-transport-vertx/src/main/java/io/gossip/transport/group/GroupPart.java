@@ -4,7 +4,7 @@ package io.gossip.transport.group;
 import io.vertx.core.Future;
 
 /**
- * A node's participation in the Raft group that replicates consistent data.
+ * A handle through which a node reads the status of the Raft group for consistent data, restarts it or leaves it.
  *
  * <p><b>Threads:</b> thread-safe.
  */

@@ -58,7 +58,11 @@ public final class SystemRoutingTable implements HostRoutingTable {
                 }
             }
         } catch (SocketException failure) {
-            throw new UncheckedIOException("Cannot list the network interfaces: " + failure.getMessage(), failure);
+            throw new UncheckedIOException(
+                    "Cannot list the network interfaces: " + failure.getMessage()
+                            + ". Allow the process to list them (AF_NETLINK on Linux), or set listenAddress (GOSSIP_GOSSIP_ADDR)"
+                            + " to a network address of this machine",
+                    failure);
         }
         return addresses;
     }

@@ -120,6 +120,11 @@ public final class ApplicationListenerDispatcher {
     }
 
     private void failed(String role, Throwable failure) {
-        log.log(Level.ERROR, role, () -> "the application's " + role + " threw an exception", failure);
+        log.log(
+                Level.ERROR,
+                role,
+                () -> "The application's " + role + " threw an exception. The gossip node keeps running, and does not"
+                        + " deliver the event again. Fix the code that the stack trace shows",
+                failure);
     }
 }

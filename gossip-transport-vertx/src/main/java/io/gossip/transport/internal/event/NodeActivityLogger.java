@@ -7,6 +7,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
+import io.gossip.core.wire.DecodeError;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
@@ -164,10 +165,23 @@ public final class NodeActivityLogger {
         }
     }
 
-    /** Describes in one line why a datagram was rejected. */
+    /** Describes in one line why a datagram was rejected, and what to do. */
     public static String text(Effect.Refused refused) {
         return "rejected a datagram of " + refused.bytes() + " bytes from " + refused.source() + ": "
                 + refused.malformed().reason() + " (" + refused.malformed().error() + " at byte "
-                + refused.malformed().offset() + ")";
+                + refused.malformed().offset() + "). " + advice(refused);
+    }
+
+    private static String advice(Effect.Refused refused) {
+        if (refused.bytes() == 1) {
+            return "Members send one byte to test whether this one has crashed, which needs no action";
+        }
+        DecodeError error = refused.malformed().error();
+        if (error == DecodeError.STREAM_TOO_LARGE) {
+            return "If the sender is a member, raise max-stream-bytes here, or the heap from which its default is derived";
+        }
+        return error == DecodeError.BAD_MAGIC
+                ? "If the sender is a member, give both the same secret file; otherwise stop it from sending to this port"
+                : "The member keeps running. If this repeats, check which program sends from that address";
     }
 }

@@ -20,10 +20,9 @@ public interface HostResolver {
             List<byte[]> reachable =
                     ips.stream().filter(ip -> isReachable(local, ip)).toList();
             return reachable.isEmpty()
-                    ? Future.failedFuture(
-                            new UnknownHostException(
-                                    "none of its addresses can be reached from " + local
-                                            + ", which uses another IP version; change listenAddress (GOSSIP_GOSSIP_ADDR) or the host name"))
+                    ? Future.failedFuture(new UnknownHostException(host + " has only "
+                            + (local.isIpv6() ? "IPv4" : "IPv6") + " addresses, which cannot be reached from " + local
+                            + "; change listenAddress (GOSSIP_GOSSIP_ADDR) or the host name"))
                     : Future.succeededFuture(reachable);
         });
     }

@@ -43,7 +43,7 @@ public final class RetryingHostResolver implements HostResolver {
             logger.log(
                     Level.WARNING,
                     "cannot resolve " + setting + " " + host + ", the node will start once it resolves: "
-                            + ErrorText.oneLine(failure));
+                            + ErrorText.oneLine(failure) + ". If this lasts, check the name and DNS");
             Promise<List<byte[]>> found = Promise.promise();
             retryLater(host, new ExponentialBackoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS), found);
             return found.future();

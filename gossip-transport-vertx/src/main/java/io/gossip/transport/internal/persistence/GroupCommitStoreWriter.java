@@ -50,7 +50,6 @@ public final class GroupCommitStoreWriter {
         }
     }
 
-    private static final String NOT_STORED = "the change is in effect, but not stored: ";
     private static final long LOG_PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /**
@@ -172,7 +171,7 @@ public final class GroupCommitStoreWriter {
                         + "; further writes report a failure, but take effect and are stored once it catches up. Check the disk");
         refusedWrites++;
         publishHealth();
-        return Future.failedFuture(new NotStoredException(NOT_STORED + reason, null));
+        return Future.failedFuture(new NotStoredException(notStored(reason), null));
     }
 
     private Future<Void> writeBatch() {
@@ -203,12 +202,19 @@ public final class GroupCommitStoreWriter {
         return done.future();
     }
 
-    private static void settle(Promise<Void> done, @Nullable Throwable failure) {
+    private void settle(Promise<Void> done, @Nullable Throwable failure) {
         if (failure == null) {
             done.complete();
         } else {
-            done.fail(new NotStoredException(NOT_STORED + ErrorText.oneLine(failure), failure));
+            done.fail(new NotStoredException(notStored(ErrorText.oneLine(failure)), failure));
         }
+    }
+
+    private String notStored(String reason) {
+        return isStarting
+                ? "The member cannot start, because it cannot store its state: " + reason + ". Check the disk"
+                : "the change is in effect, but not stored: " + reason
+                        + ". The member retries, so the write need not be repeated. Check the disk";
     }
 
     private void overdue(long sinceNanos) {
@@ -237,8 +243,11 @@ public final class GroupCommitStoreWriter {
     private void failed(String reason) {
         failures++;
         lastError = Optional.of(reason);
-        if (state != State.FAILING) {
-            logger.log(Level.ERROR, "cannot store keys, so a restart would lose new changes; will retry: " + reason);
+        if (state != State.FAILING && !isStarting) { // a failed start reports the reason itself, and does not retry
+            logger.log(
+                    Level.ERROR,
+                    "cannot store keys, so a restart would lose new changes; will retry: " + reason
+                            + ". Check the disk of the data directory: it may be full, read-only or unmounted");
         }
         if (state != State.CLOSED) {
             state = State.FAILING;
@@ -257,7 +266,8 @@ public final class GroupCommitStoreWriter {
                             Level.ERROR,
                             "the store is not responding, stopping without it; the batch in progress and "
                                     + waiting.size()
-                                    + " further records may be lost. The store stays locked until it responds");
+                                    + " further records may be lost. The store stays locked until it responds."
+                                    + " Check the disk before you restart the member");
                     becomeClosed();
                     return null;
                 });

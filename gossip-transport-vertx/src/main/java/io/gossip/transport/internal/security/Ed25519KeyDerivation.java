@@ -28,7 +28,10 @@ public final class Ed25519KeyDerivation {
             generator.initialize(NamedParameterSpec.ED25519, given);
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime lacks Ed25519 (module jdk.crypto.ec)", e);
+            throw new IllegalStateException(
+                    "This Java runtime lacks Ed25519, which secret-file and identity-key need. Use a full JDK, or add the"
+                            + " module jdk.crypto.ec to the runtime image",
+                    e);
         }
     }
 }

@@ -81,13 +81,16 @@ public final class EncryptedTransport implements Transport {
         return "rejected a datagram of " + datagram.bytes().length + " bytes from " + datagram.source() + ": "
                 + switch (reason) {
                     case PLAIN ->
-                        "it is not encrypted; give the sender the secret file, or set plain=accept during a rollout";
+                        datagram.bytes().length == 1
+                                ? "members send one unencrypted byte to test whether this one has crashed, which needs no action"
+                                : "it is not encrypted; give the sender the secret file, or set plain=accept during a rollout";
                     case UNKNOWN_SECRET ->
                         "it is encrypted with the secret "
                                 + ReplayProtectedDatagramEncryption.secretOf(datagram.bytes())
                                 + ", which this member does not have; compare the secret files";
                     case NOT_OPENED ->
-                        "authentication failed; it is corrupt or forged, or from another cluster with the same secret";
+                        "authentication failed; it is corrupt or forged, or from another cluster with the same secret."
+                                + " If the sender is a member, compare the cluster ids";
                     case REPLAYED -> "it is a duplicate or a replay";
                 };
     }

@@ -82,7 +82,7 @@ public record IdentityKeyFile(KeyPair key, Optional<String> warning) {
             return "has a password: remove it with 'openssl pkey'";
         }
         if (text.contains("BEGIN PRIVATE KEY")) {
-            return "looks truncated: it has no END PRIVATE KEY line";
+            return "looks truncated: it has no END PRIVATE KEY line. Copy the complete key file again";
         }
         return text.contains("BEGIN PUBLIC KEY")
                 ? "holds a public key; use the file of the private key"

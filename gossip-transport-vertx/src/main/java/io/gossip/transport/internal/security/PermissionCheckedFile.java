@@ -17,7 +17,7 @@ import java.util.Set;
  * @param warning a problem with the file that its owner should fix
  */
 record PermissionCheckedFile(String text, Optional<String> warning) {
-    /** Reads a file and checks its mode. Blocks. {@code content} describes the content in the warning. */
+    /** Reads a file and checks its mode. Blocks. {@code content} describes the content in messages. */
     @SuppressWarnings("UnusedException")
     static PermissionCheckedFile read(Path file, String content) throws IOException {
         Set<PosixFilePermission> permissions;
@@ -27,12 +27,14 @@ record PermissionCheckedFile(String text, Optional<String> warning) {
             text = SmallFileReader.text(file);
         } catch (IOException unreadable) {
             // The cause is omitted, because its message repeats the file name, which may be a misplaced secret.
-            throw new IOException(
-                    CredentialRedactor.ofFile(file, "cannot read " + file + ": " + ErrorText.ofFile(unreadable)));
+            throw new IOException(CredentialRedactor.ofFile(
+                    file,
+                    "cannot read " + content + " from " + file + ": " + ErrorText.ofFile(unreadable)
+                            + ". Check the path and the file's permissions"));
         }
         if (isWorldWritable(permissions, Files.isWritable(file))) {
-            throw new IllegalArgumentException("any user can write " + file + " and so gain access. Run chmod 600 "
-                    + file + ", or mount it read-only if its mode cannot be changed");
+            throw new IllegalArgumentException("any user can write " + file + ", and so replace " + content
+                    + ". Run chmod 600 " + file + ", or mount it read-only if its mode cannot be changed");
         }
         return new PermissionCheckedFile(
                 text,

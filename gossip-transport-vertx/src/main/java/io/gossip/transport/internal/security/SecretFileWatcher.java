@@ -96,7 +96,10 @@ final class SecretFileWatcher {
         String reason = ErrorText.oneLine(failure);
         if (!reason.equals(lastFailure)) {
             lastFailure = reason;
-            logger.log(Level.WARNING, "cannot reload the secret file, keeping the current secrets: " + reason);
+            logger.log(
+                    Level.WARNING,
+                    "cannot reload the secret file, keeping the current secrets: " + reason
+                            + ". The file is reloaded without a restart once it is corrected");
         }
     }
 }

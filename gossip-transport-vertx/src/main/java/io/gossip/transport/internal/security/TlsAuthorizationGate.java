@@ -9,6 +9,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslClosedEngineException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -103,8 +104,8 @@ final class TlsAuthorizationGate extends ChannelInboundHandlerAdapter {
                 // The message of NotSslRecordException would quote all received bytes.
                 reject(
                         failure instanceof NotSslRecordException
-                                ? "the peer does not use TLS"
-                                : String.valueOf(failure.getMessage()));
+                                ? "the peer does not use TLS; give it the secret file, or set plain=send on this member during a rollout"
+                                : describe(failure));
             } else {
                 close();
             }
@@ -138,20 +139,29 @@ final class TlsAuthorizationGate extends ChannelInboundHandlerAdapter {
 
     private void checkPeer(Set<String> serials) {
         if (peer != null && !tls.credentials().stillTrusts(peer, serials)) {
-            reject("the peer has only secrets that were removed from this member");
+            reject("the peer has only secrets that were removed from this member's secret file."
+                    + " If it should stay in the cluster, give it the current file");
         }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (state == State.AUTHENTICATED && cause.getCause() instanceof SSLException failure) {
-            reject(String.valueOf(
-                    failure.getMessage())); // in TLS 1.3, a client learns of its rejection only after its handshake
+            // In TLS 1.3, a client learns of its rejection only after its handshake.
+            reject(describe(failure));
         } else if (state == State.PLAIN || state == State.AUTHENTICATED) {
             context.fireExceptionCaught(cause);
         } else {
             close(); // Vert.x would log each exception, so unauthenticated clients could flood the log
         }
+    }
+
+    /** Adds advice to the JDK's TLS errors. A rejected certificate already comes with its own. */
+    private static String describe(SSLException failure) {
+        return failure.getCause() instanceof CertificateException
+                ? String.valueOf(failure.getMessage())
+                : "TLS failed (" + failure.getMessage()
+                        + "). If the peer is a member, compare the secret files and cluster ids";
     }
 
     private void reject(String reason) {

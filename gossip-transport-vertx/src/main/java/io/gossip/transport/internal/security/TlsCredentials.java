@@ -57,7 +57,9 @@ public final class TlsCredentials {
             engine(true).beginHandshake(); // loads classes that an event loop would otherwise have to load
         } catch (GeneralSecurityException | SSLException e) {
             throw new IllegalStateException(
-                    "a secret file needs a Java runtime with " + PROTOCOL + ": " + e.getMessage(), e);
+                    "secret-file needs " + PROTOCOL + ", which this Java runtime cannot provide: " + e.getMessage()
+                            + ". Use a full JDK, and check that jdk.tls.disabledAlgorithms does not disable it",
+                    e);
         }
     }
 

@@ -41,7 +41,8 @@ public record TlsKeyPair(Buffer certificate, Buffer key) {
         } catch (Exception unusable) { // the parsers of the platform throw many types
             throw new IllegalStateException(
                     "cannot use the TLS certificate " + certificatePath + " with the key " + keyPath
-                            + " (which must be an unencrypted RSA or EC key): " + unusable.getMessage(),
+                            + ": " + unusable.getMessage()
+                            + ". Give a PEM certificate and its own unencrypted RSA or EC private key",
                     unusable);
         }
         return pair;
@@ -59,9 +60,9 @@ public record TlsKeyPair(Buffer certificate, Buffer key) {
     public static TlsKeyPair read(Vertx vertx, String certificatePath, String keyPath, @Nullable TlsKeyPair previous) {
         TlsKeyPair pair = read(vertx, certificatePath, keyPath);
         if (previous != null && pair.isTruncationOf(previous)) {
-            throw new IllegalStateException(
-                    "the TLS certificate " + certificatePath
-                            + " looks truncated: it is a prefix of its previous content. If that is intended, restart the node");
+            throw new IllegalStateException("the TLS certificate " + certificatePath
+                    + " looks truncated: it is a prefix of its previous content. Write the complete"
+                    + " file again, or restart the node if the shorter chain is intended");
         }
         return pair;
     }
@@ -85,7 +86,8 @@ public record TlsKeyPair(Buffer certificate, Buffer key) {
             // The cause is omitted, because its message repeats the file name, which may be the key itself.
             throw new IllegalStateException(CredentialRedactor.ofFile(
                     Path.of(path),
-                    "cannot read the TLS " + what + " file " + path + ": " + ErrorText.ofFile(unreadable)));
+                    "cannot read the TLS " + what + " file " + path + ": " + ErrorText.ofFile(unreadable)
+                            + ". Check the path and the file's permissions"));
         }
     }
 
@@ -105,7 +107,7 @@ public record TlsKeyPair(Buffer certificate, Buffer key) {
                 }
             }
         }
-        throw new GeneralSecurityException("it holds no certificate for an RSA or EC key");
+        throw new GeneralSecurityException("the certificate is not for an RSA or EC key");
     }
 
     private static void check(String type, PrivateKey privateKey, PublicKey publicKey) throws GeneralSecurityException {

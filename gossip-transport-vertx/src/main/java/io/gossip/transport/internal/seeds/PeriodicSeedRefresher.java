@@ -221,7 +221,10 @@ public final class PeriodicSeedRefresher {
 
     private void failed(HostPort name, String reason) {
         if (failing.add(name)) {
-            logger.log(Level.WARNING, "cannot resolve seed node " + name + ", will keep trying: " + reason);
+            logger.log(
+                    Level.WARNING,
+                    "cannot resolve seed node " + name + ", will keep trying: " + reason
+                            + ". This is normal while the seed is starting; if it lasts, check the name and DNS");
         }
     }
 

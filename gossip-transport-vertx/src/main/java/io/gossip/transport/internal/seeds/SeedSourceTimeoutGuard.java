@@ -60,8 +60,8 @@ public final class SeedSourceTimeoutGuard {
         Promise<List<String>> result = Promise.promise();
         TimerHandle timer = timers.setTimer(
                 TIMEOUT_MILLIS,
-                () -> result.tryFail(new TimeoutException("no result within " + TIMEOUT_MILLIS / 1_000
-                        + " s. Check the service that it queries, and that it completes its future")));
+                () -> result.tryFail(new TimeoutException(
+                        "the SeedSource did not complete its future within " + TIMEOUT_MILLIS / 1_000 + " s")));
         source.get().onSuccess(result::tryComplete).onFailure(result::tryFail);
         return result.future().map(this::parse).transform(parsed -> {
             timer.cancel();
@@ -73,7 +73,9 @@ public final class SeedSourceTimeoutGuard {
             } else if (!isFailing) {
                 logger.log(
                         Level.WARNING,
-                        "The seed source failed, will keep trying: " + ErrorText.oneLine(parsed.cause()));
+                        "The seed source failed: " + ErrorText.oneLine(parsed.cause())
+                                + ". The member keeps its previous seeds and asks again. If this lasts, check the"
+                                + " application's SeedSource and the service that it queries");
             }
             isFailing = parsed.failed();
             return Future.succeededFuture(latest);
@@ -93,7 +95,10 @@ public final class SeedSourceTimeoutGuard {
             }
         }
         if (problem != null && !hasMalformed) {
-            logger.log(Level.WARNING, "Skipping an entry of the seed source: " + problem);
+            logger.log(
+                    Level.WARNING,
+                    "Skipping an entry of the seed source: " + problem
+                            + ". Correct it in the application's SeedSource or in the service that it queries");
         }
         hasMalformed = problem != null;
         return List.copyOf(seeds);

@@ -128,7 +128,8 @@ public final class ExternalOptionsReader {
             return name.isBlank() ? ParsedConfigFile.empty() : ConfigFileReader.read(Path.of(name), keys);
         } catch (IOException | InvalidPathException unreadable) {
             throw new IllegalArgumentException(
-                    CredentialRedactor.of("cannot read " + name + ": " + ErrorText.ofFile(unreadable)));
+                    CredentialRedactor.of("cannot read " + name + ": " + ErrorText.ofFile(unreadable)
+                            + ". Check the configuration file that -Dgossip.config or GOSSIP_CONFIG names"));
         }
     }
 }

@@ -57,7 +57,8 @@ public final class SharedEventLoopUdpBuffers {
     public static void release() {
         SharedEventLoopUdpBuffers buffers = OF_THIS_LOOP.getIfExists();
         if (buffers == null) {
-            throw new IllegalStateException("no socket is registered on " + Thread.currentThread());
+            throw new IllegalStateException("UDP buffers were released on " + Thread.currentThread()
+                    + ", which has no socket; please report this bug");
         }
         buffers.sockets--;
         if (buffers.sockets == 0) {

@@ -28,9 +28,14 @@ public final class NodeContextInvoker {
 
     /** Runs a task, or fails with {@link IllegalStateException} if the node is closed. */
     public <T> Future<T> whileRunning(Callable<Future<T>> task) {
-        return context.call(() -> isRunning.getAsBoolean()
-                ? task.call()
-                : Future.failedFuture(new IllegalStateException("the node is closed")));
+        return context.call(() -> isRunning.getAsBoolean() ? task.call() : Future.failedFuture(closedFailure()));
+    }
+
+    /** {@return the failure of an operation on a closed node} */
+    public static IllegalStateException closedFailure() {
+        return new IllegalStateException(
+                "The gossip node is closed: the application closed it, its verticle was undeployed,"
+                        + " or Vert.x is closing. Unless this is a shutdown, start a new node and use that");
     }
 
     /**

@@ -99,7 +99,7 @@ public final class NodeEventLoopContext implements TimerScheduler, GossipRoundSc
         try {
             run(() -> settle(task, promise));
         } catch (RejectedExecutionException e) {
-            return Future.failedFuture(new IllegalStateException("Vert.x is closed", e));
+            return Future.failedFuture(vertxClosed(e));
         }
         return promise.future();
     }
@@ -125,7 +125,7 @@ public final class NodeEventLoopContext implements TimerScheduler, GossipRoundSc
         try {
             application.runOnContext(now -> settle(task, promise));
         } catch (RejectedExecutionException e) {
-            return Future.failedFuture(new IllegalStateException("Vert.x is closed", e));
+            return Future.failedFuture(vertxClosed(e));
         }
         return promise.future();
     }
@@ -144,6 +144,13 @@ public final class NodeEventLoopContext implements TimerScheduler, GossipRoundSc
         return context.nettyEventLoop()
                 .schedule(
                         () -> context.emit(ignored -> task.run()), dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    }
+
+    private static IllegalStateException vertxClosed(RejectedExecutionException cause) {
+        return new IllegalStateException(
+                "The gossip node's event loop has ended, because Vert.x is closed or its cluster manager has left."
+                        + " Unless this is a shutdown, start a new node on a running Vert.x instance",
+                cause);
     }
 
     private static <T extends @Nullable Object> void settle(Callable<Future<T>> task, Completable<T> promise) {

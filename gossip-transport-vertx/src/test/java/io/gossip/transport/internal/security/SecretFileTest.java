@@ -85,7 +85,8 @@ class SecretFileTest {
     void reportsWhyTheFileIsUnreadable() {
         assertThatThrownBy(() -> SecretFile.read(directory.resolve("none")))
                 .isInstanceOf(IOException.class)
-                .hasMessage("cannot read " + directory.resolve("none") + ": no such file");
+                .hasMessage("cannot read the secrets from " + directory.resolve("none")
+                        + ": no such file. Check the path and the file's permissions");
         assertThatThrownBy(() -> SecretFile.read(directory))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("it is a directory");

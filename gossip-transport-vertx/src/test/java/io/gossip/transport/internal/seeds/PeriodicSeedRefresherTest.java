@@ -149,7 +149,9 @@ class PeriodicSeedRefresherTest {
         unknown("seed");
         refresh(60_000, "seed:5").start(reported::add);
         delaysOfNext(3);
-        assertThat(logger.lines).containsExactly("WARNING cannot resolve seed node seed:5, will keep trying: seed");
+        assertThat(logger.lines)
+                .containsExactly("WARNING cannot resolve seed node seed:5, will keep trying: seed."
+                        + " This is normal while the seed is starting; if it lasts, check the name and DNS");
         answer("seed", IP_1);
         delaysOfNext(3);
         assertThat(logger.lines).hasSize(2).last().isEqualTo("INFO seed node seed:5 resolves again");
