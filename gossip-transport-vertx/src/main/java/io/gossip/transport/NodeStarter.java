@@ -134,7 +134,13 @@ final class NodeStarter {
         return secretFile == null
                 ? openStore()
                 : SharedSecretManager.open(
-                                context, options, secretFile, transport, logger, SharedSecretManager.POLL_MILLIS)
+                                context,
+                                options.getClusterId(),
+                                options.getPlain(),
+                                secretFile,
+                                transport,
+                                logger,
+                                SharedSecretManager.POLL_MILLIS)
                         .compose(opened -> {
                             keyring = opened;
                             transport = opened.transport();

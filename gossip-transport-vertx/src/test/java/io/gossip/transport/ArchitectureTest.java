@@ -43,12 +43,16 @@ class ArchitectureTest {
             "lifeline",
             "internal.node");
 
-    /** The only types of the root package that a layer may use: the API that it implements or gives access to. */
+    /**
+     * The types of the root package that each layer uses. They are values and extension interfaces, which must stay
+     * there because they are API. The exception is {@code internal.node}, whose job is to give other modules access to
+     * the facade.
+     */
     private static final Map<String, Set<String>> ROOT_TYPES = Map.of(
             "internal.seeds",
             Set.of("HostPort", "SeedSource"),
             "internal.security",
-            Set.of("Transport", "GossipSocket", "Forwarding", "Datagram", "PlainDatagrams", "GossipNodeOptions"),
+            Set.of("Transport", "GossipSocket", "Datagram", "PlainDatagrams"),
             "internal.node",
             Set.of("GossipNode", "GossipNodeOptions"));
 
@@ -76,18 +80,40 @@ class ArchitectureTest {
             Set<String> later = LAYERS.subList(i + 1, LAYERS.size()).stream()
                     .map(layer -> ROOT + "." + layer)
                     .collect(Collectors.toSet());
-            Set<String> rootTypes = ROOT_TYPES.getOrDefault(LAYERS.get(i), Set.of());
             noClasses()
                     .that()
                     .resideInAPackage(ROOT + "." + LAYERS.get(i))
                     .should()
-                    .dependOnClassesThat(describe(
-                            "belong to a later layer or to the root",
-                            type -> type.getPackageName().equals(ROOT)
-                                    ? !rootTypes.contains(type.getSimpleName())
-                                    : later.contains(type.getPackageName())))
+                    .dependOnClassesThat(
+                            describe("belong to a later layer", type -> later.contains(type.getPackageName())))
                     .check(TRANSPORT);
         }
+    }
+
+    @Test
+    void layersUseExactlyTheListedTypesOfTheRootPackage() {
+        Map<String, Set<String>> used = TRANSPORT.stream()
+                .filter(type -> !type.getPackageName().equals(ROOT))
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(use -> use.getTargetClass().getPackageName().equals(ROOT))
+                .collect(Collectors.groupingBy(
+                        use -> use.getOriginClass().getPackageName().substring(ROOT.length() + 1),
+                        Collectors.mapping(use -> topLevelName(use.getTargetClass()), Collectors.toSet())));
+
+        assertThat(used).isEqualTo(ROOT_TYPES);
+    }
+
+    @Test
+    void onlyNodeInternalsReachesTheFacadeOrTheOptionsEvenIndirectly() {
+        Set<String> facade = Set.of(GossipNode.class.getName(), GossipNodeOptions.class.getName());
+
+        assertThat(TRANSPORT.stream()
+                        .filter(type -> !type.getPackageName().equals(ROOT))
+                        .filter(type -> type.getTransitiveDependenciesFromSelf().stream()
+                                .anyMatch(use ->
+                                        facade.contains(use.getTargetClass().getName())))
+                        .map(ArchitectureTest::topLevelName))
+                .containsOnly("NodeInternals");
     }
 
     @Test
@@ -125,6 +151,10 @@ class ArchitectureTest {
                 .isNotEmpty()
                 .filteredOn(member -> member.getAllInvolvedRawTypes().stream().anyMatch(ArchitectureTest::isInternal))
                 .isEmpty();
+    }
+
+    private static String topLevelName(JavaClass type) {
+        return type.getEnclosingClass().map(ArchitectureTest::topLevelName).orElseGet(type::getSimpleName);
     }
 
     private static boolean isInternal(JavaClass type) {

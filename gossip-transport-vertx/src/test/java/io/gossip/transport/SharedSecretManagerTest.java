@@ -41,9 +41,14 @@ class SharedSecretManagerTest {
     @Test
     void rotatesKeysWithTheFileAndIgnoresInvalidContent() throws Exception {
         Path file = Files.writeString(directory.resolve("secrets"), ONE);
-        GossipNodeOptions options = new GossipNodeOptions().setSecretFile(file.toString());
         SharedSecretManager keyring = Waiting.result(context.call(() -> SharedSecretManager.open(
-                context, options, file.toString(), new InMemoryNetwork(TestRandom.create()).transport(), log, 10)));
+                context,
+                "cluster",
+                PlainDatagrams.REFUSE,
+                file.toString(),
+                new InMemoryNetwork(TestRandom.create()).transport(),
+                log,
+                10)));
         Waiting.result(context.call(() -> {
             keyring.start((key, value) -> announced.add(key + "=" + value));
             return Future.succeededFuture();

@@ -5,7 +5,6 @@ import io.gossip.config.internal.file.PollingFileWatcher;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
-import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.Transport;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
@@ -46,7 +45,8 @@ public final class SharedSecretManager {
 
     private SharedSecretManager(
             NodeEventLoopContext context,
-            GossipNodeOptions options,
+            String clusterId,
+            PlainDatagrams plain,
             Path file,
             Transport delegate,
             PollingFileWatcher watch,
@@ -55,11 +55,10 @@ public final class SharedSecretManager {
             long pollMillis) {
         this.file = file;
         this.content = content;
-        this.plain = options.getPlain();
-        this.encryption =
-                new ReplayProtectedDatagramEncryption(options.getClusterId(), content.secrets(), new SecureRandom());
+        this.plain = plain;
+        this.encryption = new ReplayProtectedDatagramEncryption(clusterId, content.secrets(), new SecureRandom());
         this.transport = new EncryptedTransport(delegate, encryption, plain, logger);
-        this.tls = new SharedSecretTls(new TlsCredentials(options.getClusterId(), content.secrets()), logger);
+        this.tls = new SharedSecretTls(new TlsCredentials(clusterId, content.secrets()), logger);
         this.logger = logger;
         this.watcher = new SecretFileWatcher(context, this, file, watch, logger, pollMillis);
         applyPlaintextPolicy();
@@ -68,7 +67,8 @@ public final class SharedSecretManager {
     /** Reads the secret file and derives the keys, on a worker thread. */
     public static Future<SharedSecretManager> open(
             NodeEventLoopContext context,
-            GossipNodeOptions options,
+            String clusterId,
+            PlainDatagrams plain,
             String fileName,
             Transport delegate,
             Logger logger,
@@ -80,7 +80,8 @@ public final class SharedSecretManager {
             SecretFile content = SecretFile.read(file);
             content.warning().ifPresent(text -> logger.log(Level.WARNING, text));
             ReplayProtectedDatagramEncryption.warmUp();
-            return new SharedSecretManager(context, options, file, delegate, watch, content, logger, pollMillis);
+            return new SharedSecretManager(
+                    context, clusterId, plain, file, delegate, watch, content, logger, pollMillis);
         });
     }
 
