@@ -151,7 +151,8 @@ public final class CommandTreeBuilder {
                 streams,
                 ExitCode.SOFTWARE,
                 "unexpected " + e.getClass().getSimpleName() + ": " + FailureMessageFormatter.reason(e)
-                        + ". This is probably a bug. Run the command again with GOSSIP_LOG=debug, and report the stack trace");
+                        + ". This is probably a bug. Run the command again with GOSSIP_LOG=debug, and report the stack"
+                        + " trace");
     }
 
     private static int report(CommandStreams streams, int status, String line) {

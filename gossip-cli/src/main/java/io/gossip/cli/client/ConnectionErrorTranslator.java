@@ -53,7 +53,8 @@ final class ConnectionErrorTranslator {
         return CommandException.retryable(
                 closed && !url.isSecure()
                         ? url
-                                + " closed the connection without a response. If the member uses TLS, use https:// in --url. Otherwise, check its log"
+                                + " closed the connection without a response. If the member uses TLS, use https:// in"
+                                + " --url. Otherwise, check its log"
                         : "the connection to " + url + " failed: " + FailureMessageFormatter.reason(failure)
                                 + ". Check that the member is running, and try again",
                 failure);
@@ -74,7 +75,8 @@ final class ConnectionErrorTranslator {
                 CommandException.retryable(
                         "503: the member at " + url + " is unavailable: "
                                 + detail.orElse(
-                                        "no reason was given, so a proxy may have responded. Check that the member is running, and try again"),
+                                        "no reason was given, so a proxy may have responded. Check that the member is"
+                                                + " running, and try again"),
                         null);
             default ->
                 detail.isPresent()

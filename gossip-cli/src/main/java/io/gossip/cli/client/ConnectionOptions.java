@@ -125,9 +125,9 @@ public final class ConnectionOptions {
         }
         Optional<String> found = file != null ? Optional.of(firstLine(file, source)) : Optional.ofNullable(given);
         if (found.isPresent() && !found.get().matches("[A-Za-z0-9._~+/=-]+")) {
-            throw usageError(
-                    source
-                            + ": the token may contain only letters, digits and the characters -._~+/=. Copy it again from the member's token file");
+            throw usageError(source
+                    + ": the token may contain only letters, digits and the characters -._~+/=. Copy it again"
+                    + " from the member's token file");
         }
         return found;
     }

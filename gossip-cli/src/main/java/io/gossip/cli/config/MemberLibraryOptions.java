@@ -136,7 +136,8 @@ public record MemberLibraryOptions(
         if (secretFile == null && node.containsKey("plain")) {
             errors.add(
                     "--plain",
-                    "needs --secret-file, because without a secret all datagrams are unencrypted. Set --secret-file, or remove this setting");
+                    "needs --secret-file, because without a secret all datagrams are unencrypted. Set --secret-file,"
+                            + " or remove this setting");
         }
         checkFile("--secret-file", secretFile, SecretFile::read, errors);
         checkFile("--identity-key", node.getString("identityKey"), IdentityKeyFile::read, errors);

@@ -47,7 +47,8 @@ final class ExaminedNodeChecks {
             diagnosis.warning(
                     "the member is not ready: " + health.readiness(),
                     awaitsPeer
-                            ? "check that its seed nodes are running and reachable. If it is the first member of a new cluster, start a second one or set --ready-timeout"
+                            ? "check that its seed nodes are running and reachable. If it is the first member of a new"
+                                    + " cluster, start a second one or set --ready-timeout"
                             : "fix this cause first. The other findings and the member's log have the details");
         }
     }
@@ -81,7 +82,8 @@ final class ExaminedNodeChecks {
                 case ENCRYPTED ->
                     diagnosis.note(
                             "gossip is encrypted, so UDP ports were not probed and Rust members cannot join",
-                            "nothing needs to be fixed. To probe the ports, pass the member's secret file to the doctor with --secret-file");
+                            "nothing needs to be fixed. To probe the ports, pass the member's secret file to the"
+                                    + " doctor with --secret-file");
                 case OTHER_CLUSTER ->
                     diagnosis.problem(
                             "a member of another cluster responds at the advertised address " + own,
@@ -146,9 +148,9 @@ final class ExaminedNodeChecks {
         if (isCompact && V2_BYTES_PER_MEMBER * evidence.members().size() < HIGH_DIGEST * digest.limit()) {
             return;
         }
-        String advice =
-                "the digest grows with the member list, including dead members. On all members, lower --dead-node-grace-period"
-                        + (isCompact ? " or raise --max-datagram" : ", set --protocol auto, or use shorter node ids");
+        String advice = "the digest grows with the member list, including dead members. On all members, lower"
+                + " --dead-node-grace-period"
+                + (isCompact ? " or raise --max-datagram" : ", set --protocol auto, or use shorter node ids");
         if (digest.partial() > 0) {
             diagnosis.problem(
                     "the digest does not fit in a datagram, so " + digest.partial()
@@ -172,14 +174,16 @@ final class ExaminedNodeChecks {
                                     .map(ExaminedNodeChecks::describeDeath)
                                     .collect(Collectors.joining(", "))
                             + (dead.size() > MAX_NAMES ? " and " + (dead.size() - MAX_NAMES) + " more" : ""),
-                    "restart the members that should be running, and remove the others with 'gossip remove NODE' or let them expire after --dead-node-grace-period");
+                    "restart the members that should be running, and remove the others with 'gossip remove NODE' or"
+                            + " let them expire after --dead-node-grace-period");
         }
         long live = evidence.members().stream().filter(ListedMember::isLive).count();
         long gone = evidence.members().size() - live;
         if (gone >= MANY_DEAD && gone > live) {
             diagnosis.warning(
                     gone + " of " + evidence.members().size() + " listed members are dead or have left",
-                    "lower --dead-node-grace-period on all members and give each a fixed --node-id, or remove individual members"
+                    "lower --dead-node-grace-period on all members and give each a fixed --node-id, or remove"
+                            + " individual members"
                             + " with 'gossip remove NODE'");
         }
     }

@@ -22,10 +22,11 @@ final class PeerCompatibilityChecks {
         new TreeMap<>(evidence.verificationFailures())
                 .forEach((nodeId, why) -> byReason.computeIfAbsent(why, first -> new ArrayList<>())
                         .add(nodeId));
-        byReason.forEach(
-                (why, nodeIds) -> diagnosis.problem(
-                        "the state of " + Finding.abbreviate(nodeIds) + " failed signature verification: " + why,
-                        "if you trust that member, give it an --identity-key and this member's --signature-form, and add its public key to this member's --trusted-signer. If all of that is set, restart that member"));
+        byReason.forEach((why, nodeIds) -> diagnosis.problem(
+                "the state of " + Finding.abbreviate(nodeIds) + " failed signature verification: " + why,
+                "if you trust that member, give it an --identity-key and this member's --signature-form, and"
+                        + " add its public key to this member's --trusted-signer. If all of that is set,"
+                        + " restart that member"));
     }
 
     /**
@@ -42,7 +43,8 @@ final class PeerCompatibilityChecks {
                         "the clock of this member is " + Math.abs(difference) / 1_000 + " s "
                                 + (difference > 0 ? "ahead of" : "behind") + " that of "
                                 + node.self().nodeId(),
-                        "synchronize both clocks with NTP. Otherwise, a member that moves to the machine whose clock is behind may restart with a lower generation than before");
+                        "synchronize both clocks with NTP. Otherwise, a member that moves to the machine whose clock"
+                                + " is behind may restart with a lower generation than before");
             }
         });
     }
@@ -69,7 +71,8 @@ final class PeerCompatibilityChecks {
         if (!different.isEmpty()) {
             diagnosis.note(
                     "this member starts handshakes with protocol " + own + ", which differs from that of " + different,
-                    "no action is needed, because mixed protocol versions work. After an upgrade, set --protocol auto on all members");
+                    "no action is needed, because mixed protocol versions work. After an upgrade, set --protocol auto"
+                            + " on all members");
         }
     }
 

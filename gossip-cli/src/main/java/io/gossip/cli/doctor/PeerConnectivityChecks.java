@@ -17,7 +17,8 @@ final class PeerConnectivityChecks {
     private static final int ONE_PACKET_BYTES = 1_232;
 
     private static final String SECRET_ADVICE =
-            "give both members the same secrets in --secret-file, the same --plain and the same --cluster-id. To compare their secrets, run 'gossip secret status' against each of them";
+            "give both members the same secrets in --secret-file, the same --plain and the same --cluster-id. To"
+                    + " compare their secrets, run 'gossip secret status' against each of them";
 
     private PeerConnectivityChecks() {}
 
@@ -31,13 +32,14 @@ final class PeerConnectivityChecks {
         if (evidence.peers().stream().allMatch(peer -> peer.error().isPresent())) {
             live.stream()
                     .findFirst()
-                    .ifPresent(
-                            first -> diagnosis.note(
-                                    "no peer could be queried for its view of this member. The request to "
-                                            + name(first.member()) + " failed: "
-                                            + first.error().orElse(""),
-                                    "run the doctor on a machine that can reach the peers' HTTP ports. If they require the"
-                                            + " same token, add --token-for-peers, and if their certificates are not trusted, add --tls-trust"));
+                    .ifPresent(first -> diagnosis.note(
+                            "no peer could be queried for its view of this member. The request to "
+                                    + name(first.member()) + " failed: "
+                                    + first.error().orElse(""),
+                            "run the doctor on a machine that can reach the peers' HTTP ports. If they require"
+                                    + " the"
+                                    + " same token, add --token-for-peers, and if their certificates are not"
+                                    + " trusted, add --tls-trust"));
         }
     }
 
@@ -66,7 +68,8 @@ final class PeerConnectivityChecks {
                             + describe(examinedMemberEntries
                                     .get(examinedMemberEntries.size() - 1)
                                     .identity()) + ", not as " + describe(self),
-                    "if the member has just started, run the doctor again. Otherwise, restart it with a --generation above the one that "
+                    "if the member has just started, run the doctor again. Otherwise, restart it with a --generation"
+                            + " above the one that "
                             + name + " knows, and check that no other process uses its --node-id");
         }
     }

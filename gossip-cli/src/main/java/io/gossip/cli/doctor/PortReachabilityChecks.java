@@ -44,20 +44,24 @@ public final class PortReachabilityChecks {
         PEER(
                 "peer port",
                 Level.PROBLEM,
-                "if that member is running, give it a fixed --peer-port, and allow TCP to the port between all members. Locks, shared"
+                "if that member is running, give it a fixed --peer-port, and allow TCP to the port between all"
+                        + " members. Locks, shared"
                         + " maps and fast crash detection need it"),
         BUS(
                 "event bus port",
                 Level.PROBLEM,
-                "if that member is running, give it a fixed bus-port (GOSSIP_BUS_PORT), and allow TCP to the port between all members"),
+                "if that member is running, give it a fixed bus-port (GOSSIP_BUS_PORT), and allow TCP to the port"
+                        + " between all members"),
         MESSAGES(
                 "port for direct messages",
                 Level.WARNING,
-                "allow TCP to it between the members that exchange messages, unless they use a proxy. Also check that member's MessagingOptions.setListenAddress, whose default is 127.0.0.1"),
+                "allow TCP to it between the members that exchange messages, unless they use a proxy. Also check that"
+                        + " member's MessagingOptions.setListenAddress, whose default is 127.0.0.1"),
         HTTP(
                 "HTTP port",
                 Level.NOTE,
-                "no action is needed unless clients on this machine use it. If they do, allow TCP to it, and check that member's --listen-addr and --http-advertise-addr");
+                "no action is needed unless clients on this machine use it. If they do, allow TCP to it, and check"
+                        + " that member's --listen-addr and --http-advertise-addr");
 
         private final String label;
         private final Level level;
@@ -114,12 +118,11 @@ public final class PortReachabilityChecks {
         }
         unreadable.stream()
                 .findFirst()
-                .ifPresent(
-                        why -> findings.add(
-                                new Finding(
-                                        Level.NOTE,
-                                        "some ports were not tested, because the member did not list them: " + why,
-                                        "run the doctor again. If the member runs release 0.1.0, which does not list event bus ports, no action is needed")));
+                .ifPresent(why -> findings.add(new Finding(
+                        Level.NOTE,
+                        "some ports were not tested, because the member did not list them: " + why,
+                        "run the doctor again. If the member runs release 0.1.0, which does not list"
+                                + " event bus ports, no action is needed")));
         long live = evidence.members().stream().filter(ListedMember::isLive).count();
         if (live > members.size()) {
             findings.add(new Finding(
@@ -142,12 +145,12 @@ public final class PortReachabilityChecks {
         return evidence.probe(address)
                 .filter(probe -> probe.udp() == Udp.SILENT || probe.udp() == Udp.REFUSED)
                 .filter(probe -> !isPeer || probe.tcp() != Tcp.CONNECTS)
-                .map(
-                        probe -> new Finding(
-                                Level.PROBLEM,
-                                "the gossip port of " + member.identity().nodeId() + " does not respond at " + address
-                                        + " (UDP)",
-                                "if that member is running, allow UDP to this port between all members, or correct its --advertise-addr"));
+                .map(probe -> new Finding(
+                        Level.PROBLEM,
+                        "the gossip port of " + member.identity().nodeId() + " does not respond at " + address
+                                + " (UDP)",
+                        "if that member is running, allow UDP to this port between all members, or correct its"
+                                + " --advertise-addr"));
     }
 
     private Optional<Finding> test(Port port) {

@@ -201,7 +201,8 @@ final class ConfigReloadingMember {
         }
         if (!needRestart.isEmpty() && !needRestart.equals(lastNeedRestart)) {
             LOG.warn(
-                    "Configuration changes that need a restart: {}. The member keeps the old values until you restart it",
+                    "Configuration changes that need a restart: {}. The member keeps the old values until you restart"
+                            + " it",
                     String.join(", ", needRestart));
         }
         lastNeedRestart = needRestart;
@@ -213,7 +214,8 @@ final class ConfigReloadingMember {
         if (!error.equals(lastLoggedError)) {
             lastLoggedError = error;
             LOG.warn(
-                    "Configuration reload rejected, nothing was changed: {}. The member keeps its previous configuration. Correct the error; changed files are reloaded automatically",
+                    "Configuration reload rejected, nothing was changed: {}. The member keeps its previous"
+                            + " configuration. Correct the error; changed files are reloaded automatically",
                     error);
         }
     }

@@ -86,7 +86,8 @@ final class ShutdownHook {
                 .log(
                         System.Logger.Level.WARNING,
                         text
-                                + ". The process exits anyway, and peers may list the member as dead instead of left. No action is needed unless this recurs",
+                                + ". The process exits anyway, and peers may list the member as dead instead of left."
+                                + " No action is needed unless this recurs",
                         e);
     }
 }

@@ -87,12 +87,13 @@ public final class DoctorCommand extends AbstractHttpApiCommand {
         try {
             JsonNode group = node.get("/api/v1/group", Map.of());
             return group.path("takes_part").asBoolean() && group.hasNonNull("trouble")
-                    ? List.of(
-                            new Finding(
-                                    Finding.Level.PROBLEM,
-                                    "consistent data is unavailable on this member: "
-                                            + group.path("trouble").asText(),
-                                    "run 'gossip group status' to list the voters. Before you restart the group, start the members that are down, and check that all can reach each other's peer port"))
+                    ? List.of(new Finding(
+                            Finding.Level.PROBLEM,
+                            "consistent data is unavailable on this member: "
+                                    + group.path("trouble").asText(),
+                            "run 'gossip group status' to list the voters. Before you restart the group, start"
+                                    + " the members that are down, and check that all can reach each other's"
+                                    + " peer port"))
                     : List.of();
         } catch (CommandException unanswered) {
             // Older releases do not have this route.

@@ -45,9 +45,9 @@ public final class RaftGroupCommand {
             NodeHttpClient.Response response = node.send("GET", "/api/v1/group", Map.of());
             JsonNode group = response.json();
             if (!group.path("takes_part").asBoolean()) {
-                throw new CommandException(
-                        "the member at " + node.url()
-                                + " does not use consistent data. Point --url at an application's member that has expected-members set; 'gossip node' does not support it");
+                throw new CommandException("the member at " + node.url()
+                        + " does not use consistent data. Point --url at an application's member that has"
+                        + " expected-members set; 'gossip node' does not support it");
             }
             StringJoiner voters = new StringJoiner(", ").setEmptyValue("none");
             group.path("voters").forEach(voter -> voters.add(text(voter)));

@@ -20,10 +20,11 @@ final class RejectedSignatureHint {
         try {
             for (JsonNode member : node.get("/api/v1/vitals", Map.of()).path("members")) {
                 if (member.path("id").path("node_id").asText().equals(nodeId) && member.hasNonNull("not_believed")) {
-                    return Optional.of(
-                            "the signature of " + nodeId + " is not trusted ("
-                                    + member.path("not_believed").asText() + "), so " + node.url()
-                                    + " hides its unverified keys. If you trust that member, start it with an --identity-key, and add the public key to --trusted-signer on the contacted member");
+                    return Optional.of("the signature of " + nodeId + " is not trusted ("
+                            + member.path("not_believed").asText() + "), so " + node.url()
+                            + " hides its unverified keys. If you trust that member, start it with an"
+                            + " --identity-key, and add the public key to --trusted-signer on the contacted"
+                            + " member");
                 }
             }
             return Optional.empty();
