@@ -122,7 +122,8 @@ public final class ClusterPicture {
     public ClusterPicture after(ClusterPublication publication) {
         if (publication.sequence() != sequence + 1) {
             throw new IllegalArgumentException("cannot apply publication " + publication.sequence() + " to snapshot "
-                    + sequence + ": publications must be applied in order and without gaps");
+                    + sequence + ": publications must be applied in order and without gaps; after a gap, continue from"
+                    + " GossipService.snapshot()");
         }
         if (publication instanceof MembersPublication change) {
             return next(change.sequence(), membersAfter(change));
@@ -130,7 +131,7 @@ public final class ClusterPicture {
         if (publication instanceof KeysPublication change) {
             return after(change);
         }
-        throw new AssertionError("unhandled publication: " + publication);
+        throw new AssertionError("unhandled publication: " + publication + "; please report this bug");
     }
 
     /** {@return the sequence number of the last publication that this snapshot includes; 0 if none} */

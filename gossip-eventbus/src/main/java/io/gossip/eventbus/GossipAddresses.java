@@ -17,7 +17,8 @@ public record GossipAddresses(String prefix) {
      */
     public GossipAddresses {
         if (prefix.isBlank()) {
-            throw new IllegalArgumentException("address prefix must not be blank");
+            throw new IllegalArgumentException(
+                    "addressPrefix must not be blank; the default is '" + DEFAULT_PREFIX + "'");
         }
     }
 

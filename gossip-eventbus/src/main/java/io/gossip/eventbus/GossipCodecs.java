@@ -92,6 +92,7 @@ public final class GossipCodecs {
     @SuppressWarnings("TypeParameterUnusedInFormals")
     private static <T> T neverFromJson(JsonObject json) {
         throw new UnsupportedOperationException(
-                "this message type is local to one Vert.x instance and cannot be decoded");
+                "a NodeStatus or snapshot update cannot be received from another Vert.x instance;"
+                        + " send its toJson() instead, or deliver it with DeliveryOptions.setLocalOnly(true)");
     }
 }

@@ -170,7 +170,8 @@ public interface GossipService {
      * @return a reusable client; this client is unchanged
      */
     default GossipService onlyIf(WriteCondition condition) {
-        throw new UnsupportedOperationException("this GossipService does not support conditional writes");
+        throw new UnsupportedOperationException(getClass().getName()
+                + " does not implement onlyIf; override it, or use the client from GossipService.create");
     }
 
     /**
@@ -229,7 +230,8 @@ public interface GossipService {
      *     timeout expires; fails with 400 if the version has not been written yet or the timeout is out of range
      */
     default Future<Set<NodeIdentity>> awaitKnown(long version, Duration timeout) {
-        throw new UnsupportedOperationException("this GossipService does not support awaitKnown");
+        throw new UnsupportedOperationException(getClass().getName()
+                + " does not implement awaitKnown; override it, or use the client from GossipService.create");
     }
 
     /**

@@ -41,7 +41,7 @@ public final class ServiceTypes {
         Map<String, Boolean> all = new TreeMap<>(shardedByName);
         additional.forEach((name, sharded) -> {
             if (name.isBlank()) {
-                throw new IllegalArgumentException("name of a service type must not be blank");
+                throw new IllegalArgumentException("a name in service-type (serviceTypes) must not be blank");
             }
             all.put(name, sharded);
         });
@@ -70,7 +70,8 @@ public final class ServiceTypes {
         Boolean sharded = shardedByName.get(type);
         if (sharded == null) {
             throw new IllegalArgumentException(
-                    "Unknown service type '" + type + "', allowed: " + String.join(", ", names()));
+                    "Unknown service type '" + type + "', allowed: " + String.join(", ", names())
+                            + "; to allow another type, declare it in service-type (serviceTypes)");
         }
         if (shard < 0) {
             throw new IllegalArgumentException("Invalid shard " + shard + ", allowed: 0 and above");

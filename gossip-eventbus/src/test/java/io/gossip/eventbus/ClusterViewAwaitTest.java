@@ -57,7 +57,8 @@ class ClusterViewAwaitTest {
         assertThat(failure)
                 .isInstanceOf(TimeoutException.class)
                 .hasMessage(
-                        "the condition did not hold within 20 ms; last seen: cluster 'c' #2: 2 live (a, b storage/3)");
+                        "the condition did not hold within 20 ms; check that the expected members and keys exist, or wait longer;"
+                                + " last seen: cluster 'c' #2: 2 live (a, b storage/3)");
     }
 
     @Test
@@ -80,8 +81,12 @@ class ClusterViewAwaitTest {
         ClusterView view = node.follow();
         Future<ClusterPicture> never = view.await(picture -> false, LONG);
         Waiting.result(view.close());
-        assertThat(Waiting.failure(never)).hasMessage("the view is closed");
-        assertThat(Waiting.failure(view.await(picture -> true, LONG))).hasMessage("the view is closed");
+        assertThat(Waiting.failure(never))
+                .hasMessage(
+                        "the ClusterView is closed, or its verticle was undeployed; create a new one with ClusterView.follow");
+        assertThat(Waiting.failure(view.await(picture -> true, LONG)))
+                .hasMessage(
+                        "the ClusterView is closed, or its verticle was undeployed; create a new one with ClusterView.follow");
     }
 
     @Test
@@ -95,6 +100,8 @@ class ClusterViewAwaitTest {
         });
         Future<ClusterPicture> never = Waiting.result(made.future()).await(picture -> false, LONG);
         Waiting.result(node.vertx.undeploy(Waiting.result(deployed)));
-        assertThat(Waiting.failure(never)).hasMessage("the view is closed");
+        assertThat(Waiting.failure(never))
+                .hasMessage(
+                        "the ClusterView is closed, or its verticle was undeployed; create a new one with ClusterView.follow");
     }
 }

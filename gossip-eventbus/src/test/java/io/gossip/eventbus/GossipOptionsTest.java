@@ -78,7 +78,7 @@ class GossipOptionsTest {
         assertThatThrownBy(() -> new GossipOptions(new JsonObject().put("readyTimeoutMillis", -1)))
                 .hasMessageContaining("readyTimeoutMillis");
         assertThatThrownBy(() -> new GossipOptions(new JsonObject().put("addressPrefix", " ")))
-                .hasMessage("address prefix must not be blank");
+                .hasMessage("addressPrefix must not be blank; the default is 'gossip'");
         assertThatThrownBy(() -> new GossipOptions(new JsonObject().put("initialKeyValues", "x")))
                 .hasMessage("initialKeyValues must be an object, was 'x'");
         assertThatThrownBy(() -> new GossipOptions(new JsonObject("{\"requiredKeys\":[\"\"]}")))

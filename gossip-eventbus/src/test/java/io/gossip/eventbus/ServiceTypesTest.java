@@ -33,8 +33,9 @@ class ServiceTypesTest {
     @Test
     void errorsNameInvalidAndAllowedValues() {
         assertThatThrownBy(() -> ServiceTypes.KNOWN.service("cook", 0, "1.2.3.4:5"))
-                .hasMessage("Unknown service type 'cook', allowed: analytics, api_gateway, data_processor,"
-                        + " load_balancer, searcher, storage");
+                .hasMessage(
+                        "Unknown service type 'cook', allowed: analytics, api_gateway, data_processor,"
+                                + " load_balancer, searcher, storage; to allow another type, declare it in service-type (serviceTypes)");
         assertThatThrownBy(() -> ServiceTypes.KNOWN.service("searcher", 0, "localhost"))
                 .hasMessageStartingWith("Invalid host format 'localhost'");
         assertThatThrownBy(() -> ServiceTypes.KNOWN.service("searcher", -1, "1.2.3.4:5"))

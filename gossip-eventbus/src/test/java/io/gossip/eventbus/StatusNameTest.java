@@ -30,7 +30,11 @@ class StatusNameTest {
 
     @Test
     void rejectsUnknownName() {
-        assertThatThrownBy(() -> JsonFieldCodec.status("Expired")).hasMessage("unknown status of a key: Expired");
-        assertThatThrownBy(() -> JsonFieldCodec.kind("set")).hasMessage("unknown status of a key change: set");
+        assertThatThrownBy(() -> JsonFieldCodec.status("Expired"))
+                .hasMessage(
+                        "the JSON field \"status\" of a key must be one of [Set, Delete, DeleteAfterTtl], was 'Expired'");
+        assertThatThrownBy(() -> JsonFieldCodec.kind("set"))
+                .hasMessage(
+                        "the JSON field \"status\" of a key change must be one of [Set, Delete, DeleteAfterTtl, Expired], was 'set'");
     }
 }

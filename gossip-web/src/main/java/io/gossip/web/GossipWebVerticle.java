@@ -34,6 +34,10 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("exports") // Micrometer is optional, so it is not required transitively
 public class GossipWebVerticle extends VerticleBase {
     private static final long SHUTDOWN_SECONDS = 2;
+    private static final String NOT_RUNNING = "the web interface has not started, or has stopped;"
+            + " call this method only while the GossipWebVerticle is deployed";
+    private static final String STOPPED =
+            "the web interface has stopped, so the new options were not applied; deploy a new GossipWebVerticle with them";
 
     private final @Nullable GossipWebOptions givenOptions;
     private final Promise<Void> termination = Promise.promise();
@@ -198,13 +202,13 @@ public class GossipWebVerticle extends VerticleBase {
      */
     public Future<Boolean> reloadTls() {
         if (currentOptions == null) {
-            return Future.failedFuture(new IllegalStateException("the web interface has not started"));
+            return Future.failedFuture(new IllegalStateException(NOT_RUNNING));
         }
         Promise<Boolean> reloaded = Promise.promise();
         context.runOnContext(ignored -> {
             WebHttpServer listening = listener;
             Future<Boolean> result = listening == null
-                    ? Future.failedFuture(new IllegalStateException("the web interface has not started"))
+                    ? Future.failedFuture(new IllegalStateException(NOT_RUNNING))
                     : listening.reloadTls();
             result.onComplete(reloaded);
         });
@@ -227,7 +231,7 @@ public class GossipWebVerticle extends VerticleBase {
     public Future<Reconfiguration> reconfigure(GossipWebOptions wanted) {
         GossipWebOptions copy = new GossipWebOptions(wanted);
         if (currentOptions == null) {
-            return Future.failedFuture(new IllegalStateException("the web interface has not started"));
+            return Future.failedFuture(new IllegalStateException(NOT_RUNNING));
         }
         Promise<Reconfiguration> changed = Promise.promise();
         context.runOnContext(ignored -> {
@@ -240,7 +244,7 @@ public class GossipWebVerticle extends VerticleBase {
     private Future<Reconfiguration> change(GossipWebOptions wanted) {
         GossipWebOptions current = currentOptions;
         if (current == null) {
-            return Future.failedFuture(new IllegalStateException("the web interface has stopped"));
+            return Future.failedFuture(new IllegalStateException(STOPPED));
         }
         WebReconfigurationPlan plan = WebReconfigurationPlan.of(current, wanted);
         GossipWebOptions options = plan.options();
@@ -248,13 +252,13 @@ public class GossipWebVerticle extends VerticleBase {
                 .reconfigure(options.getSecurity())
                 .map(listening -> {
                     if (currentOptions == null) { // stopped while the TLS files were being read
-                        throw new IllegalStateException("the web interface has stopped");
+                        throw new IllegalStateException(STOPPED);
                     }
                     currentOptions = options;
                     WebApiAssembler webApi = Objects.requireNonNull(api);
                     webApi.reconfigure(options);
                     if (plan.changesTokens()) {
-                        webApi.endStreams("the tokens have changed");
+                        webApi.endStreams("the tokens have changed; reconnect with a current token");
                     }
                     return plan.outcome();
                 });
@@ -269,7 +273,7 @@ public class GossipWebVerticle extends VerticleBase {
     public GossipWebOptions options() {
         GossipWebOptions options = currentOptions;
         if (options == null) {
-            throw new IllegalStateException("the web interface has not started");
+            throw new IllegalStateException(NOT_RUNNING);
         }
         return new GossipWebOptions(options);
     }

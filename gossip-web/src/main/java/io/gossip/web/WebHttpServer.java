@@ -73,7 +73,8 @@ final class WebHttpServer {
     Future<Boolean> reloadTls() {
         return tls == null
                 ? Future.failedFuture(
-                        new IllegalStateException("cannot reload the TLS certificate, because TLS is not configured"))
+                        new IllegalStateException(
+                                "cannot reload the TLS certificate, because TLS is not configured; set tls-cert and tls-key (WebSecurityOptions.setTls) and restart"))
                 : Objects.requireNonNull(tls).reload();
     }
 
@@ -118,7 +119,7 @@ final class WebHttpServer {
         String message = failure instanceof IOException // the native transports throw this too
                 ? "cannot listen for HTTP at " + address + ": the port is in use, or the host is not an address of this"
                         + " machine; set another host or port"
-                : "cannot listen for HTTP at " + address + ": " + failure.getMessage();
+                : "cannot listen for HTTP at " + address + ": " + failure.getMessage() + "; set another host or port";
         return new IllegalStateException(message, failure);
     }
 
@@ -133,11 +134,18 @@ final class WebHttpServer {
     private static HttpProblemException problemFor(@Nullable Throwable cause) {
         if (cause instanceof TooLongHttpLineException) {
             return new HttpProblemException(
-                    414, "the request line must not exceed " + MAX_INITIAL_LINE_BYTES + " bytes");
+                    414,
+                    "the request line must not exceed " + MAX_INITIAL_LINE_BYTES
+                            + " bytes; shorten the URL, or send a long value in the body");
         }
         if (cause instanceof TooLongHttpHeaderException) {
-            return new HttpProblemException(431, "the headers must not exceed " + MAX_HEADER_BYTES + " bytes");
+            return new HttpProblemException(
+                    431,
+                    "the headers must not exceed " + MAX_HEADER_BYTES
+                            + " bytes; send fewer or shorter headers, such as cookies");
         }
-        return new HttpProblemException(400, "the request is not valid HTTP");
+        return new HttpProblemException(
+                400,
+                "the request is not valid HTTP; use HTTP/1.1, and check that the scheme (http or https) matches the TLS setting of this node");
     }
 }

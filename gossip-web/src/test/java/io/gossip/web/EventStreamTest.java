@@ -183,7 +183,9 @@ class EventStreamTest {
 
         WebFixture.await("the stream ends", reader::ended);
         assertThat(reader.events().get(0).name()).isEqualTo("end");
-        assertThat(reader.events().get(0).data().getString("reason")).isEqualTo("the node is not running");
+        assertThat(reader.events().get(0).data().getString("reason"))
+                .isEqualTo(
+                        "the node is not running, because it has stopped or left; restart it, or use another member");
         assertThat(web.get("/api/v1/events").statusCode()).isEqualTo(503);
     }
 
@@ -195,7 +197,8 @@ class EventStreamTest {
         WebFixture.await(web.vertx.undeploy(web.vertx.deploymentIDs().iterator().next()));
 
         WebFixture.await("the stream ends", reader::ended);
-        assertThat(reader.events().get(0).data().getString("reason")).isEqualTo("the web interface is stopping");
+        assertThat(reader.events().get(0).data().getString("reason"))
+                .isEqualTo("the web interface is stopping; retry after its restart, or use another member");
     }
 
     @Test

@@ -209,7 +209,9 @@ class GossipServerTest {
         HttpResponse<Buffer> state = get(port, "/", tag);
         assertThat(state.statusCode()).isEqualTo(503);
         assertThat(state.getHeader("Content-Type")).isEqualTo("application/problem+json");
-        assertThat(state.bodyAsJsonObject().getString("detail")).isEqualTo("the node is not running");
+        assertThat(state.bodyAsJsonObject().getString("detail"))
+                .isEqualTo(
+                        "the node is not running, because it has stopped or left; restart it, or use another member");
     }
 
     private HttpResponse<Buffer> get(int port, String uri, String ifNoneMatch) {

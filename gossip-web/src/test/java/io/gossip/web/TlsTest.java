@@ -277,7 +277,9 @@ class TlsTest {
         }
 
         logger.setFilter(null);
-        assertThat(logged).containsExactly("TLS reload failed, keeping the current certificate: refused");
+        assertThat(logged)
+                .containsExactly(
+                        "TLS reload failed, keeping the current certificate. Correct the files, which are checked again every 10 s: refused");
     }
 
     private static HttpServer serverThatKeepsItsCertificate() {

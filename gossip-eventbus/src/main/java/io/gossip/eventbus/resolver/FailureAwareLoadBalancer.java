@@ -27,7 +27,7 @@ final class FailureAwareLoadBalancer implements LoadBalancer {
     /** Creates a load balancer that skips a server for the given time after each failure, but for at most one day. */
     FailureAwareLoadBalancer(Duration time) {
         if (time.isNegative()) {
-            throw new IllegalArgumentException("the time to skip a failed server must not be negative, was " + time);
+            throw new IllegalArgumentException("the time given to passingOverFailed must not be negative, was " + time);
         }
         skipNanos = time.compareTo(Duration.ofDays(1)) > 0 ? Duration.ofDays(1).toNanos() : time.toNanos();
     }

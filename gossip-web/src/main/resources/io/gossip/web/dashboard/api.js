@@ -37,7 +37,7 @@ export async function send(path, init = {}) {
   try {
     response = await fetch(new URL(path, BASE), { cache: 'no-store', credentials: 'same-origin', ...init, headers });
   } catch (failure) {
-    throw new ApiError(0, failure.name === 'TimeoutError' ? 'the request timed out' : 'the node is unreachable');
+    throw new ApiError(0, failure.name === 'TimeoutError' ? 'the request timed out; check the load of the node and the network' : 'the node is unreachable; check that it is running');
   }
   if (!response.ok) throw new ApiError(response.status, await detailOf(response));
   return response;
@@ -56,7 +56,7 @@ async function json(path, init) {
   try {
     return parseJson(await response.text());
   } catch {
-    throw new ApiError(0, 'the response is incomplete');
+    throw new ApiError(0, 'the response is incomplete or not JSON; try again, and check any proxy in front of the node');
   }
 }
 

@@ -37,7 +37,8 @@ export class Connection {
   lost(failure) {
     this.#since ??= new Date();
     if (failure.status === 401 || failure.status === 403) {
-      this.#show('lost', 'Access denied', `The node denied access: ${failure.message}. Click Token to enter a bearer token.`);
+      const hint = failure.status === 401 ? ' Click Token to enter a bearer token.' : ''; // a 403 names its own remedy
+      this.#show('lost', 'Access denied', `The node denied access: ${failure.message}.${hint}`);
       return;
     }
     const why = failure.status ? `${failure.message} (${failure.status})` : failure.message;

@@ -7,7 +7,7 @@
  */
 export function byId(id) {
   const element = document.getElementById(id);
-  if (!element) throw new Error(`the page has no element #${id}`);
+  if (!element) throw new Error(`the page has no element #${id}; reload it, and report this bug if it persists`);
   return element;
 }
 

@@ -159,7 +159,8 @@ public final class JsonFieldCodec {
         return Arrays.stream(values)
                 .filter(value -> names.apply(value).equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("unknown status of a " + what + ": " + name));
+                .orElseThrow(() -> new IllegalArgumentException("the JSON field \"status\" of a " + what
+                        + " must be one of " + Arrays.stream(values).map(names).toList() + ", was '" + name + "'"));
     }
 
     /** Returns the JSON name of an enum constant, which is in lower case. */

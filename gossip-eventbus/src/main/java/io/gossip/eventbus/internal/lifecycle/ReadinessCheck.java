@@ -61,7 +61,8 @@ public final class ReadinessCheck {
         }
         if (transport.state() != TransportHealth.State.OPEN) {
             return notReady("the gossip socket is broken and being reopened: "
-                    + transport.lastError().orElse("unknown cause"));
+                    + transport.lastError().orElse("unknown cause")
+                    + "; if this persists, check the network interface and that no other process has the gossip port");
         }
         if (stats.answered()) {
             return ready("a peer has answered");
@@ -72,7 +73,9 @@ public final class ReadinessCheck {
         if (timeoutMillis > 0 && nowNanos - startNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
             return ready("no peer has answered within " + timeoutMillis + " ms, so the ready timeout has expired");
         }
-        return notReady("no peer has answered yet, seed nodes: " + String.join(", ", otherSeedNodes));
+        return notReady(
+                "no peer has answered yet, seed nodes: " + String.join(", ", otherSeedNodes)
+                        + "; check that one of them is running and reachable over UDP, or set ready-timeout to become ready alone");
     }
 
     /** Adds the cluster manager's problems to the reason. The member is ready only if the cluster manager is up, too. */

@@ -183,7 +183,8 @@ public final class ReconfigurableMember {
             if (failure instanceof NotStoredException) {
                 LOGGER.log(
                         System.Logger.Level.WARNING,
-                        "Could not persist the keys of the new configuration, so a restart may undo them: "
+                        "A restart may undo the keys of the new configuration."
+                                + " Check the disk of the data directory: "
                                 + failure.getMessage());
                 return Future.succeededFuture();
             }

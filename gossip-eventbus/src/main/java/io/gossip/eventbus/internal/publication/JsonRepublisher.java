@@ -38,7 +38,9 @@ public final class JsonRepublisher implements Consumer<ClusterPublication> {
                         true)
                 .onFailure(failure -> LOGGER.log(
                         System.Logger.Level.ERROR,
-                        "Could not send publication " + publication.sequence() + " as JSON",
+                        "Could not send publication " + publication.sequence() + " as JSON, so subscribers of "
+                                + address + " must request a new snapshot."
+                                + " Check the exception for a failing event bus interceptor; no action is needed during shutdown",
                         failure));
     }
 }

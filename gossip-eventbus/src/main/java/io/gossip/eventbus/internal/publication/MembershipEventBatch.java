@@ -73,6 +73,6 @@ public final class MembershipEventBatch {
         if (event instanceof ClusterEvent.MemberRemoved) {
             return Change.REMOVED;
         }
-        throw new AssertionError("not about a member: " + event);
+        throw new AssertionError("a membership publication cannot contain " + event + "; please report this bug");
     }
 }

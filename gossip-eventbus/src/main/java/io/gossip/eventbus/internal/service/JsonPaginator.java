@@ -57,7 +57,8 @@ final class JsonPaginator {
         @Nullable String nodeId = request.textOrNull("node_id");
         return page(request, (picture, page) -> {
             MemberPicture member = (nodeId == null ? picture.member(picture.self()) : picture.member(nodeId))
-                    .orElseThrow(() -> ServiceExceptionFactory.notFound("no member has the node id '" + nodeId + "'"));
+                    .orElseThrow(() -> ServiceExceptionFactory.notFound("no member has the node id '" + nodeId
+                            + "'; check it against the member list, or retry if the member has just started"));
             return keysPage(member, prefix, reserved, page);
         });
     }

@@ -96,7 +96,7 @@ public final class JsonRequestHandler {
         if (reply instanceof JsonObject done) {
             return done;
         }
-        throw new AssertionError("no JSON form: " + reply);
+        throw new AssertionError("a reply of " + reply.getClass() + " has no JSON form; please report this bug");
     }
 
     @SuppressWarnings("deprecation") // serveMessages

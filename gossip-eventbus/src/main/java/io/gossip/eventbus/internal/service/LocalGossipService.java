@@ -178,8 +178,8 @@ public final class LocalGossipService implements GossipService {
             MemberPicture member = member(nodeId);
             KeyMutation entry = member.entry(key)
                     .filter(found -> ImmutableSortedKeyTable.isVisible(found, true))
-                    .orElseThrow(() -> ServiceExceptionFactory.notFound(
-                            "member " + member.identity() + " has no key '" + key + "'"));
+                    .orElseThrow(() -> ServiceExceptionFactory.notFound("member " + member.identity() + " has no key '"
+                            + key + "'; check the name, or retry if another member has just written it"));
             return new KeyList(member.identity(), List.of(entry));
         });
     }
@@ -254,7 +254,8 @@ public final class LocalGossipService implements GossipService {
                     long latest = member(null).maxVersion();
                     if (Long.compareUnsigned(version, latest) > 0) {
                         throw ServiceExceptionFactory.badRequest("version " + Long.toUnsignedString(version)
-                                + " has not been written yet, the latest is " + Long.toUnsignedString(latest));
+                                + " has not been written yet, the latest is " + Long.toUnsignedString(latest)
+                                + "; pass the version from the reply to a write on this member");
                     }
                     return version;
                 })
@@ -334,14 +335,15 @@ public final class LocalGossipService implements GossipService {
             return failed(leftError());
         }
         if (local.currentUpdate().isEmpty()) {
-            return failed(ServiceExceptionFactory.unavailable("the node is starting"));
+            return failed(ServiceExceptionFactory.unavailable(
+                    "the node is starting; retry when its GossipVerticle has been deployed"));
         }
         return (configured.isEmpty() ? node.<T>withState(function) : node.<T>configure(configured, function))
                 .recover(LocalGossipService::failed);
     }
 
     private static Throwable leftError() {
-        return ServiceExceptionFactory.unavailable("the node has left the cluster");
+        return ServiceExceptionFactory.unavailable("the node has left the cluster; restart it, or use another member");
     }
 
     private static <T extends @Nullable Object> Future<T> failed(Throwable failure) {
@@ -357,7 +359,8 @@ public final class LocalGossipService implements GossipService {
     private MemberPicture member(@Nullable String nodeId) {
         ClusterPicture picture = latest();
         return (nodeId == null ? picture.member(picture.self()) : picture.member(nodeId))
-                .orElseThrow(() -> ServiceExceptionFactory.notFound("no member has the node id '" + nodeId + "'"));
+                .orElseThrow(() -> ServiceExceptionFactory.notFound("no member has the node id '" + nodeId
+                        + "'; check it against the member list, or retry if the member has just started"));
     }
 
     private Future<WriteReply> write(String key, String value, Function<ClusterAccess, WriteResult> write) {
@@ -376,7 +379,9 @@ public final class LocalGossipService implements GossipService {
             }
             WriteResult result = change.apply(access);
             if (result.outcome() == WriteResult.Outcome.ABSENT) {
-                throw ServiceExceptionFactory.notFound("there is no key '" + key + "' to change");
+                throw ServiceExceptionFactory.notFound(
+                        "there is no key '" + key
+                                + "' to change on this member; check the name, or send the request to the member that owns the key");
             }
             return reply(result);
         });
@@ -427,7 +432,8 @@ public final class LocalGossipService implements GossipService {
     private static @Nullable Void remove(ClusterAccess access, NodeIdentity member) {
         if (access.node(member).isEmpty()) {
             throw ServiceExceptionFactory.notFound(
-                    "cannot remove " + member + ", because it is not in the member list");
+                    "cannot remove " + member
+                            + ", because it is not in the member list; it is already removed, or its node id, generation or address is wrong");
         }
         if (!access.remove(member)) {
             throw ServiceExceptionFactory.of(

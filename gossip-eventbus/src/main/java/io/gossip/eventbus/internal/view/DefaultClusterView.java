@@ -158,7 +158,8 @@ public final class DefaultClusterView implements ClusterView {
     public ClusterPicture current() {
         SnapshotUpdate update = latest;
         if (update == null) {
-            throw new IllegalStateException("the view has no snapshot yet");
+            throw new IllegalStateException(
+                    "the ClusterView has no snapshot yet; wait for the future of ClusterView.follow");
         }
         return update.picture();
     }
@@ -202,7 +203,9 @@ public final class DefaultClusterView implements ClusterView {
         try {
             context.runOnContext(nothing -> conditions.await(condition, timeout, met));
         } catch (RejectedExecutionException closedWithVertx) {
-            return Future.failedFuture(new IllegalStateException("Vert.x is closed", closedWithVertx));
+            return Future.failedFuture(new IllegalStateException(
+                    "cannot wait on this ClusterView, because its Vert.x instance is closed; stop using the view before you close Vert.x",
+                    closedWithVertx));
         }
         return on(context, met.future());
     }
@@ -224,7 +227,10 @@ public final class DefaultClusterView implements ClusterView {
             externalFollower.close();
         }
         conditions.close();
-        first.tryFail(new IllegalStateException("the view is closed"));
+        first.tryFail(new IllegalStateException(
+                "the ClusterView was closed before a member started, usually because its verticle was undeployed;"
+                        + " check that a GossipVerticle with the address prefix '" + addresses.prefix()
+                        + "' is deployed"));
     }
 
     private Future<Void> stop() {

@@ -68,7 +68,8 @@ final class PendingAwaitTracker {
         settle(
                 waiter,
                 Future.failedFuture(new TimeoutException("the condition did not hold within " + millis
-                        + " ms; last seen: " + SnapshotSummaryFormatter.brief(current.get()))));
+                        + " ms; check that the expected members and keys exist, or wait longer; last seen: "
+                        + SnapshotSummaryFormatter.brief(current.get()))));
     }
 
     private void settle(Waiter waiter, Future<ClusterPicture> result) {
@@ -78,7 +79,8 @@ final class PendingAwaitTracker {
     }
 
     private static IllegalStateException closedFailure() {
-        return new IllegalStateException("the view is closed");
+        return new IllegalStateException(
+                "the ClusterView is closed, or its verticle was undeployed; create a new one with ClusterView.follow");
     }
 
     private static final class Waiter {

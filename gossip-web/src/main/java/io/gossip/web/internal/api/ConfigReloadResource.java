@@ -84,10 +84,16 @@ public final class ConfigReloadResource {
             return new HttpProblemException(422, "invalid configuration, nothing was changed: " + reason);
         }
         if (failure instanceof NotStoredException) {
-            LOGGER.log(System.Logger.Level.WARNING, "Configuration reloaded: " + reason);
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "Configuration reloaded. Check the disk of the data directory: " + reason);
             return new HttpProblemException(503, reason);
         }
-        LOGGER.log(System.Logger.Level.ERROR, "Configuration reload failed", failure);
-        return new HttpProblemException(503, "the configuration reload failed; see the log of the node");
+        LOGGER.log(
+                System.Logger.Level.ERROR,
+                "Configuration reload failed unexpectedly. Fix the cause below and reload again, or restart the member",
+                failure);
+        return new HttpProblemException(
+                503, "the configuration reload failed; see the log of the node for the cause, then reload again");
     }
 }

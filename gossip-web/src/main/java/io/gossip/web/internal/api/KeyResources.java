@@ -68,7 +68,7 @@ public final class KeyResources {
     private static String key(RequestParameters parameters) {
         String key = parameters.required("key");
         if (key.isEmpty()) {
-            throw new HttpProblemException(400, "the key must not be empty");
+            throw new HttpProblemException(400, "parameter 'key' must not be empty");
         }
         return key;
     }
@@ -118,15 +118,16 @@ public final class KeyResources {
     private static String missingKeyDetail(ClusterPicture picture, MemberPicture member) {
         return member.maxVersion() == 0 && !member.identity().equals(picture.self())
                 ? "no keys of this member are known: it has none, they have not arrived yet, or its signature"
-                        + " is not trusted"
-                : "the member has no such key";
+                        + " is not trusted; retry shortly, and if this persists check not_believed in /api/v1/vitals"
+                : "the member has no such key; check the name and the node id, or retry if another member has just written it";
     }
 
     private static MemberPicture member(ClusterPicture picture, Optional<String> nodeId) {
         return nodeId.isPresent()
                 ? MemberResources.find(picture, nodeId.get())
                 : picture.member(picture.self())
-                        .orElseThrow(() -> new HttpProblemException(404, "this member is not listed"));
+                        .orElseThrow(() -> new HttpProblemException(
+                                404, "this member is missing from its own member list; please report this bug"));
     }
 
     private void put(RoutingContext context) {

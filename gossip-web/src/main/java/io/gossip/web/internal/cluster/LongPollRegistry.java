@@ -50,7 +50,8 @@ public final class LongPollRegistry implements SnapshotListener {
             throw new HttpProblemException(
                     503,
                     "the limit of " + limit
-                            + " pending long polls is reached (maxHeldAnswers); retry later, or omit 'wait'");
+                            + " pending long polls is reached; retry later, omit 'wait', or raise"
+                            + " max-held-answers (maxHeldAnswers), which is capped at a quarter of ulimit -n");
         }
         Poll poll = new Poll(isUnchanged, respond);
         pending.add(poll);

@@ -38,13 +38,15 @@ public final class SnapshotTracker {
     private @Nullable ClusterView view;
     private ProtocolVersion protocolVersion = ProtocolVersion.V0;
     private List<GossipAddress> seedAddresses = List.of();
-    private String unavailableReason = "the node is starting";
+    private String unavailableReason;
     private boolean closed;
 
     public SnapshotTracker(
             Vertx vertx, String addressPrefix, GossipService service, Duration interval, LongSupplier nanoTime) {
         this.vertx = vertx;
         addresses = new GossipAddresses(addressPrefix);
+        unavailableReason = "the node is starting; retry shortly, and if this persists check that a GossipVerticle"
+                + " with the address prefix '" + addressPrefix + "' is deployed";
         statuses = new CachedNodeQuery<>(() -> service.status().onSuccess(this::updateSettings), interval, nanoTime);
     }
 
@@ -149,7 +151,8 @@ public final class SnapshotTracker {
                 System.Logger.Level.INFO,
                 "The node with address prefix '" + addresses.prefix()
                         + "' has stopped; HTTP reads return 503 until another one starts");
-        unavailableReason = "the node is not running";
+        unavailableReason =
+                "the node is not running, because it has stopped or left; restart it, or use another member";
         view = null;
         statuses.invalidate();
         listeners.forEach(listener -> listener.onNodeLost(unavailableReason));

@@ -87,8 +87,10 @@ public final class PeerHttpClient {
         Buffer collected = Buffer.buffer();
         response.handler(chunk -> {
             if (collected.length() + chunk.length() > maxBytes) {
-                body.tryFail(
-                        new HttpProblemException(502, "the member's response has more than " + maxBytes + " bytes"));
+                body.tryFail(new HttpProblemException(
+                        502,
+                        "the member's response has more than " + maxBytes
+                                + " bytes, too many to compare; request the view from each member directly instead"));
             } else {
                 collected.appendBuffer(chunk);
             }

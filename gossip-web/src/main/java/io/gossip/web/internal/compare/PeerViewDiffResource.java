@@ -59,7 +59,9 @@ public final class PeerViewDiffResource {
 
     private void respond(RoutingContext context) {
         if (!enabled) {
-            throw new HttpProblemException(403, "comparisons are disabled on this node; enable compareMembers");
+            throw new HttpProblemException(
+                    403,
+                    "comparisons are disabled on this node; set compare-members (compareMembers) to true and restart it");
         }
         RequestParameters parameters = RequestParameters.of(context, "node_id", "keys_of");
         compare(new DiffRequest(parameters.required("node_id"), parameters.get("keys_of")))

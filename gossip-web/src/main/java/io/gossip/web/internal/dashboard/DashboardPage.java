@@ -98,7 +98,9 @@ public final class DashboardPage {
         String name = RequestParameters.ignoringUnknown(context).required("file");
         ETaggedStaticResponse file = files.get(name);
         if (file == null) {
-            throw new HttpProblemException(404, "the dashboard has no such file");
+            throw new HttpProblemException(
+                    404,
+                    "the dashboard has no such file; open /dashboard, or reload the page if the node was upgraded");
         }
         file.respond(context);
     }
@@ -113,7 +115,9 @@ public final class DashboardPage {
             case "css" -> "text/css; charset=utf-8";
             case "js" -> "text/javascript; charset=utf-8";
             case "svg" -> "image/svg+xml";
-            default -> throw new IllegalArgumentException("no content type is known for " + name);
+            default ->
+                throw new IllegalArgumentException(
+                        "the dashboard file " + name + " has no known content type; please report this bug");
         };
     }
 }

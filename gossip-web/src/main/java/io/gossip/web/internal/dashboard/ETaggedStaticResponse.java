@@ -42,7 +42,10 @@ public final class ETaggedStaticResponse {
     /** Reads a class path resource of this module. */
     public static Buffer load(String name) {
         try (InputStream in = ETaggedStaticResponse.class.getResourceAsStream("/io/gossip/web/" + name)) {
-            return Buffer.buffer(Objects.requireNonNull(in, name + " is missing from the jar")
+            return Buffer.buffer(Objects.requireNonNull(
+                            in,
+                            name
+                                    + " is missing from the jar; if you repackage gossip-web, keep its resources under io/gossip/web")
                     .readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -34,8 +34,10 @@ import java.util.function.LongSupplier;
 public final class HealthResources {
     private static final Readiness ALIVE = new Readiness(true, "");
     static final long TIMEOUT_SECONDS = 2;
-    private static final Readiness UNRESPONSIVE =
-            new Readiness(false, "the event loop of the node has not responded for " + TIMEOUT_SECONDS + " s");
+    private static final Readiness UNRESPONSIVE = new Readiness(
+            false,
+            "the event loop of the node has not responded for " + TIMEOUT_SECONDS
+                    + " s; take a thread dump to find what blocks it, and restart the node if this persists");
     private static final long MIN_STALL_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int STALLED_INTERVALS = 10;
 
@@ -121,7 +123,10 @@ public final class HealthResources {
         long sinceLastRound = now - roundsNanos;
         return sinceLastRound < stallNanos
                 ? ALIVE
-                : new Readiness(false, "no gossip round for " + TimeUnit.NANOSECONDS.toSeconds(sinceLastRound) + " s");
+                : new Readiness(
+                        false,
+                        "no gossip round for " + TimeUnit.NANOSECONDS.toSeconds(sinceLastRound)
+                                + " s; check the log for errors, and restart the node");
     }
 
     private static void respond(RoutingContext context, Readiness health) {

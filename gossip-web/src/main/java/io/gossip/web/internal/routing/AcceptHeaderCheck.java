@@ -23,7 +23,9 @@ public final class AcceptHeaderCheck {
     public static void require(RoutingContext context, String mediaType) {
         if (!accepts(context, mediaType)) {
             throw new HttpProblemException(
-                    406, "this resource is available only as " + mediaType + ", which Accept excludes");
+                    406,
+                    "this resource is available only as " + mediaType
+                            + ", which Accept excludes; add that type to the Accept header, or omit the header");
         }
     }
 

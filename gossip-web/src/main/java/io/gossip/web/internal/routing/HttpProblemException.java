@@ -49,24 +49,35 @@ public final class HttpProblemException extends RuntimeException {
             return of(reply);
         }
         if (failure instanceof HttpClosedException) {
-            return new HttpProblemException(400, "the connection was closed before the request was complete");
+            return new HttpProblemException(
+                    400,
+                    "the connection was closed before the request was complete; send it again, and check the timeouts of the client and any proxy");
         }
         if (status >= 400 && status < 500) {
             return new HttpProblemException(
                     status,
                     status == 413
-                            ? "the body must not exceed " + RequestBodyParser.MAX_BYTES + " bytes"
-                            : "the request is malformed");
+                            ? "the body must not exceed " + RequestBodyParser.MAX_BYTES + " bytes; send a smaller value"
+                            : "the request is malformed; check the percent-encoding of the URL and of any form body,"
+                                    + " and the headers Content-Type, Content-Length and Expect");
         }
-        LOGGER.log(System.Logger.Level.ERROR, "HTTP request failed", failure);
-        return new HttpProblemException(500, "internal error; see the log of the node");
+        LOGGER.log(
+                System.Logger.Level.ERROR,
+                "An HTTP request failed unexpectedly and got status 500. The node keeps running; please report this bug",
+                failure);
+        return new HttpProblemException(
+                500, "internal error; please report this bug with the stack trace from the log of the node");
     }
 
     private static HttpProblemException of(ReplyException reply) {
         boolean hasFailureCode = reply.failureType() == ReplyFailure.RECIPIENT_FAILURE;
         int status = hasFailureCode && SERVICE_ERROR_CODES.contains(reply.failureCode()) ? reply.failureCode() : 503;
         String message = reply.getMessage();
-        return new HttpProblemException(status, message == null ? "the node failed without an error message" : message);
+        return new HttpProblemException(
+                status,
+                message == null
+                        ? "the node failed without an error message; retry, and see its log if this persists"
+                        : message);
     }
 
     public void respond(RoutingContext context) {

@@ -52,7 +52,8 @@ final class PercentDecoder {
                     .decode(ByteBuffer.wrap(bytes, 0, length))
                     .toString();
         } catch (CharacterCodingException notText) {
-            throw new HttpProblemException(400, where + " is not valid UTF-8");
+            throw new HttpProblemException(
+                    400, where + " is not valid UTF-8; encode the text as UTF-8 before you percent-encode it");
         }
     }
 
@@ -61,7 +62,9 @@ final class PercentDecoder {
         int low = at + 2 < encoded.length() ? Character.digit(encoded.charAt(at + 2), 16) : -1;
         if (high < 0 || low < 0) {
             throw new HttpProblemException(
-                    400, where + " contains a '%' that is not followed by two hexadecimal digits");
+                    400,
+                    where
+                            + " contains a '%' that is not followed by two hexadecimal digits; write a literal '%' as %25");
         }
         return (byte) (high << 4 | low);
     }

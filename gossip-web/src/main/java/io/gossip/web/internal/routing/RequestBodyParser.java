@@ -48,7 +48,9 @@ public final class RequestBodyParser {
         }
         if (context.request().getHeader("Content-Type") == null) {
             if (body.length() == 0) {
-                throw new HttpProblemException(400, "the body is missing; an empty value needs a Content-Type");
+                throw new HttpProblemException(
+                        400,
+                        "the body is missing; send the value as the body, or Content-Type: text/plain for an empty value");
             }
             return text(body);
         }
@@ -60,7 +62,9 @@ public final class RequestBodyParser {
             return json(text(body));
         }
         throw new HttpProblemException(
-                415, "the body must be " + TEXT + " or " + AcceptHeaderCheck.JSON + ", in UTF-8");
+                415,
+                "the body must be " + TEXT + " or " + AcceptHeaderCheck.JSON
+                        + ", in UTF-8; set the Content-Type header accordingly");
     }
 
     /**
@@ -72,7 +76,10 @@ public final class RequestBodyParser {
         Buffer body = completeBody(context);
         if (body.length() > 0
                 && !context.parsedHeaders().contentType().mediaType().equalsIgnoreCase(FORM)) {
-            throw new HttpProblemException(415, "the body must be " + FORM);
+            throw new HttpProblemException(
+                    415,
+                    "the body must be " + FORM
+                            + "; send a form with that Content-Type, or put the parameters into the URL");
         }
         return body.toString(StandardCharsets.ISO_8859_1);
     }
@@ -97,7 +104,9 @@ public final class RequestBodyParser {
                     .decode(ByteBuffer.wrap(body.getBytes()))
                     .toString();
         } catch (CharacterCodingException notText) {
-            throw new HttpProblemException(400, "the body is not valid UTF-8");
+            throw new HttpProblemException(
+                    400,
+                    "the body is not valid UTF-8; send text in UTF-8, and encode binary data, for example as Base64");
         }
     }
 

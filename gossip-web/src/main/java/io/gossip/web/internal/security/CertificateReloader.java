@@ -68,7 +68,8 @@ public final class CertificateReloader {
             lastFailure = "";
             return Future.succeededFuture(false);
         }
-        return Objects.requireNonNull(server, "not watching yet")
+        return Objects.requireNonNull(
+                        server, "a TLS certificate was reloaded before the server was bound; please report this bug")
                 .updateSSLOptions(
                         new ServerSSLOptions().setKeyCertOptions(pair.keyCert()).setUseAlpn(false), true)
                 .map(done -> {
@@ -92,7 +93,10 @@ public final class CertificateReloader {
         String reason = String.valueOf(failure.getMessage());
         if (!reason.equals(lastFailure)) {
             lastFailure = reason;
-            LOGGER.log(System.Logger.Level.WARNING, "TLS reload failed, keeping the current certificate: " + reason);
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "TLS reload failed, keeping the current certificate. Correct the files, which are checked again every "
+                            + PERIOD_MILLIS / 1_000 + " s: " + reason);
         }
     }
 }

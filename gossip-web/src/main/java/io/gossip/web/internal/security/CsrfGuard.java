@@ -45,7 +45,10 @@ public final class CsrfGuard {
         for (String origin : request.headers().getAll("Origin")) {
             // This also rejects "null", the origin of sandboxed pages.
             origins.add(
-                    WebOrigin.parse(origin).orElseThrow(() -> forbidden("the Origin header is not a valid origin")));
+                    WebOrigin.parse(origin)
+                            .orElseThrow(
+                                    () -> forbidden(
+                                            "the Origin header is not a valid origin, as with a sandboxed page or a local file; serve the page over HTTP or HTTPS and pass its origin to --cors-origin")));
         }
         if (!origins.isEmpty() && allowedOrigins.containsAll(origins)) {
             return;
@@ -63,7 +66,7 @@ public final class CsrfGuard {
                         isSameOrigin(page, original) || (!sites.isEmpty() && isHostRewritten(page, original)))) {
             throw forbidden(
                     "Origin matches neither Host nor X-Forwarded-Host; if it is a name of this node, allow it with"
-                            + " --allowed-host NAME (allowedHosts)");
+                            + " --allowed-host NAME (allowedHosts), and otherwise with --cors-origin (corsOrigins)");
         }
         if (!(sites.isEmpty() && origins.isEmpty())
                 && !(hosts.allowsHostOf(request) && origins.stream().allMatch(page -> hosts.contains(page.host())))) {

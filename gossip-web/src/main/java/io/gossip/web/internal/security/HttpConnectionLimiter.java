@@ -37,7 +37,7 @@ public final class HttpConnectionLimiter {
         connection.closeHandler(closed -> open.remove(connection));
         if (open.size() > max) {
             warnOnce("The limit of " + max + " HTTP connections is reached, so new connections are closed;"
-                    + " raise maxConnections to allow more");
+                    + " raise max-connections (maxConnections) to allow more");
             connection.close();
         } else if (open.size() > descriptorLimit) {
             warnOnce("The file descriptor limit allows only " + descriptorLimit

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientEventStream {
     private static final Buffer KEEP_ALIVE = Buffer.buffer(":\n\n");
-    static final String TOO_SLOW = "the client is too slow: its next event is no longer buffered";
+    static final String TOO_SLOW =
+            "the client is too slow: its next event is no longer buffered; reconnect, and read faster or raise event-log-bytes";
 
     private final HttpServerResponse response;
     private final ResponseByteBackpressure queue;

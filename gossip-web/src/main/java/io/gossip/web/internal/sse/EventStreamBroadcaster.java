@@ -42,11 +42,13 @@ public final class EventStreamBroadcaster implements SnapshotListener {
     /** Throws a problem with status 503 if no further stream can be opened. */
     void checkCapacity() {
         if (closed) {
-            throw new HttpProblemException(503, "the node is stopping");
+            throw new HttpProblemException(503, "the node is stopping; retry after its restart, or use another member");
         }
         if (streams.size() >= limit) {
             throw new HttpProblemException(
-                    503, "the limit of " + limit + " event streams is reached (maxEventStreams); retry later");
+                    503,
+                    "the limit of " + limit + " event streams is reached; close unused streams, or raise"
+                            + " max-event-streams (maxEventStreams), which is capped at a quarter of ulimit -n");
         }
     }
 
@@ -165,7 +167,11 @@ public final class EventStreamBroadcaster implements SnapshotListener {
 
     private void onEncodingFailed(Throwable failure) {
         encoding = false;
-        LOGGER.log(System.Logger.Level.ERROR, "Failed to encode an event", failure);
+        LOGGER.log(
+                System.Logger.Level.ERROR,
+                "Failed to encode an event, so all event streams were ended and their clients must reconnect."
+                        + " Unless the node is stopping or out of memory, please report this bug",
+                failure);
         endAll("an event could not be encoded; see the log of the node");
     }
 }

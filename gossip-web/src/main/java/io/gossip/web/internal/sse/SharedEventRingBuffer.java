@@ -159,7 +159,7 @@ final class SharedEventRingBuffer {
                         + members.liveNodes().size();
                 return ENTRY_BYTES * (1L + identities);
             }
-            throw new AssertionError("unhandled publication: " + publication);
+            throw new AssertionError("unhandled publication: " + publication + "; please report this bug");
         }
     }
 }
