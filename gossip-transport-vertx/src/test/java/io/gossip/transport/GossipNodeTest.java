@@ -161,7 +161,8 @@ class GossipNodeTest {
 
         assertThat(Waiting.failure(node.withState(state -> state.set("k", "late"))))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("the node is closed");
+                .hasMessage("the node is closed, so its state can only be read;"
+                        + " write before closing it, or start a new node");
         Optional<String> value = Waiting.result(node.withState(state -> state.get("k")));
         assertThat(value).hasValue("v");
     }

@@ -112,7 +112,7 @@ final class ValidatedNodeConfigTest {
                 data-dir: ~/gossip        | FILE:1: data-dir: ~ is not expanded
                 data-dir: ""              | FILE:1: data-dir: expected the name of a directory, got nothing
                 seed: [""]                | FILE:1: seed: expected HOST:PORT
-                set: {"gossip:x": 1}      | FILE:1: set: key 'gossip:x' starts with 'gossip:', which is reserved
+                set: {"gossip:x": 1}      | FILE:1: set: key 'gossip:x' starts with 'gossip:', which is reserved for the library; use a key without this prefix
                 tls-key: .                | FILE:1: tls-key: cannot read DIR/.: it is a directory
                 """)
     void namesTheLineOfAnInvalidValue(String text, String error) throws IOException {

@@ -27,7 +27,7 @@ public final class DeadNodeMemory {
      */
     public DeadNodeMemory(int capacity) {
         if (capacity < 0) {
-            throw new IllegalArgumentException("capacity must be at least 0, was " + capacity);
+            throw new IllegalArgumentException("the capacity of a DeadNodeMemory must be at least 0, was " + capacity);
         }
         this.capacity = capacity;
     }

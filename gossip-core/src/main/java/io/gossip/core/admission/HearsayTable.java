@@ -38,7 +38,8 @@ public final class HearsayTable {
     public HearsayTable(int capacity, long forgetAfterNanos) {
         if (capacity < 0 || forgetAfterNanos < 0) {
             throw new IllegalArgumentException(
-                    "capacity and forgetAfterNanos must be at least 0, were " + capacity + " and " + forgetAfterNanos);
+                    "the capacity and forgetAfterNanos of a HearsayTable must be at least 0, were " + capacity + " and "
+                            + forgetAfterNanos);
         }
         this.capacity = capacity;
         this.forgetAfterNanos = forgetAfterNanos;

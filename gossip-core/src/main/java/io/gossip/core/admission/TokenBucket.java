@@ -26,7 +26,8 @@ public final class TokenBucket {
      */
     public TokenBucket(long perSecond) {
         if (perSecond < 0) {
-            throw new IllegalArgumentException("tokens per second must be at least 0, was " + perSecond);
+            throw new IllegalArgumentException(
+                    "the perSecond argument of a TokenBucket must be positive, or 0 for no limit, was " + perSecond);
         }
         this.perSecond = perSecond;
         this.tokens = perSecond;

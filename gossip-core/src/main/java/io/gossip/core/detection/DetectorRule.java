@@ -54,7 +54,7 @@ public enum DetectorRule {
                 return rule;
             }
         }
-        throw new IllegalArgumentException("expected reference or self-doubting, got '" + word + "'");
+        throw new IllegalArgumentException("the detector mode must be reference or self-doubting, was '" + word + "'");
     }
 
     /**

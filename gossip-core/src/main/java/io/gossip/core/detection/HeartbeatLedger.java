@@ -4,8 +4,8 @@ package io.gossip.core.detection;
 import io.gossip.core.internal.heartbeat.HeartbeatValidator;
 
 /**
- * Decides which heartbeat of each member to accept, by the rules of the engine. A member is identified by its slot, a
- * small number that is unique among the known members.
+ * Validates received heartbeats, and decides which one of each member to accept, by the rules of the engine. A member
+ * is identified by its slot, a small number that is unique among the known members.
  *
  * <p><b>Threads:</b> confined to one thread.
  *

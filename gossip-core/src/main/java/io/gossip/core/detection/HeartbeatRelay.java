@@ -6,8 +6,8 @@ import io.gossip.core.internal.slots.SlotArraySizing;
 import java.util.Arrays;
 
 /**
- * Decides which heartbeat of each member to relay, by the rules of the engine. Members are identified by slot, as in
- * {@link PhiAccrualDetector}.
+ * Limits how fast the heartbeat that this node gossips for each member may rise, by the rules of the engine. It sends
+ * nothing itself. Members are identified by slot, as in {@link PhiAccrualDetector}.
  *
  * <p><b>Threads:</b> confined to one thread.
  *

@@ -67,7 +67,8 @@ final class CallScopedClusterAccess implements ClusterAccess {
 
     private void requireRunning() {
         if (closed) {
-            throw new IllegalStateException("the node is closed");
+            throw new IllegalStateException(
+                    "the node is closed, so its state can only be read; write before closing it, or start a new node");
         }
     }
 

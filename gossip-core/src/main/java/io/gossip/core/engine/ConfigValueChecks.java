@@ -24,7 +24,7 @@ final class ConfigValueChecks {
     static void requireSame(String name, @Nullable Object now, @Nullable Object wanted) {
         if (!Objects.equals(now, wanted)) {
             throw new IllegalArgumentException(name + " cannot change from " + now + " to " + wanted
-                    + " while the node is running; restart it instead");
+                    + " while the node is running; keep the current value, or restart the node with the new one");
         }
     }
 

@@ -276,7 +276,8 @@ final class DigestHeartbeatProcessor {
                             + Long.toUnsignedString(heartbeat)
                             + ", but the accepted value is "
                             + Long.toUnsignedString(members.heartbeats.accepted(member.slot()))
-                            + ". This can follow a long partition, or indicate forged datagrams. Further jumps are only counted");
+                            + ". No action is needed after a long network partition. Otherwise datagrams may be"
+                            + " forged, which a secret-file on all members prevents. Further jumps are only counted");
         }
     }
 }

@@ -254,17 +254,23 @@ public final class GossipConfig {
         private Builder(NodeIdentity self, String clusterId) {
             this.self = self;
             this.clusterId = clusterId;
-            require(Utf8.isWellFormed(clusterId), "cluster id contains an unpaired surrogate");
+            require(
+                    Utf8.isWellFormed(clusterId),
+                    "cluster id must be valid Unicode text, but contains an unpaired surrogate");
             require(
                     Utf8.length(clusterId) <= 1_024,
                     "cluster id must be at most 1024 bytes of UTF-8, was " + Utf8.length(clusterId));
             require(
                     Utf8.length(self.nodeId()) <= 1_024,
                     "node id must be at most 1024 bytes of UTF-8, was " + Utf8.length(self.nodeId()));
-            require(!self.gossipAddress().isWildcard(), "advertised address must not be a wildcard: " + self);
+            require(
+                    !self.gossipAddress().isWildcard(),
+                    "the advertised address of " + self + " is a wildcard;"
+                            + " advertise an IP address at which other members can reach this node");
             require(
                     !self.gossipAddress().isGroup(),
-                    "advertised address must not be a multicast or broadcast address: " + self);
+                    "the advertised address of " + self + " is a multicast or broadcast address;"
+                            + " advertise a unicast address at which other members can reach this node");
         }
 
         private Builder copy() {
@@ -453,8 +459,9 @@ public final class GossipConfig {
             int needed = 2 * self.wireLength() + Utf8.length(clusterId) + 128;
             require(
                     maxDatagramBytes >= needed,
-                    "max datagram bytes must be at least " + needed + " with this node id and cluster id, was "
-                            + maxDatagramBytes);
+                    "maxDatagramBytes leaves " + maxDatagramBytes
+                            + " bytes for a message, but this node id and cluster id need " + needed
+                            + "; raise it by at least " + (needed - maxDatagramBytes) + ", or shorten the ids");
             return new GossipConfig(copy());
         }
     }

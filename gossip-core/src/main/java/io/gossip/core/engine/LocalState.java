@@ -75,8 +75,8 @@ final class LocalState {
 
     WriteResult setReserved(String key, Optional<String> value, long nowNanos) {
         if (!ReservedKeys.isReserved(key)) {
-            throw new IllegalArgumentException(
-                    "not a reserved key: '" + key + "' does not start with '" + ReservedKeys.PREFIX + "'");
+            throw new IllegalArgumentException("setReserved accepts only keys that start with '" + ReservedKeys.PREFIX
+                    + "'; use set or delete for '" + key + "'");
         }
         return value.isPresent()
                 ? writeWithinLimit(key, value.get(), nowNanos, () -> node.set(key, value.get(), nowNanos))
@@ -191,7 +191,8 @@ final class LocalState {
                     Effect.Notice.Kind.IMPLAUSIBLE_CLAIM,
                     "ignoring an implausible heartbeat or version of this node: a peer reports "
                             + Long.toUnsignedString(claimed) + ", but the local value is " + Long.toUnsignedString(own)
-                            + ". Check for forged datagrams. Further such claims are only counted");
+                            + ". A peer is faulty, or datagrams are forged, which a secret-file on all members"
+                            + " prevents. Further such claims are only counted");
         }
     }
 
@@ -212,6 +213,7 @@ final class LocalState {
         effects.notice(
                 Effect.Notice.Kind.OWN_STATE_RENUMBERED,
                 "peers hold a newer state of this node than it has, so its versions now start above " + newGcVersion
-                        + ". Check whether this node id was started twice with the same generation");
+                        + ". The node recovers by itself. This node id was probably started twice with the same"
+                        + " generation: use a greater generation at each restart");
     }
 }

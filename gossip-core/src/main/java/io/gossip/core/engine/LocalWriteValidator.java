@@ -31,10 +31,12 @@ final class LocalWriteValidator {
         if (ReservedKeys.isReserved(key)) {
             throw new RefusedWriteException(
                     Reason.RESERVED,
-                    "key '" + shown(key) + "' starts with '" + ReservedKeys.PREFIX + "', which is reserved");
+                    "key '" + shown(key) + "' starts with '" + ReservedKeys.PREFIX
+                            + "', which is reserved for the library; use a key without this prefix");
         }
         if (key.equals(config.signatures().form().key())) {
-            throw new RefusedWriteException(Reason.RESERVED, "key '" + key + "' is reserved for the node's signature");
+            throw new RefusedWriteException(
+                    Reason.RESERVED, "key '" + key + "' is reserved for the node's signature; use another key");
         }
     }
 
@@ -43,7 +45,8 @@ final class LocalWriteValidator {
             throw new RefusedWriteException(
                     Reason.NOT_TEXT,
                     "the name or value of " + describe(key)
-                            + " contains an unpaired surrogate, which UTF-8 cannot encode");
+                            + " contains an unpaired surrogate, which UTF-8 cannot encode; pass valid Unicode text,"
+                            + " and encode binary data in base64");
         }
         long bytes = (long) Utf8.length(key) + Utf8.length(value);
         // Reserved keys are small and must always be writable, because the graceful leave is one of them.
@@ -64,7 +67,7 @@ final class LocalWriteValidator {
 
     /** Names a key in a message, unless it is secret. */
     static String describe(String key) {
-        return ReservedKeys.isSecret(key) ? "an entry of a shared map or of the bus" : "key '" + shown(key) + "'";
+        return ReservedKeys.isSecret(key) ? "an entry of a shared map or of the event bus" : "key '" + shown(key) + "'";
     }
 
     private static String shown(String key) {

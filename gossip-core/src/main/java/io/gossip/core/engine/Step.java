@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a function that had access to the state, and its effects. The driver must perform the effects even if
- * the function failed.
+ * The result of a function that was passed to {@link Gossiper#withState}, and its effects. The driver must perform the
+ * effects even if the function failed.
  *
  * @param value the function's result, or null if it returned null or failed
  * @param failure the exception that it threw, or null if it succeeded

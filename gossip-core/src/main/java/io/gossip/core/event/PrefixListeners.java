@@ -67,7 +67,8 @@ public final class PrefixListeners {
      */
     public Registration subscribe(String prefix, KeyListener listener) {
         if (!Utf8.isWellFormed(prefix)) {
-            throw new IllegalArgumentException("prefix cannot match any key: it contains an unpaired surrogate");
+            throw new IllegalArgumentException(
+                    "the key prefix of a subscription must be valid Unicode text, but contains an unpaired surrogate");
         }
         Subscription subscription = new Subscription(prefix, listener);
         byPrefix.computeIfAbsent(prefix, p -> new ArrayList<>()).add(subscription);

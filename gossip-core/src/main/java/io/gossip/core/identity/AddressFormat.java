@@ -111,7 +111,9 @@ final class AddressFormat {
     }
 
     private static IllegalArgumentException invalidAddress(String text) {
-        return new IllegalArgumentException("expected an IPv4 or [IPv6] address and a port, got '" + text + "'");
+        return new IllegalArgumentException(
+                "expected an IP address and a port, such as 10.0.0.1:10000 or [::1]:10000, got '" + text
+                        + "'; host names are not accepted here");
     }
 
     private static String formatIpv4(byte[] ip, int from) {

@@ -40,7 +40,8 @@ public final class GossipAddress implements Comparable<GossipAddress> {
      */
     public static GossipAddress of(byte[] ip, int port) {
         if (ip.length != 4 && ip.length != 16) {
-            throw new IllegalArgumentException("an IP address has 4 or 16 bytes, got " + ip.length);
+            throw new IllegalArgumentException(
+                    "an IP address must have 4 bytes (IPv4) or 16 bytes (IPv6), but has " + ip.length);
         }
         if (port < 0 || port > 0xffff) {
             throw new IllegalArgumentException("port must be between 0 and 65535, was " + port);

@@ -34,7 +34,8 @@ public final class NodeIdentity implements Comparable<NodeIdentity> {
      */
     public NodeIdentity(String nodeId, long generation, GossipAddress gossipAddress) {
         if (!Utf8.isWellFormed(nodeId)) {
-            throw new IllegalArgumentException("node id cannot be encoded in UTF-8: it contains an unpaired surrogate");
+            throw new IllegalArgumentException(
+                    "node id must be valid Unicode text, but contains an unpaired surrogate");
         }
         this.nodeId = nodeId;
         this.generation = generation;

@@ -84,7 +84,8 @@ public final class Rendezvous<T> {
      */
     public T owner(long keyHash) {
         if (nameHashes.length == 0) {
-            throw new IllegalStateException("No candidate can own the key. Check size() first");
+            throw new IllegalStateException("Cannot find the owner of a key, because this Rendezvous has no candidates."
+                    + " Call owner() only if size() is above 0");
         }
         int best = 0;
         long bestScore = 0;

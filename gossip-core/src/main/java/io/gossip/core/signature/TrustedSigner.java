@@ -21,7 +21,8 @@ public record TrustedSigner(String publicKey, Optional<String> nodeId) {
     /** The prefix of every Ed25519 public key in X.509 encoding. */
     private static final String X509_HEAD = "302a300506032b6570032100";
 
-    private static final String EXPECTED = "must be an Ed25519 public key, 32 bytes in hexadecimal or base64";
+    private static final String EXPECTED = "must be an Ed25519 public key, 32 bytes in hexadecimal or base64,"
+            + " as 'gossip identity show FILE' prints it";
 
     /**
      * Validates the signer. The exception does not quote the key, because it could be a private key given by mistake.
@@ -33,12 +34,15 @@ public record TrustedSigner(String publicKey, Optional<String> nodeId) {
             throw new IllegalArgumentException(EXPECTED);
         }
         if (nodeId.filter(String::isEmpty).isPresent()) {
-            throw new IllegalArgumentException("must have a node id after the @");
+            throw new IllegalArgumentException(
+                    "must have a node id after the @; write KEY@NODE-ID, or only KEY to trust it for any node id");
         }
         try {
             verifier(publicKey);
         } catch (GeneralSecurityException noKey) {
-            throw new IllegalArgumentException(EXPECTED + "; these bytes are not a point on the curve", noKey);
+            throw new IllegalArgumentException(
+                    EXPECTED + "; this value has the right length but is not a valid public key, so copy it again",
+                    noKey);
         }
     }
 

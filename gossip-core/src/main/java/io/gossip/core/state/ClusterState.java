@@ -80,7 +80,8 @@ public final class ClusterState {
     public NodeState create(NodeIdentity identity) {
         int at = position(identity);
         if (isAt(at, identity)) {
-            throw new IllegalStateException("a node state for " + identity + " already exists");
+            throw new IllegalStateException("a node state for " + identity
+                    + " already exists; get it with find(), or remove() it before create()");
         }
         NodeIdentity shared = tables.instances().identity(identity);
         NodeState node = new NodeState(shared, slots.nextClearBit(0), tables);

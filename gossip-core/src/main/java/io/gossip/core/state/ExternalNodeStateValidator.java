@@ -35,7 +35,8 @@ final class ExternalNodeStateValidator {
     }
 
     private static IllegalArgumentException invalidEntry(KeyMutation entry, String problem) {
-        return new IllegalArgumentException("key '" + entry.key() + "' " + problem);
+        return new IllegalArgumentException("cannot replace the node state: key '" + entry.key() + "' " + problem
+                + ". Pass each key once, with distinct versions from 1 to the max version");
     }
 
     private static String text(long version) {

@@ -142,8 +142,9 @@ public final class NodeState {
      */
     public List<KeyChange> renumberAbove(long newGcVersion, long nowNanos) {
         if (isAbove(maxVersion(), newGcVersion) || isAbove(lastGcVersion(), newGcVersion)) {
-            throw new IllegalArgumentException("the new last GC version " + Long.toUnsignedString(newGcVersion)
-                    + " is below the current versions of " + this);
+            throw new IllegalArgumentException(
+                    "renumberAbove needs a newGcVersion of at least the last GC version and max version of " + this
+                            + ", but got " + Long.toUnsignedString(newGcVersion));
         }
         if (newGcVersion < 0 || newGcVersion + entries.visible() < 0) {
             throw versionsExhausted();

@@ -34,7 +34,8 @@ public final class SharedInstances {
      */
     public SharedInstances(int slots) {
         if (slots < 2 || slots > 1 << 20) {
-            throw new IllegalArgumentException("the number of slots must be between 2 and 1048576, was " + slots);
+            throw new IllegalArgumentException(
+                    "the number of slots of SharedInstances must be between 2 and 1048576, was " + slots);
         }
         this.identities = new InternTable(slots);
         this.keys = new InternTable(slots);

@@ -139,8 +139,8 @@ public final class DatagramWriter {
     public void clusterId(String clusterId) {
         int bytes = Utf8.length(clusterId);
         if (bytes + Short.BYTES > remaining()) {
-            throw new IllegalArgumentException(
-                    "a cluster id of " + bytes + " bytes does not fit the " + remaining() + " bytes left");
+            throw new IllegalArgumentException("a cluster id of " + bytes + " bytes does not fit into the "
+                    + remaining() + " bytes left in the datagram; write a smaller digest, or shorten the cluster id");
         }
         length = DeltaOpWriter.string(clusterId, bytes, scratch.buffer, length);
     }
@@ -184,8 +184,8 @@ public final class DatagramWriter {
         int end = BlockStreamWriter.write(
                 scratch.ops.bytes(), scratch.ops.length(), scratch.buffer, length, maxDatagramBytes);
         if (end < 0) {
-            throw new IllegalArgumentException(
-                    "the delta does not fit the " + remaining() + " bytes left of a datagram of " + maxDatagramBytes);
+            throw new IllegalArgumentException("the delta does not fit into the " + remaining()
+                    + " bytes left in a datagram of " + maxDatagramBytes + " bytes; split it over several messages");
         }
         length = end;
     }

@@ -103,7 +103,8 @@ final class DeltaOpWriter {
         if (needed > bytes.length - length) {
             long capacity = Math.max(2L * bytes.length, length + needed);
             if (capacity > Integer.MAX_VALUE / 2) {
-                throw new IllegalArgumentException("the operations of a delta must not exceed 2^30 bytes");
+                throw new IllegalArgumentException(
+                        "cannot encode a delta of about 1 GiB or more; split it over several messages");
             }
             bytes = Arrays.copyOf(bytes, (int) capacity);
         }
@@ -119,7 +120,8 @@ final class DeltaOpWriter {
     @SuppressWarnings("deprecation") // getBytes drops the high byte of each char: exact for ASCII, and saves a copy
     static int string(String text, int utf8Bytes, byte[] target, int at) {
         if (utf8Bytes > WireConstantsAndAccessors.MAX_STRING_BYTES) {
-            throw new IllegalArgumentException("a string must not exceed 65535 bytes of UTF-8, got " + utf8Bytes);
+            throw new IllegalArgumentException(
+                    "a key, value or cluster id must be at most 65535 bytes of UTF-8, was " + utf8Bytes);
         }
         WireConstantsAndAccessors.putU16(target, at, utf8Bytes);
         int from = at + Short.BYTES;
@@ -128,7 +130,8 @@ final class DeltaOpWriter {
         } else if (Utf8.isWellFormed(text)) {
             System.arraycopy(text.getBytes(StandardCharsets.UTF_8), 0, target, from, utf8Bytes);
         } else {
-            throw new IllegalArgumentException("string cannot be encoded in UTF-8: it contains an unpaired surrogate");
+            throw new IllegalArgumentException(
+                    "a key, value or cluster id must be valid Unicode text, but contains an unpaired surrogate");
         }
         return from + utf8Bytes;
     }

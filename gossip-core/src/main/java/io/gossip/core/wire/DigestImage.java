@@ -82,7 +82,8 @@ public final class DigestImage {
             needed += identity.wireLength() + WireConstantsAndAccessors.DIGEST_NUMBERS_BYTES;
         }
         if (needed > Integer.MAX_VALUE / 2) {
-            throw new IllegalArgumentException("a digest image has at most 2^30 bytes, needs " + needed);
+            throw new IllegalArgumentException("the digest would take " + needed
+                    + " bytes, but must be smaller than 1 GiB; pass fewer identities");
         }
         if (bytes.length < needed) {
             bytes = new byte[(int) (needed + needed / 4)];

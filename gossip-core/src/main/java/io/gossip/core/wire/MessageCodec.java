@@ -125,7 +125,8 @@ public final class MessageCodec {
     private static void digest(Digest digest, ProtocolVersion version, DatagramWriter writer) {
         Buckets buckets = digest.buckets();
         if (buckets != null && version != ProtocolVersion.V2) {
-            throw new IllegalArgumentException("only a V2 digest can have buckets, but the version is " + version);
+            throw new IllegalArgumentException("cannot encode a digest with buckets in protocol " + version
+                    + "; use V2, or a digest without buckets");
         }
         Map<NodeIdentity, NodeDigest> lastEntries = new TreeMap<>();
         for (int i = 0; i < digest.size(); i++) {
@@ -139,7 +140,8 @@ public final class MessageCodec {
                                 : Digest.of(entries).with(buckets))
                 : writer.digest(imageOf(entries), 0);
         if (!fits) {
-            throw new IllegalArgumentException("a digest of " + entries.size() + " entries does not fit a datagram");
+            throw new IllegalArgumentException(
+                    "a digest of " + entries.size() + " entries does not fit into a datagram; encode fewer entries");
         }
     }
 
@@ -157,8 +159,8 @@ public final class MessageCodec {
         Set<NodeIdentity> seen = new HashSet<>();
         for (NodeDelta nodeDelta : delta.nodeDeltas()) {
             if (!seen.add(nodeDelta.identity())) {
-                throw new IllegalArgumentException(
-                        "a delta must not repeat a node, but has two node deltas for " + nodeDelta.identity());
+                throw new IllegalArgumentException("cannot encode a delta with two node deltas for "
+                        + nodeDelta.identity() + "; merge them into one");
             }
             requireAscendingVersions(nodeDelta);
         }
@@ -169,14 +171,17 @@ public final class MessageCodec {
         long reached = 0;
         for (KeyMutation mutation : delta.mutations()) {
             if (Long.compareUnsigned(mutation.version(), reached) <= 0) {
-                throw new IllegalArgumentException("version " + Long.toUnsignedString(mutation.version())
-                        + " must exceed " + Long.toUnsignedString(reached));
+                throw new IllegalArgumentException("cannot encode the node delta of " + delta.identity()
+                        + ": the versions of its mutations must be strictly ascending and above 0, but "
+                        + Long.toUnsignedString(mutation.version()) + " is not above "
+                        + Long.toUnsignedString(reached));
             }
             reached = mutation.version();
         }
         if (Long.compareUnsigned(delta.maxVersion(), reached) < 0) {
-            throw new IllegalArgumentException("max version " + Long.toUnsignedString(delta.maxVersion())
-                    + " must not be below " + Long.toUnsignedString(reached));
+            throw new IllegalArgumentException("cannot encode the node delta of " + delta.identity()
+                    + ": its maxVersion must be at least " + Long.toUnsignedString(reached)
+                    + ", the version of its last mutation, but is " + Long.toUnsignedString(delta.maxVersion()));
         }
     }
 }

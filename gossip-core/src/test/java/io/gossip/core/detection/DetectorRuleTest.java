@@ -13,7 +13,7 @@ class DetectorRuleTest {
         assertThat(DetectorRule.of("reference")).isEqualTo(DetectorRule.REFERENCE);
         assertThat(DetectorRule.of("self-doubting")).isEqualTo(DetectorRule.SELF_DOUBTING);
         assertThatThrownBy(() -> DetectorRule.of("REFERENCE"))
-                .hasMessage("expected reference or self-doubting, got 'REFERENCE'");
+                .hasMessage("the detector mode must be reference or self-doubting, was 'REFERENCE'");
     }
 
     @Test

@@ -307,7 +307,7 @@ class CompactHandshakeTest {
 
         assertThat(capped.effects)
                 .filteredOn(effect ->
-                        effect instanceof Effect.Notice notice && notice.text().contains("full identities"))
+                        effect instanceof Effect.Notice notice && notice.text().contains("has differed"))
                 .hasSize(1);
     }
 }

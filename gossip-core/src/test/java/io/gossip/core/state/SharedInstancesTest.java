@@ -50,7 +50,7 @@ class SharedInstancesTest {
     void rejectsInvalidSize() {
         assertThatThrownBy(() -> new SharedInstances(1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("the number of slots must be between 2 and 1048576, was 1");
+                .hasMessage("the number of slots of SharedInstances must be between 2 and 1048576, was 1");
     }
 
     @Test

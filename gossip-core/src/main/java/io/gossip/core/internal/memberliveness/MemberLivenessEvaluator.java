@@ -122,8 +122,10 @@ public final class MemberLivenessEvaluator {
             effects.notice(
                     Effect.Notice.Kind.SUPERSEDED,
                     now
-                            ? "a live member has this node's id with a greater generation, so this node is not ready; stop one of the two"
-                            : "no live member has this node's id with a greater generation any more");
+                            ? "a live member has this node's id with a greater generation, so this node is not ready;"
+                                    + " stop one of the two processes, or give each its own node-id"
+                            : "no live member has this node's id with a greater generation any more;"
+                                    + " the conflict is over, and no action is needed");
         }
     }
 }

@@ -64,8 +64,8 @@ public final class LiveNodesPublisher {
         } catch (RuntimeException e) {
             effects.notice(
                     Effect.Notice.Kind.PREDICATE_FAILED,
-                    "the extra liveness predicate failed for " + snapshot.identity()
-                            + ", so that member is not published: " + e);
+                    "the application's liveness predicate threw an exception for " + snapshot.identity()
+                            + ", so that member is left out of the published live nodes. Fix the predicate: " + e);
             return false;
         }
     }

@@ -78,7 +78,8 @@ public final class MemberIndex {
     public TrackedMember at(int slot) {
         TrackedMember member = bySlot[slot];
         if (member == null) {
-            throw new IllegalArgumentException("no member has slot " + slot);
+            throw new IllegalArgumentException(
+                    "internal error: no member has slot " + slot + ". Please report this bug");
         }
         return member;
     }

@@ -385,7 +385,8 @@ public final class MemberRegistry {
     private void forget(TrackedMember member) {
         NodeIdentity identity = member.identity();
         if (member.isLive()) {
-            throw new IllegalStateException("cannot remove a live member: " + identity);
+            throw new IllegalStateException("internal error: the engine tried to remove the live member " + identity
+                    + ". Please report this bug");
         }
         evicted.release(member);
         index.remove(member);

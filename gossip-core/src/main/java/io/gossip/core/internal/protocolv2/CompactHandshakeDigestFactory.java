@@ -246,12 +246,10 @@ public final class CompactHandshakeDigestFactory {
             reportedDifference = true;
             effects.notice(
                     Effect.Notice.Kind.DIGEST_SIZE,
-                    "for " + DIFFERING_ROUNDS
-                            + " rounds no peer has listed the same members as this node, so digests are"
-                            + " sent with full identities. This is temporary if it still lists dead members that older"
-                            + " members have dropped. Otherwise, compare max-members and the dead node grace period with"
-                            + " those of "
-                            + source);
+                    "this node's member list has differed from those of its peers for " + DIFFERING_ROUNDS
+                            + " rounds, which makes digests larger. No action is needed if this node only lists dead"
+                            + " members that older members have already removed. Otherwise, set the same max-members"
+                            + " and dead-node-grace-period on this node and on " + source);
         }
     }
 }

@@ -267,8 +267,8 @@ final class FullDigestWriter {
             effects.notice(
                     Effect.Notice.Kind.DIGEST_SIZE,
                     "the digest of " + laidOut.size() + " members takes " + percent
-                            + " % of a datagram; beyond 100 % it is truncated. Use protocol v2 on all members, shorter node ids, or a"
-                            + " shorter dead node grace period");
+                            + " % of a datagram; beyond 100 % it is truncated. Set protocol to auto or v2 on all Java"
+                            + " members, lower dead-node-grace-period, or use shorter node ids");
         } else if (warned && percent < REARM_PERCENT) {
             warned = false;
         }

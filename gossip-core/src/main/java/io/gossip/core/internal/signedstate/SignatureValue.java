@@ -27,7 +27,10 @@ record SignatureValue(String text) {
                     .put(signer.sign());
             return new SignatureValue(Base64.getEncoder().encodeToString(both.array()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException("the identity key must be an Ed25519 key pair:  " + e.getMessage(), e);
+            throw new IllegalArgumentException(
+                    "cannot sign with the identity key (" + e.getMessage()
+                            + "); use an Ed25519 key pair, such as one from 'gossip identity new FILE'",
+                    e);
         }
     }
 
