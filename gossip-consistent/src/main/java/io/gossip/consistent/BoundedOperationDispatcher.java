@@ -124,7 +124,10 @@ final class BoundedOperationDispatcher {
         } catch (RejectedExecutionException closed) {
             isScheduled.set(false);
             for (Task task = tasks.poll(); task != null; task = tasks.poll()) {
-                task.result.tryFail(new IllegalStateException("Vert.x is closed", closed));
+                task.result.tryFail(new IllegalStateException(
+                        "Vert.x is closed, so the operation was not applied. Finish operations on consistent data"
+                                + " before closing Vert.x",
+                        closed));
             }
         }
     }

@@ -252,7 +252,7 @@ public final class ConsistentData implements GroupPart {
     }
 
     private static String requireValidName(String name) {
-        if (!Utf8.isWellFormed(Objects.requireNonNull(name))) {
+        if (!Utf8.isWellFormed(Objects.requireNonNull(name, "name"))) {
             throw new IllegalArgumentException(
                     "The name of a map, counter or lock must be well-formed text, but contains an unpaired surrogate. Remove it");
         }

@@ -76,7 +76,7 @@ final class SingletonVerticleInstance implements SingletonInstance {
                             Level.WARNING,
                             "The singleton '" + name
                                     + "' failed to start. Another member can now start it, and this one"
-                                    + " will try again",
+                                    + " will try again. If this repeats, fix the cause in its factory or start()",
                             failure);
                     startResult.tryFail(failure);
                     if (isStartDecided.compareAndSet(false, true)) {
@@ -120,7 +120,8 @@ final class SingletonVerticleInstance implements SingletonInstance {
             attempt(() -> {
                         Deployable created = factory.apply(token);
                         if (created == null) {
-                            throw new IllegalStateException("The factory returned null instead of a verticle");
+                            throw new IllegalStateException("The factory of the ClusterSingleton '" + name
+                                    + "' returned null. Make it return a new verticle");
                         }
                         verticle = created;
                         return created.deploy(context);
@@ -146,8 +147,11 @@ final class SingletonVerticleInstance implements SingletonInstance {
             if (isStopCalled.compareAndSet(false, true)) {
                 reportStopping();
                 attempt(() -> Objects.requireNonNull(verticle).undeploy(context))
-                        .onFailure(failure ->
-                                LOG.log(Level.WARNING, "stop() of the singleton '" + name + "' failed", failure))
+                        .onFailure(failure -> LOG.log(
+                                Level.WARNING,
+                                "stop() of the singleton '" + name
+                                        + "' failed. The next instance can start anyway, so check that this one left no work running",
+                                failure))
                         .onComplete(done -> {
                             LOG.log(Level.INFO, "Stopped the singleton '" + name + "' with token " + token);
                             stopResult.tryComplete();
@@ -198,7 +202,8 @@ final class SingletonVerticleInstance implements SingletonInstance {
 
     @Override
     public void abandon() {
-        startResult.tryFail("start() did not complete before the singleton had to stop");
+        startResult.tryFail("start() of the singleton '" + name + "' did not complete before the singleton had to stop."
+                + " Make sure that start() completes its future promptly");
         stopResult.tryComplete();
         VerticleTreeUndeployer current = tree;
         if (current != null) {

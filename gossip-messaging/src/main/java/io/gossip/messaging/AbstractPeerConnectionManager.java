@@ -153,13 +153,13 @@ abstract class AbstractPeerConnectionManager implements ReconnectingLink.Listene
                     follow(view.current());
                     return Future.<Void>succeededFuture();
                 })
-                .recover(failure ->
-                        close("the " + role() + " did not start").transform(done -> Future.failedFuture(failure)));
+                .recover(failure -> close(this + " failed to start; see the error there")
+                        .transform(done -> Future.failedFuture(failure)));
     }
 
     /** Withdraws the advertisement and closes all connections. Unacknowledged messages fail. */
     final Future<Void> close() {
-        return close("the " + role() + " was closed");
+        return close(closedReason());
     }
 
     @SuppressWarnings("deprecation") // serveMessages is meant for this module
@@ -181,17 +181,14 @@ abstract class AbstractPeerConnectionManager implements ReconnectingLink.Listene
                 });
     }
 
-    private String role() {
-        return isProxy ? "proxy" : "member";
-    }
-
     private String closedReason() {
-        return isProxy ? "the proxy is closed" : "the node is closed";
+        return this + " is shutting down";
     }
 
     final void requireOpen() {
         if (closed) {
-            throw new DeliveryException(Reason.CLOSED, closedReason());
+            throw new DeliveryException(
+                    Reason.CLOSED, "The " + this + " is closed and cannot be used again. Start a new one.");
         }
     }
 
@@ -302,7 +299,9 @@ abstract class AbstractPeerConnectionManager implements ReconnectingLink.Listene
         if (!closed) {
             PeerDirectory previous = directory;
             directory = PeerDirectory.of(snapshot);
-            server.retain(directory::isLive, "not known here any longer as a live member that takes messages");
+            server.retain(
+                    directory::isLive,
+                    "the connecting member is no longer live or has stopped messaging; if it still runs, check its gossip");
             follow(!directory.live().equals(previous.live()));
         }
     }
@@ -328,7 +327,8 @@ abstract class AbstractPeerConnectionManager implements ReconnectingLink.Listene
     public void failed(ReconnectingLink link, String reason) {
         LOG.log(
                 Level.DEBUG,
-                () -> "Connection from " + self + " to " + link.address() + " failed or closed: " + reason);
+                () -> "The messaging connection from " + self + " to " + link.address() + " " + reason
+                        + ". It is reopened when needed.");
         if (addresses.failed(link.address())) {
             reroute();
         }
@@ -342,13 +342,15 @@ abstract class AbstractPeerConnectionManager implements ReconnectingLink.Listene
             return closedReason();
         }
         if (!hello.clusterId().equals(clusterId)) {
-            return "cluster '" + clusterId + "' here, not '" + hello.clusterId() + "'";
+            return self + " is in cluster '" + clusterId + "', not '" + hello.clusterId()
+                    + "'; check the address and the cluster id of " + peer;
         }
         if (peer.nodeId().equals(self.nodeId())) {
-            return "that node id is this member's own";
+            return "both ends have the node id '" + self.nodeId()
+                    + "'; give each member its own, unless this is a proxy that reached itself at another address";
         }
         if (!directory.isLive(peer)) {
-            return peer + " is not known here as a live member that takes messages";
+            return notLiveReason(peer);
         }
         MessagingTls files = options.getTls();
         return files == null
@@ -371,6 +373,11 @@ abstract class AbstractPeerConnectionManager implements ReconnectingLink.Listene
         }
     }
 
+    private String notLiveReason(PeerId peer) {
+        return peer + " is not a live messaging peer of " + self
+                + "; this is normal while one of them starts or stops, otherwise check the gossip between them";
+    }
+
     /** Returns whether a connection leads to a proxy, and so carries the messages of several members. */
     final boolean isShared(FrameConnection connection) {
         AdvertisedPeer peer = directory.live().get(connection.peer());
@@ -381,14 +388,15 @@ abstract class AbstractPeerConnectionManager implements ReconnectingLink.Listene
     private boolean verifySource(FrameConnection connection, PeerId source) {
         PeerId peer = connection.peer();
         if (!directory.isLive(peer)) { // otherwise its frames would be dropped without its knowledge
-            connection.close(peer + " is no longer known here as a live member that takes messages");
+            connection.close(notLiveReason(peer));
             return false;
         }
         if (source.equals(peer)) {
             return true;
         }
         if (!isShared(connection)) {
-            connection.close(peer + " speaks for " + source);
+            connection.close(peer + " sent a frame on behalf of " + source
+                    + " but is not a proxy; check it for a bug or impersonation");
             return false;
         }
         return directory.isLive(source);

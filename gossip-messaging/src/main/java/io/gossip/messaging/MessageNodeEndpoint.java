@@ -136,7 +136,7 @@ final class MessageNodeEndpoint extends AbstractPeerConnectionManager implements
         scheduleResends();
         if (changed.contains(MessagingOptionTable.PROXIES) || changed.contains(MessagingOptionTable.SUBSCRIBE)) {
             route();
-            sender.reconnect("configured anew");
+            sender.reconnect("the option proxies or subscribe was updated; no action is needed");
         }
         if (isTrustChanged) {
             sender.revalidate();
@@ -170,7 +170,9 @@ final class MessageNodeEndpoint extends AbstractPeerConnectionManager implements
                                         dead,
                                         Reason.PEER_GONE,
                                         dead + " did not acknowledge the message and stayed dead for longer"
-                                                + " than deadPeerTimeout;" + " the message may have been delivered");
+                                                + " than deadPeerTimeout. The message may have been delivered."
+                                                + " Check that member and the network, and resend only if"
+                                                + " a duplicate is harmless.");
                             }));
             return;
         }
@@ -182,8 +184,8 @@ final class MessageNodeEndpoint extends AbstractPeerConnectionManager implements
             sender.giveUp(
                     peer,
                     Reason.PEER_GONE,
-                    peer + " left or restarted before it acknowledged the message;"
-                            + " the message may have been delivered");
+                    peer + " left or restarted before it acknowledged the message, which may have been delivered."
+                            + " Resend it only if a duplicate is harmless.");
         }
     }
 
@@ -203,7 +205,8 @@ final class MessageNodeEndpoint extends AbstractPeerConnectionManager implements
                         && peer != null
                         && !peer.advertisement().isProxy()
                         && !peer.advertisement().address().equals(link.address())
-                ? connection.peer() + " answers at an address where it does not say it does"
+                ? connection.peer() + " responded at " + link.address() + ", but is no proxy and advertises "
+                        + peer.advertisement().address() + "; check advertiseAddress, proxies and subscribe"
                 : rejectionReason;
     }
 

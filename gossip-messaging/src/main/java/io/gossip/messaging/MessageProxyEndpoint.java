@@ -95,7 +95,7 @@ final class MessageProxyEndpoint extends AbstractPeerConnectionManager {
         links.entrySet().removeIf(entry -> {
             boolean unwanted = !wanted.contains(entry.getKey());
             if (unwanted) {
-                entry.getValue().close("no longer needed");
+                entry.getValue().close(ReconnectingLink.UNUSED);
             }
             return unwanted;
         });
@@ -138,7 +138,8 @@ final class MessageProxyEndpoint extends AbstractPeerConnectionManager {
             counters.increment(CounterType.DROPPED);
             counters.increment(CounterType.CONNECTIONS_CUT);
             connected = null;
-            to.close("too much waits here to be read");
+            to.close(to.peer() + " reads too slowly, so its queue at the proxy is full; senders will retransmit."
+                    + " If this repeats, raise maxUnconfirmedBytes on the proxy");
         } else {
             counters.increment(CounterType.FORWARDED);
             if (waiting > peakQueuedBytes) {

@@ -125,8 +125,9 @@ final class ReliableSender implements LinkTransmitter.MessageSource {
                     new DeliveryException(
                             Reason.QUEUE_FULL,
                             "The queue for " + receiver + " is full with " + queue.size()
-                                    + " unacknowledged messages. Retry later, or raise"
-                                    + " maxUnconfirmedMessages or maxUnconfirmedBytes."));
+                                    + " unacknowledged messages, so nothing was sent. Retry later, or raise"
+                                    + " maxUnconfirmedMessages or maxUnconfirmedBytes. If it stays full, check that"
+                                    + " the peer is reachable and reads incoming()."));
             return false;
         }
         queue.add(message);
@@ -237,7 +238,7 @@ final class ReliableSender implements LinkTransmitter.MessageSource {
                 path.setPeers(Set.of());
                 if (!persistentAddresses.contains(address)) {
                     paths.remove(address);
-                    path.link().close("no longer needed");
+                    path.link().close(ReconnectingLink.UNUSED);
                 }
             }
         }
@@ -336,7 +337,11 @@ final class ReliableSender implements LinkTransmitter.MessageSource {
     void close(String reason) {
         receivers()
                 .forEach(peer -> giveUp(
-                        peer, Reason.CLOSED, "The node was closed before " + peer + " acknowledged the message"));
+                        peer,
+                        Reason.CLOSED,
+                        "The node was closed before " + peer
+                                + " acknowledged the message, which may have been delivered."
+                                + " Wait for sends to complete before close(), or raise closeTimeout."));
         paths.values().forEach(path -> path.link().close(reason));
         paths.clear();
         pathOf.clear();

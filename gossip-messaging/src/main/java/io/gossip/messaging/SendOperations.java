@@ -119,12 +119,16 @@ final class SendOperations {
         return notDelivered != null
                 ? notDelivered
                 : closing
-                        ? new DeliveryException(Reason.CLOSED, "The node was closed before " + peer + " replied")
+                        ? new DeliveryException(
+                                Reason.CLOSED,
+                                "The node was closed before " + peer + " replied. The request may have been delivered."
+                                        + " Wait for replies before close().")
                         : new DeliveryException(
                                 Reason.NO_REPLY,
                                 peer + " did not reply within " + timeout.toMillis()
                                         + " ms. Check that it replies to requests and that its messaging port is reachable,"
-                                        + " or raise the timeout.");
+                                        + " or raise the timeout. The logger io.gossip.messaging reports failed"
+                                        + " connections at level DEBUG.");
     }
 
     /** Sends a request to each live peer that matches the filter. */
@@ -146,7 +150,9 @@ final class SendOperations {
     private InFlightMessage enqueue(
             @Nullable PeerId target, Set<PeerId> receivers, Frame.Kind kind, long replyTo, Buffer payload) {
         if (closing) {
-            throw new DeliveryException(Reason.CLOSED, "Cannot send: the node is closed");
+            throw new DeliveryException(
+                    Reason.CLOSED,
+                    "Cannot send, because this MessageNode is closed. Send before close(), or start a new node.");
         }
         int limit = endpoint.limits().maxPayloadBytes();
         if (payload.length() > limit) {
@@ -161,8 +167,7 @@ final class SendOperations {
     private static void check(Buffer payload, Duration timeout) {
         Objects.requireNonNull(payload, "payload");
         if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(MAX_TIMEOUT) > 0) {
-            throw new IllegalArgumentException(
-                    "timeout must be more than 0 and at most " + MAX_TIMEOUT + ", was " + timeout);
+            throw new IllegalArgumentException("timeout must be more than 0 and at most 1 day, was " + timeout);
         }
     }
 
@@ -174,7 +179,8 @@ final class SendOperations {
             if (!endpoint.directory().isLive(requester)) {
                 throw new DeliveryException(
                         Reason.NO_SUCH_PEER,
-                        "Cannot reply to " + requester + ": it is no longer a live member that accepts messages");
+                        "Cannot reply to " + requester + ": it is no longer a live member that accepts messages."
+                                + " Discard the reply; the requester has to ask again.");
             }
             completeOnOutcome(
                     enqueue(requester, Set.of(requester), Frame.Kind.REPLY, request.sequence(), payload),

@@ -126,9 +126,9 @@ class FaultyNetworkIT {
         Buffer hello = FrameCodec.encode(new Frame.Hello(Role.MEMBER, "test", new PeerId("stranger", 1, 0)));
         String answer = sendAndAwaitClose(b.port, hello);
 
-        assertThat(answer).contains("stranger@1 is not known here");
+        assertThat(answer).contains("stranger@1 is not a live messaging peer");
         Buffer other = FrameCodec.encode(new Frame.Hello(Role.MEMBER, "elsewhere", new PeerId("a", 1, 0)));
-        assertThat(sendAndAwaitClose(b.port, other)).contains("cluster 'test' here, not 'elsewhere'");
+        assertThat(sendAndAwaitClose(b.port, other)).contains("is in cluster 'test', not 'elsewhere'");
     }
 
     @Test
@@ -145,7 +145,7 @@ class FaultyNetworkIT {
                         victim, null, true, 1, 0, Frame.Kind.PLAIN, 0, 0, false, Buffer.buffer("I am a"))));
         String answer = sendAndAwaitClose(b.port, bytes);
 
-        assertThat(answer).contains("c@2 speaks for a@1");
+        assertThat(answer).contains("c@2 sent a frame on behalf of a@1");
         assertThat(b.delivered).isEmpty();
     }
 

@@ -207,7 +207,7 @@ class OrderIT {
 
         cluster.stop("c");
 
-        assertThat(client.awaitClose()).contains("not known here any longer");
+        assertThat(client.awaitClose()).contains("the connecting member is no longer live");
         assertThat(delivered).isEmpty();
     }
 

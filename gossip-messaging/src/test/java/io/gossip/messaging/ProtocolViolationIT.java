@@ -147,7 +147,7 @@ class ProtocolViolationIT {
 
         client.write(Buffer.buffer().appendInt(5_000));
 
-        assertThat(client.awaitClose()).contains("at most 4096 are allowed");
+        assertThat(client.awaitClose()).contains("1 to 4096 are allowed");
     }
 
     @Test

@@ -135,7 +135,7 @@ public final class FrameCodec {
             case ACK -> readAck(cursor);
             case ALIVE -> new Alive();
             case GOODBYE -> new Goodbye(cursor.readText(MAX_TEXT_BYTES));
-            default -> throw new FrameException("unknown frame type " + type);
+            default -> throw new FrameException("the frame type " + type + " is unknown");
         };
         cursor.expectEnd();
         return frame;
@@ -195,7 +195,7 @@ public final class FrameCodec {
 
     private static void writeByte(Buffer bytes, int value) {
         if (value < 0 || value > MAX_HOPS) {
-            throw new IllegalArgumentException("A one-byte field must be 0 to 255, but was " + value);
+            throw new IllegalArgumentException("The hops of a frame must be 0 to 255, but was " + value);
         }
         bytes.appendByte((byte) value);
     }
@@ -210,23 +210,24 @@ public final class FrameCodec {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
         if (utf8.length > maxBytes || !Utf8.isWellFormed(text)) {
             throw new IllegalArgumentException(
-                    "text must be well-formed and at most " + maxBytes + " bytes of UTF-8, was " + utf8.length);
+                    "A node id, cluster id or goodbye reason in a frame must have no unpaired surrogate and at most "
+                            + maxBytes + " bytes of UTF-8, but has " + utf8.length + " bytes");
         }
         bytes.appendUnsignedShort(utf8.length).appendBytes(utf8);
     }
 
     private static Hello readHello(FrameFieldReader cursor) throws FrameException {
         if (cursor.readInt() != MAGIC) {
-            throw new FrameException("the other side does not speak gossip messages");
+            throw new FrameException("the hello does not start with GMSG");
         }
         int version = cursor.readByte();
         if (version != VERSION) {
             throw new FrameException(
-                    "the other side speaks version " + version + " of gossip messages, this is " + VERSION);
+                    "the hello has protocol version " + version + ", but only " + VERSION + " is supported");
         }
         int role = cursor.readByte();
         if (role >= ROLES.length) {
-            throw new FrameException("unknown role " + role);
+            throw new FrameException("the hello has the unknown role " + role);
         }
         return new Hello(ROLES[role], cursor.readText(MAX_TEXT_BYTES), cursor.readPeer());
     }
@@ -237,7 +238,7 @@ public final class FrameCodec {
         boolean broadcast = (flags & BROADCAST) != 0;
         boolean targeted = (flags & TARGETED) != 0;
         if ((flags & ~KNOWN_FLAGS) != 0 || kind >= KINDS.length || (targeted && !broadcast)) {
-            throw new FrameException("unknown flags " + flags);
+            throw new FrameException("a data frame has the invalid flags " + flags);
         }
         int hops = cursor.readByte();
         PeerId source = cursor.readPeer();
@@ -265,7 +266,8 @@ public final class FrameCodec {
         PeerId sender = cursor.readPeer();
         int count = cursor.readUnsignedShort();
         if (count > MAX_ACKED) {
-            throw new FrameException("an acknowledgement of " + count + " messages");
+            throw new FrameException(
+                    "an acknowledgement lists " + count + " messages, at most " + MAX_ACKED + " are allowed");
         }
         cursor.expect(count * Long.BYTES);
         long[] sequences = new long[count];

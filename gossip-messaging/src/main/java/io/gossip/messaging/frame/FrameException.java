@@ -9,7 +9,13 @@ public final class FrameException extends Exception {
     private final String reason;
 
     FrameException(String reason) {
-        super(reason, null, false, false); // caused by remote input, so a stack trace would be wasted
+        // Caused by remote input, so a stack trace would be wasted.
+        super(
+                "Invalid messaging frame: " + reason + ". Close the connection, and check that the sender is a"
+                        + " message node or proxy with a compatible version and matching TLS settings.",
+                null,
+                false,
+                false);
         this.reason = reason;
     }
 

@@ -67,20 +67,20 @@ final class FrameFieldReader {
 
     void expect(int count) throws FrameException {
         if (end - position < count) {
-            throw new FrameException("the frame ends too early");
+            throw new FrameException("the frame ends in the middle of a field");
         }
     }
 
     void expectEnd() throws FrameException {
         if (position != end) {
-            throw new FrameException((end - position) + " bytes too many in the frame");
+            throw new FrameException("the frame has " + (end - position) + " bytes too many");
         }
     }
 
     private int readLength(int maxBytes) throws FrameException {
         int length = readUnsignedShort();
         if (length > maxBytes) {
-            throw new FrameException("a text of " + length + " bytes, at most " + maxBytes + " are allowed");
+            throw new FrameException("a text field has " + length + " bytes, at most " + maxBytes + " are allowed");
         }
         return length;
     }
@@ -92,7 +92,7 @@ final class FrameFieldReader {
                     .decode(ByteBuffer.wrap(utf8))
                     .toString();
         } catch (CharacterCodingException malformed) {
-            throw new FrameException("a text that is not UTF-8");
+            throw new FrameException("a text field is not valid UTF-8");
         }
     }
 

@@ -74,7 +74,7 @@ public final class FrameReader {
         }
         long length = bytes.getUnsignedInt(position);
         if (length == 0 || length > maxBytes) {
-            throw new FrameException("a frame of " + length + " bytes, at most " + maxBytes + " are allowed");
+            throw new FrameException("the frame announces " + length + " bytes, but 1 to " + maxBytes + " are allowed");
         }
         int from = position + FrameCodec.LENGTH_BYTES;
         if (bytes.length() - from < length) {

@@ -94,7 +94,7 @@ class FrameReaderTest {
     void rejectsInvalidLengthBeforeBodyArrives() {
         assertThatThrownBy(() -> reader(Buffer.buffer().appendInt(-1)).next(MAX_BYTES))
                 .isInstanceOf(FrameException.class)
-                .hasMessageContaining("a frame of 4294967295 bytes, at most 65536 are allowed");
+                .hasMessageContaining("announces 4294967295 bytes, but 1 to 65536 are allowed");
         assertThatThrownBy(() -> reader(Buffer.buffer().appendInt(0)).next(MAX_BYTES))
                 .isInstanceOf(FrameException.class);
         assertThatThrownBy(() -> reader(Buffer.buffer().appendInt(11)).next(10)).isInstanceOf(FrameException.class);

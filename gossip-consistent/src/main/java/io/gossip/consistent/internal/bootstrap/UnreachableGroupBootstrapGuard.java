@@ -40,7 +40,7 @@ final class UnreachableGroupBootstrapGuard {
             hasWarned = true;
             environment.warn("Bootstrapping the Raft group with a majority of expectedMembers after waiting "
                     + timeoutMillis / 1_000 + " s, although " + ignored
-                    + ". If a group is running behind a network partition, there will be two."
+                    + ". If a group is running behind a network partition, there will be two, so check the network."
                     + " Remove seed nodes that no longer exist to avoid this wait");
         }
     }

@@ -8,19 +8,21 @@ public final class RaftFailureMessages {
     public static final String LEFT = "this member has left the Raft group. Use the consistent data of a running node";
     public static final String SESSION_ENDED =
             "this member's session ended, because it could not reach the Raft group for too long or the"
-                    + " group was restarted. The operation may or may not have been applied";
+                    + " group was restarted. The operation may or may not have been applied, so retry it only"
+                    + " if it is idempotent";
     private static final String NOT_BOOTSTRAPPED = "the Raft group is not bootstrapped yet: ";
     private static final String QUORUM_LOST =
             "the Raft group has no quorum, because no majority of its voters is reachable";
     private static final String REMEDY =
-            ". If the lost voters were restarted or do not come back, run 'gossip group restart'"
-                    + " (ConsistentData.restart) at a surviving voter. With quorum-recovery=available, the group recovers automatically while more than"
-                    + " half of expectedMembers are live";
+            ". Check the voters and the network: the group resumes when they are reachable again. If they were"
+                    + " restarted or do not come back, run 'gossip group restart' (ConsistentData.restart) at a surviving"
+                    + " voter; quorum-recovery=available automates that, but may lose writes";
     public static final String NO_QUORUM = QUORUM_LOST + REMEDY;
     public static final String NO_QUORUM_UNKNOWN_OUTCOME =
             QUORUM_LOST + ". The operation may still be applied" + REMEDY;
     public static final String SLOW_UNKNOWN_OUTCOME =
-            "the Raft group is working, but did not confirm the operation in time. It may still be applied";
+            "the Raft group is working, but did not confirm the operation in time. It may still be applied,"
+                    + " so retry it only if it is idempotent. If this repeats, reduce the load";
 
     private RaftFailureMessages() {}
 

@@ -142,7 +142,8 @@ public final class LockRequestTracker {
         private void timeOut() {
             String text = "Timed out waiting to get lock " + lock;
             if (call == null && token == 0 && !client.isSilentFor(TimeUnit.SECONDS.toNanos(2))) {
-                giveUp(new TimeoutException(text));
+                giveUp(new TimeoutException(text + ": it is still held. Retry, or raise the timeout."
+                        + " Locks are not reentrant, so also check that this member has released it"));
                 return;
             }
             IllegalStateException cause = client.timeoutFailure(true);

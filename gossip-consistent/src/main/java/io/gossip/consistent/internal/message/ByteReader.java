@@ -21,7 +21,7 @@ final class ByteReader {
 
     int code() {
         if (position == bytes.length) {
-            throw new IllegalArgumentException("Truncated message");
+            throw new IllegalArgumentException("A peer's Raft message is truncated");
         }
         return bytes[position++] & 0xff;
     }
@@ -29,7 +29,7 @@ final class ByteReader {
     <E> E code(E[] all) {
         int code = code();
         if (code >= all.length) {
-            throw new IllegalArgumentException("Unknown code " + code);
+            throw new IllegalArgumentException("A peer's Raft message has the unknown enum code " + code);
         }
         return all[code];
     }
@@ -47,13 +47,13 @@ final class ByteReader {
                 return number;
             }
         }
-        throw new IllegalArgumentException("Varint longer than 64 bits");
+        throw new IllegalArgumentException("A peer's Raft message has a varint of more than 64 bits");
     }
 
     int smallNumber() {
         long number = number();
         if (number < 0 || number > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException("Number out of range: " + number);
+            throw new IllegalArgumentException("A peer's Raft message has a number out of range: " + number);
         }
         return (int) number;
     }
@@ -62,7 +62,7 @@ final class ByteReader {
     private int count() {
         int count = smallNumber();
         if (count > bytes.length - position) {
-            throw new IllegalArgumentException("Truncated message");
+            throw new IllegalArgumentException("A peer's Raft message is truncated");
         }
         return count;
     }

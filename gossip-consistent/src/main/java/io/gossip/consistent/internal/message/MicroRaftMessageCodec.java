@@ -93,7 +93,8 @@ final class MicroRaftMessageCodec {
             out.number(request.getLastLogTerm());
             out.number(request.getLastLogIndex());
         } else {
-            throw new IllegalArgumentException("Unknown message " + message);
+            throw new IllegalArgumentException(
+                    "Cannot encode " + message.getClass().getName() + ". Please report this bug");
         }
     }
 
@@ -204,7 +205,7 @@ final class MicroRaftMessageCodec {
                         .setLastLogTerm(in.smallNumber())
                         .setLastLogIndex(in.number())
                         .build();
-            default -> throw new IllegalArgumentException("Unknown code " + code);
+            default -> throw new IllegalArgumentException("A peer's Raft message has the unknown type code " + code);
         };
     }
 
@@ -268,7 +269,7 @@ final class MicroRaftMessageCodec {
             case 0 -> StateMachineCodec.readEntry(in);
             case 1 -> readChange(in);
             case 2 -> readRecords(in);
-            default -> throw new IllegalArgumentException("Unknown code " + code);
+            default -> throw new IllegalArgumentException("A peer's Raft message has the unknown type code " + code);
         };
     }
 

@@ -120,7 +120,7 @@ public final class RaftGroupMessageCodec {
                         in.textOrNull(),
                         in.flag() ? StateMachineCodec.readResponse(in) : null);
             case 3 -> new RaftGroupMessage.LockGranted(in.number(), in.number(), in.number());
-            default -> throw new IllegalArgumentException("Unknown code " + code);
+            default -> throw new IllegalArgumentException("A peer's Raft message has the unknown type code " + code);
         };
     }
 

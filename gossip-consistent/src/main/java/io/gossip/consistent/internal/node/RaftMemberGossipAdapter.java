@@ -132,7 +132,10 @@ public final class RaftMemberGossipAdapter implements RaftMemberHost {
         LOG.log(
                 Level.WARNING,
                 "Restarted the Raft group on this member at an operator's request, "
-                        + (hadData ? "with this member's maps and counters" : "with empty maps and counters"));
+                        + (hadData
+                                ? "with this member's maps and counters, which may lack the latest writes"
+                                : "with empty maps and counters")
+                        + ". The other members join it automatically");
         return hadData;
     }
 
@@ -147,7 +150,8 @@ public final class RaftMemberGossipAdapter implements RaftMemberHost {
                 LOG.log(
                         Level.WARNING,
                         "The Raft group did not confirm in time that this member left. Its locks stay held until their"
-                                + " leases end, and it may still count as a voter. Check 'gossip group status'");
+                                + " leases end, and it may still count as a voter. Check with 'gossip group status' at a"
+                                + " remaining member that the group has a leader");
             }
             node.withState(access -> access.setReserved(ReservedKeys.GROUP, Optional.empty()));
         });
@@ -239,7 +243,10 @@ public final class RaftMemberGossipAdapter implements RaftMemberHost {
         node.withState(access -> access.setReserved(ReservedKeys.GROUP, Optional.of(value)))
                 .onFailure(failure -> {
                     if (failure instanceof RefusedWriteException) { // otherwise the node is closed
-                        LOG.log(Level.WARNING, "Cannot announce this member's Raft role: " + failure.getMessage());
+                        LOG.log(
+                                Level.WARNING,
+                                "Cannot write the gossip key with this member's Raft role, so other members may not"
+                                        + " find the group or its leader: " + failure.getMessage());
                     }
                 });
     }

@@ -129,17 +129,19 @@ public final class QuorumRecoveryPolicy {
         switch (kind) {
             case LOSSLESS ->
                 environment.warn(what + ", because its other voter was restarted. No acknowledged write was lost."
-                        + " Locks that were held become free when their leases end");
+                        + " Locks that were held become free when their leases end. No action is needed");
             case LOSSY ->
                 environment.error(what + ", because it had no quorum and quorum-recovery is 'available'. "
                         + (hadData
                                 ? "Writes that had not reached this member are lost, even if they were acknowledged."
                                 : "This member had no data, so all consistent maps and counters are empty.")
                         + " If the former group is running behind a partition, locks are not exclusive until it heals,"
-                        + " and that group's writes are then discarded");
+                        + " and that group's writes are then discarded. Check the application's data, and restore"
+                        + " what is missing");
             case TIE_BREAK ->
                 environment.error(what + ", because two groups had recovered at the same time."
-                        + " The writes of the other group are lost, and locks were not exclusive between the two");
+                        + " The writes of the other group are lost, and locks were not exclusive between the two."
+                        + " Check the application's data, and restore what is missing");
             case NONE -> {}
         }
     }

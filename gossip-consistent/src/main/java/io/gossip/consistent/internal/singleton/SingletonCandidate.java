@@ -192,7 +192,9 @@ final class SingletonCandidate {
             if (millisSince(current.stopNanos) >= limitMillis) {
                 environment.warn("The singleton '" + name + "' did not stop within " + limitMillis
                         + " ms, and may overlap with its next instance. Make start() and stop() end sooner, or raise "
-                        + (current.isLockLost ? "setStopMargin and lock-lease" : "setStopTimeout"));
+                        + (limitMillis < limits.timeoutMillis()
+                                ? "ClusterSingleton.setStopMargin and lock-lease"
+                                : "ClusterSingleton.setStopTimeout"));
                 current.instance.abandon();
                 finish(current);
             }

@@ -173,7 +173,8 @@ public final class RaftStateMachine {
                 yield CommandResponse.DONE;
             }
             case GET, SIZE, ENTRIES, GET_COUNTER, LOCK_STATUS, KEEP_ALIVE, OPEN_SESSION, END_SESSION, TICK ->
-                throw new IllegalArgumentException("Not a session command: " + command.verb());
+                throw new IllegalArgumentException(
+                        command.verb() + " was applied as a session command. Please report this bug");
         };
     }
 

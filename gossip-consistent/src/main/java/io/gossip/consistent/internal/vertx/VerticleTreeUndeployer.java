@@ -61,7 +61,11 @@ public final class VerticleTreeUndeployer {
                 .transform(done -> deployment.undeploy(caller))
                 .recover(failure -> {
                     if (!"Already undeployed".equals(failure.getMessage())) {
-                        log.log(Level.WARNING, "stop() of a child of the singleton '" + name + "' failed", failure);
+                        log.log(
+                                Level.WARNING,
+                                "stop() of a child of the singleton '" + name
+                                        + "' failed. The singleton stops anyway, so check that the child left no work running",
+                                failure);
                     }
                     deployment.undeploy(caller); // has an effect only if a child that was not listed caused the failure
                     return Future.join(resources(deployment).stream()
@@ -114,8 +118,9 @@ public final class VerticleTreeUndeployer {
             log.log(
                     Level.WARNING,
                     "Cannot find the children of the singleton '" + name + "', so one that fails or hangs in stop() may"
-                            + " keep running. On the module path, open io.vertx.core/io.vertx.core.impl.deployment to"
-                            + " this module with --add-opens: " + failure);
+                            + " keep running. On the module path, start Java with --add-opens"
+                            + " io.vertx.core/io.vertx.core.impl.deployment=io.gossip.consistent. Otherwise,"
+                            + " report this with your Vert.x version. Cause: " + failure);
         }
         return children;
     }

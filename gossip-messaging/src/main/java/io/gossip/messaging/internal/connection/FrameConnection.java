@@ -60,7 +60,9 @@ public final class FrameConnection {
     private boolean receivedSinceCheck = true;
     private boolean sentSinceCheck;
     private int silentChecks;
-    private String closeReason = "closed by the other side";
+    private String closeReason =
+            "was closed by the other side without a reason. If this repeats, check that it is running,"
+                    + " is below its maxConnections and has matching TLS settings";
 
     /** Receives the events of a connection, on its event loop. */
     public interface Listener {
@@ -73,7 +75,7 @@ public final class FrameConnection {
         /** Called when a full write queue has drained. */
         void writable(FrameConnection connection);
 
-        /** Called once, when the connection has closed. */
+        /** Called once, when the connection has closed. {@code reason} completes the sentence "The connection …". */
         void closed(FrameConnection connection, String reason);
     }
 
@@ -90,7 +92,7 @@ public final class FrameConnection {
         this.listener = listener;
         this.limits = limits;
         socket.handler(this::onBytes);
-        socket.exceptionHandler(failure -> closeReason = "broken: " + failure.getMessage());
+        socket.exceptionHandler(failure -> closeReason = "broke: " + failure.getMessage());
         socket.closeHandler(nothing -> ended());
         aliveTimer = nextCheck();
     }
@@ -236,11 +238,14 @@ public final class FrameConnection {
         }
     }
 
-    /** Sends a goodbye with the reason, and closes the connection. */
+    /**
+     * Sends a goodbye with the reason, and closes the connection. Either side may log the reason, so it must not
+     * say "here" or "this member". Only its first 200 characters are sent.
+     */
     public void close(String reason) {
         if (!closed) {
             Buffer goodbye = FrameCodec.encode(new Frame.Goodbye(Utf8.start(reason, 200)));
-            closeReason = reason;
+            closeReason = "was closed by this member: " + reason;
             flush();
             finish();
             socket.write(goodbye);
@@ -295,21 +300,30 @@ public final class FrameConnection {
                 receive(frame);
             }
         } catch (FrameException malformed) {
-            close(malformed.reason());
+            closeAsInvalid(malformed.reason());
         } finally {
             reading = false;
         }
     }
 
+    private void closeAsInvalid(String problem) {
+        close(
+                hello == null
+                        ? "received an invalid handshake (" + problem
+                                + "); check the port, and that TLS settings and versions match"
+                        : "received an invalid frame (" + problem
+                                + "); unless maxPayloadBytes was just lowered, report this as a bug");
+    }
+
     private void receive(Frame frame) {
         if (frame instanceof Frame.Goodbye goodbye) {
-            closeReason = "the other side said: " + goodbye.reason();
+            closeReason = "was closed by the other side: " + goodbye.reason();
             finish();
             closeSocket();
         } else if (hello == null) {
             expectHello(frame);
         } else if (frame instanceof Frame.Hello) {
-            close("a second hello");
+            closeAsInvalid("it is a second hello");
         } else if (!(frame instanceof Frame.Alive)) {
             listener.received(this, frame);
         }
@@ -320,7 +334,7 @@ public final class FrameConnection {
             hello = first;
             listener.helloReceived(this);
         } else {
-            close("the first frame must be a hello");
+            closeAsInvalid("the first frame is not a hello");
         }
     }
 
@@ -334,7 +348,9 @@ public final class FrameConnection {
         silentChecks = isAlive ? 0 : silentChecks + 1;
         receivedSinceCheck = false;
         if (silentChecks >= CHECKS_PER_TIMEOUT) {
-            close("nothing was heard for too long");
+            close("received " + (hello == null ? "no hello" : "nothing") + " within the silenceTimeout of "
+                    + limits.get().silenceMillis()
+                    + " ms; check the network, long pauses, and that all members use the same timeout");
         }
     }
 

@@ -111,7 +111,7 @@ public final class IncomingConnectionAcceptor implements FrameConnection.Listene
         }
         FrameConnection previous = byPeer.put(connection.peer(), connection);
         if (previous != null) {
-            previous.close("a newer connection of the same member took its place");
+            previous.close("a newer connection from " + connection.peer() + " replaced it; no action is needed");
         }
         listener.accepted(connection);
     }

@@ -33,12 +33,14 @@ public final class PeerCertificateVerifier {
     public static @Nullable String rejectionReason(ByteStream stream, String nodeId, Set<String> trustedKeys) {
         X509Certificate leaf = stream instanceof TcpStream tcp ? certificate(tcp.socket()) : null;
         if (leaf == null || !names(leaf, nodeId)) {
-            return "the certificate does not name '" + nodeId + "'";
+            return "the peer's TLS certificate does not name '" + nodeId
+                    + "'; issue that member one with its node id as the common name or a subject alternative name";
         }
         String fingerprint = fingerprint(leaf.getPublicKey());
         return trustedKeys.isEmpty() || trustedKeys.contains(fingerprint)
                 ? null
-                : "the public key of '" + nodeId + "' is not trusted here, its SHA-256 is " + fingerprint;
+                : "the public key of '" + nodeId + "' (SHA-256 " + fingerprint
+                        + ") is not in the closing side's trustedKeys; add it if that member should have access";
     }
 
     /** Returns the SHA-256 hash of a public key, in hexadecimal. */

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to one event loop.
  */
 public final class ReconnectingLink implements FrameConnection.Listener {
+    /** The reason for closing a link that has become unnecessary. */
+    public static final String UNUSED = "no route uses it any more; no action is needed";
+
     private final Vertx vertx;
     private final HostPort address;
     private final Supplier<Future<ByteStream>> connector;
@@ -50,7 +53,10 @@ public final class ReconnectingLink implements FrameConnection.Listener {
         /** Called for each data or ack frame. */
         void received(FrameConnection connection, Frame frame);
 
-        /** Called when the connection has closed, and after each failed connection attempt. */
+        /**
+         * Called when the connection has closed, and after each failed connection attempt. {@code reason}
+         * completes the sentence "The connection …".
+         */
         void failed(ReconnectingLink link, String reason);
     }
 
@@ -134,7 +140,9 @@ public final class ReconnectingLink implements FrameConnection.Listener {
         connecting = true;
         connector.get().onComplete(this::connected, failure -> {
             connecting = false;
-            lost("no connection to " + address + ": " + failure.getMessage());
+            lost("could not be opened: " + failure.getMessage()
+                    + ". If this lasts, check the peer's listenAddress and advertiseAddress, the firewall, and"
+                    + " that both sides have matching TLS settings");
         });
     }
 
@@ -145,7 +153,7 @@ public final class ReconnectingLink implements FrameConnection.Listener {
         if (enabled) {
             created.send(ownHello.get());
         } else {
-            created.close("no longer needed");
+            created.close(UNUSED);
         }
     }
 

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** Provides streams through the {@link StreamTransport} of a member. Confined to one event loop. */
 public final class TransportStreamProvider implements ByteStreamProvider {
     private static final String NO_TLS =
-            "tls is set, but messages use the streams of the transport, which have no TLS: call setTls(null)";
+            "The messaging option tls is set, but the custom transport's streams do not support TLS."
+                    + " Remove it with MessagingOptions.setTls(null).";
 
     private final Vertx vertx;
     private final StreamTransport transport;

@@ -83,7 +83,7 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
     @Override
     public ReceivedMessageStream<T> fetch(long amount) {
         if (amount < 0) {
-            throw new IllegalArgumentException("amount must not be negative, was " + amount);
+            throw new IllegalArgumentException("The amount of fetch() must not be negative, was " + amount);
         }
         return applyChange(() -> demand = demand + amount < 0 ? Long.MAX_VALUE : demand + amount);
     }
@@ -203,7 +203,11 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
             Handler<Throwable> errorHandler = exceptionHandler;
             context.runOnContext(nothing -> {
                 if (errorHandler == null) {
-                    throw new IllegalStateException("the handler of incoming messages failed", failure);
+                    throw new IllegalStateException(
+                            "The application's handler of MessageNode.incoming() threw an exception, and the"
+                                    + " message is not delivered again. Fix the handler, or set an"
+                                    + " exceptionHandler on the stream.",
+                            failure);
                 }
                 errorHandler.handle(failure);
             });

@@ -98,7 +98,7 @@ public record MessagingAdvertisement(
                 return address;
             }
         }
-        throw new IllegalArgumentException("Not a connectable address: " + text);
+        throw new IllegalArgumentException("A peer advertises an address that cannot be connected to: " + text);
     }
 
     private static <T> T valueOr(JsonObject json, String name, Class<T> type, T otherwise) {
@@ -107,7 +107,8 @@ public record MessagingAdvertisement(
             return otherwise;
         }
         if (!type.isInstance(value)) {
-            throw new IllegalArgumentException(name + " must not be " + value);
+            throw new IllegalArgumentException(
+                    "A peer advertises '" + name + "' with a value of the wrong type: " + value);
         }
         return type.cast(value);
     }
