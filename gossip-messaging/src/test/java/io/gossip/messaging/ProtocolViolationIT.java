@@ -217,7 +217,7 @@ class ProtocolViolationIT {
             deaf.setReceiveBufferSize(4_096);
             deaf.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
 
-            assertThat(Waiting.result(result.future())).isEqualTo("enough");
+            assertThat(Waiting.result(result.future())).isEqualTo("was closed by this member: enough");
             Waiting.result(gone.future());
         }
     }
