@@ -1,12 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.testkit.SourceDependencies;
-import io.gossip.testkit.SourceDependencies.Dependency;
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.PackageMatchers;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.gossip.testkit.ConstantPool;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +21,6 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
     private static final String ROOT = "io.gossip.cluster";
     private static final String INTERNAL = ROOT + ".internal.";
-    private static final List<Dependency> DEPENDENCIES = SourceDependencies.ofCurrentModule();
 
     /** All packages. Each may use only those before it, which rules out cycles. */
     private static final List<String> LAYERS = Stream.concat(
@@ -36,56 +42,90 @@ class ArchitectureTest {
                     Stream.of(ROOT))
             .toList();
 
+    private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
+
+    @Test
+    void everyPackageIsALayer() {
+        assertThat(packagesOf(CLASSES)).containsExactlyInAnyOrderElementsOf(LAYERS);
+    }
+
     @Test
     void packagesUseOnlyLowerLayers() {
-        assertThat(DEPENDENCIES).extracting(Dependency::fromPackage).hasSameElementsAs(LAYERS);
+        for (int i = 0; i < LAYERS.indexOf(ROOT); i++) {
+            classes()
+                    .that(use(LAYERS.get(i)))
+                    .should()
+                    .resideInAnyPackage(LAYERS.subList(i, LAYERS.size()).toArray(String[]::new))
+                    .check(CLASSES);
+        }
         // The maps throw MapFullException, which is API and has no dependencies of its own.
-        assertThat(uses(type -> type.startsWith(ROOT + ".") && !type.equals(MapFullException.class.getName())))
-                .isNotEmpty()
-                .allMatch(use -> LAYERS.indexOf(use.toPackage()) <= LAYERS.indexOf(use.fromPackage()));
+        classes()
+                .that(useClasses(ROOT + "\\.(?!MapFullException$)\\w+"))
+                .should()
+                .resideInAPackage(ROOT)
+                .check(CLASSES);
     }
 
     @Test
     void onlyOnePackageUsesVertxInternalsAndReflection() {
-        assertThat(uses(type ->
-                        type.matches("io\\.vertx\\..*\\b(internal|impl)\\..*|java\\.lang\\.(reflect|invoke)\\..*")))
-                .extracting(Dependency::fromPackage)
-                .containsOnly(INTERNAL + "vertx");
+        classes()
+                .that(use("io.vertx..internal..", "io.vertx..impl..", "java.lang.reflect..", "java.lang.invoke.."))
+                .should()
+                .resideInAPackage(INTERNAL + "vertx")
+                .check(CLASSES);
     }
 
     @Test
     void theKeyedBusUsesOnlyThePublicApiOfVertx() {
-        assertThat(uses(type -> type.contains(".internal.vertx.")))
-                .isNotEmpty()
-                .noneMatch(use -> use.from().startsWith(ROOT + ".Keyed")
-                        || use.fromPackage().equals(INTERNAL + "keyed"));
+        classes()
+                .that(use("..internal.vertx.."))
+                .should()
+                .haveNameNotMatching(ROOT + ".Keyed.*")
+                .andShould()
+                .resideOutsideOfPackage(INTERNAL + "keyed")
+                .check(CLASSES);
     }
 
     @Test
     void optionalLibrariesAreUsedOnlyByTheClassesThatNeedThem() {
-        assertThat(uses(type -> type.startsWith("io.gossip.consistent.")))
-                .extracting(Dependency::from)
+        assertThat(topLevelClassesThat(use("io.gossip.consistent..")))
                 .containsOnly(INTERNAL + "consistent.RaftConsistentBackend");
-        assertThat(uses(type -> type.startsWith("io.micrometer.") || type.endsWith(".ClusterManagerMeters")))
-                .extracting(Dependency::from)
+        assertThat(topLevelClassesThat(use("io.micrometer..").or(useClasses(".*\\.ClusterManagerMeters"))))
                 .containsOnly(ROOT + ".ClusterMetrics");
-        assertThat(uses(type -> type.startsWith("io.vertx.ext.")))
-                .extracting(Dependency::from)
+        assertThat(topLevelClassesThat(use("io.vertx.ext..")))
                 .containsOnly(ROOT + ".ClusterHealthCheck", ROOT + ".ClusterHealthCheckProcedure");
     }
 
     @Test
     void theStateMachinesOfTheMapsDoNoIo() {
-        assertThat(uses(type ->
-                        type.matches("(io\\.(vertx|netty|gossip\\.transport)|java\\.(net|nio\\.channels))\\..*")))
-                .extracting(Dependency::fromPackage)
+        assertThat(packagesOf(CLASSES.that(
+                        use("io.vertx..", "io.netty..", "io.gossip.transport..", "java.net..", "java.nio.channels.."))))
                 .contains(INTERNAL + "maps")
                 .doesNotContain(INTERNAL + "maps.store", INTERNAL + "maps.replication", INTERNAL + "maps.fallback");
     }
 
-    private static List<Dependency> uses(Predicate<String> type) {
-        return DEPENDENCIES.stream()
-                .filter(dependency -> type.test(dependency.to()))
-                .toList();
+    private static Stream<String> topLevelClassesThat(DescribedPredicate<JavaClass> predicate) {
+        return CLASSES.stream().filter(predicate).map(type -> type.getName().replaceFirst("\\$.*", ""));
+    }
+
+    private static DescribedPredicate<JavaClass> useClasses(String regex) {
+        return describe(
+                "use " + regex, type -> ConstantPool.classesOf(type.getName()).anyMatch(name -> name.matches(regex)));
+    }
+
+    private static Set<String> packagesOf(JavaClasses types) {
+        return types.stream().map(JavaClass::getPackageName).collect(Collectors.toSet());
+    }
+
+    /** Matches the classes that depend on one of the packages, even if only through an inlined constant. */
+    private static DescribedPredicate<JavaClass> use(String... packages) {
+        return describe(
+                "use " + List.of(packages),
+                type -> Stream.concat(
+                                type.getDirectDependenciesFromSelf().stream()
+                                        .map(dependency ->
+                                                dependency.getTargetClass().getPackageName()),
+                                ConstantPool.packagesOf(type.getName()))
+                        .anyMatch(PackageMatchers.of(packages)));
     }
 }

@@ -1,18 +1,23 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.testkit.SourceDependencies;
-import io.gossip.testkit.SourceDependencies.Dependency;
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.PackageMatchers;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.gossip.testkit.ConstantPool;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the dependencies between the packages of this module, as the imports of its sources show them. */
+/** Checks the dependencies between the packages of this module. */
 class ArchitectureTest {
     private static final String INTERNAL = "io.gossip.config.internal.";
 
@@ -24,41 +29,56 @@ class ArchitectureTest {
             .map(name -> INTERNAL + name)
             .toList();
 
+    private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
+
     @Test
     void everyPackageIsALayerOrTheReleasedPackage() {
-        assertThat(importsByPackage().keySet())
+        assertThat(packagesOf(CLASSES))
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.concat(LAYERS.stream(), Stream.of(RELEASED)).toList());
     }
 
     @Test
     void eachLayerUsesOnlyTheLayersBeforeIt() {
-        Map<String, Set<String>> imports = importsByPackage();
         for (int i = 0; i < LAYERS.size(); i++) {
-            List<String> allowed = LAYERS.subList(0, i + 1);
-            assertThat(imports.get(LAYERS.get(i)))
-                    .as(LAYERS.get(i))
-                    .filteredOn(name -> name.startsWith(INTERNAL))
-                    .isSubsetOf(allowed);
+            classes()
+                    .that(use(LAYERS.get(i)))
+                    .and()
+                    .resideOutsideOfPackage(RELEASED)
+                    .should()
+                    .resideInAnyPackage(LAYERS.subList(i, LAYERS.size()).toArray(String[]::new))
+                    .check(CLASSES);
         }
     }
 
     @Test
     void theReleasedPackageUsesOnlyTextAndTypes() {
-        assertThat(importsByPackage().get(RELEASED))
-                .filteredOn(name -> name.startsWith(INTERNAL))
+        assertThat(LAYERS)
+                .filteredOn(layer -> packagesOf(CLASSES.that(use(layer))).contains(RELEASED))
                 .containsExactlyInAnyOrder(INTERNAL + "text", INTERNAL + "type");
     }
 
     @Test
     void noPackageUsesVertxInternalsOrReflection() {
-        assertThat(importsByPackage().values().stream().flatMap(Set::stream))
-                .noneMatch(name -> name.matches("io\\.vertx.*\\.(internal|impl)\\b.*|java\\.lang\\.(reflect|invoke)"));
+        assertThat(CLASSES)
+                .isNotEmpty()
+                .noneMatch(
+                        use("io.vertx..internal..", "io.vertx..impl..", "java.lang.reflect..", "java.lang.invoke.."));
     }
 
-    private static Map<String, Set<String>> importsByPackage() {
-        return SourceDependencies.ofCurrentModule().stream()
-                .collect(Collectors.groupingBy(
-                        Dependency::fromPackage, Collectors.mapping(Dependency::toPackage, Collectors.toSet())));
+    private static Set<String> packagesOf(JavaClasses types) {
+        return types.stream().map(JavaClass::getPackageName).collect(Collectors.toSet());
+    }
+
+    /** Matches the classes that depend on one of the packages, even if only through an inlined constant. */
+    private static DescribedPredicate<JavaClass> use(String... packages) {
+        return describe(
+                "use " + List.of(packages),
+                type -> Stream.concat(
+                                type.getDirectDependenciesFromSelf().stream()
+                                        .map(dependency ->
+                                                dependency.getTargetClass().getPackageName()),
+                                ConstantPool.packagesOf(type.getName()))
+                        .anyMatch(PackageMatchers.of(packages)));
     }
 }

@@ -1,81 +1,104 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.PackageMatchers;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.gossip.testkit.ConstantPool;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the dependencies between the module's packages, by the qualified names in their sources. Every package may use
- * the API in the root package, which in turn assembles the internal ones.
+ * Checks the dependencies between the module's packages. Every package may use the API in the root package, which in turn assembles the
+ * internal ones.
  */
 class ArchitectureTest {
-    private static final Path ROOT = Path.of("src/main/java/io/gossip/eventbus");
+    private static final String ROOT = "io.gossip.eventbus";
+    private static final String RESOLVER = ROOT + ".resolver";
+    private static final String INTERNAL = ROOT + ".internal.";
 
     /** The internal packages. Each may use only those before it. */
-    private static final List<String> LAYERS =
-            List.of("vertx", "json", "snapshot", "inprocess", "publication", "metrics", "lifecycle", "service", "view");
+    private static final List<String> LAYERS = Stream.of(
+                    "vertx", "json", "snapshot", "inprocess", "publication", "metrics", "lifecycle", "service", "view")
+            .map(name -> INTERNAL + name)
+            .toList();
+
+    private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
 
     @Test
-    void everyPackageIsApiOrAKnownLayer() throws IOException {
-        List<String> expected = new ArrayList<>(List.of("", "resolver"));
-        LAYERS.forEach(layer -> expected.add("internal." + layer));
-
-        assertThat(packagesMatching("package io\\.gossip")).containsExactlyInAnyOrderElementsOf(expected);
+    void everyPackageIsApiOrAKnownLayer() {
+        assertThat(packagesOf(CLASSES))
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(Stream.of(ROOT, RESOLVER), LAYERS.stream())
+                        .toList());
     }
 
     @Test
-    void eachLayerIsUsedOnlyByLaterLayersAndTheRootPackage() throws IOException {
+    void eachLayerIsUsedOnlyByLaterLayersAndTheRootPackage() {
         for (int i = 0; i < LAYERS.size(); i++) {
-            List<String> allowed = new ArrayList<>(List.of(""));
-            LAYERS.subList(i, LAYERS.size()).forEach(layer -> allowed.add("internal." + layer));
-
-            assertThat(packagesMatching("io\\.gossip\\.eventbus\\.internal\\." + LAYERS.get(i) + "\\."))
-                    .as("packages that use %s", LAYERS.get(i))
-                    .isNotEmpty()
-                    .isSubsetOf(allowed);
+            String[] allowed =
+                    Stream.concat(Stream.of(ROOT), LAYERS.stream().skip(i + 1L)).toArray(String[]::new);
+            classes()
+                    .that(use(LAYERS.get(i)))
+                    .and()
+                    .resideOutsideOfPackage(LAYERS.get(i))
+                    .should()
+                    .resideInAnyPackage(allowed)
+                    .check(CLASSES);
         }
     }
 
     @Test
-    void noOtherPackageUsesTheResolver() throws IOException {
-        assertThat(packagesMatching("io\\.gossip\\.eventbus\\.resolver")).containsExactly("resolver");
+    void noOtherPackageUsesTheResolver() {
+        classes().that(use(RESOLVER)).should().resideInAPackage(RESOLVER).check(CLASSES);
     }
 
     @Test
-    void onlyOnePackageUsesVertxInternalsOrReflection() throws IOException {
-        String vertxInternals = "io\\.vertx[\\w.]*\\.(internal|impl)\\.";
-        String reflection =
-                "java\\.lang\\.(reflect|invoke)|Class\\.forName|\\.get(Declared)?(Method|Field|Constructor)s?\\(";
-
-        assertThat(packagesMatching(vertxInternals + "|" + reflection)).containsExactly("internal.vertx");
+    void onlyOnePackageUsesVertxInternalsOrReflection() {
+        classes()
+                .that(use("io.vertx..internal..", "io.vertx..impl..", "java.lang.reflect..", "java.lang.invoke.."))
+                .should()
+                .resideInAPackage(INTERNAL + "vertx")
+                .check(CLASSES);
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(INTERNAL + "vertx")
+                .should()
+                .accessTargetWhere(describe(
+                        "the target is Class.forName",
+                        access -> access.getTargetOwner().isEquivalentTo(Class.class)
+                                && access.getName().equals("forName")))
+                .check(CLASSES);
     }
 
     @Test
-    void onlyTheMetersAndTheRootPackageUseMicrometer() throws IOException {
-        assertThat(packagesMatching("io\\.micrometer")).containsExactlyInAnyOrder("", "internal.metrics");
+    void onlyTheMetersAndTheRootPackageUseMicrometer() {
+        assertThat(packagesOf(CLASSES.that(use("io.micrometer.."))))
+                .containsExactlyInAnyOrder(ROOT, INTERNAL + "metrics");
     }
 
-    /** Returns the packages, relative to the root package, in which a source file matches the expression. */
-    private static Set<String> packagesMatching(String regex) throws IOException {
-        Pattern pattern = Pattern.compile(regex);
-        Set<String> packages = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(ROOT)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (pattern.matcher(Files.readString(file)).find()) {
-                    packages.add(ROOT.relativize(file.getParent()).toString().replaceAll("[/\\\\]", "."));
-                }
-            }
-        }
-        return packages;
+    private static Set<String> packagesOf(JavaClasses types) {
+        return types.stream().map(JavaClass::getPackageName).collect(Collectors.toSet());
+    }
+
+    /** Matches the classes that depend on one of the packages, even if only through an inlined constant. */
+    private static DescribedPredicate<JavaClass> use(String... packages) {
+        return describe(
+                "use " + List.of(packages),
+                type -> Stream.concat(
+                                type.getDirectDependenciesFromSelf().stream()
+                                        .map(dependency ->
+                                                dependency.getTargetClass().getPackageName()),
+                                ConstantPool.packagesOf(type.getName()))
+                        .anyMatch(PackageMatchers.of(packages)));
     }
 }

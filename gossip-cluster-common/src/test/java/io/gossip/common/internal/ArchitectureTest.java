@@ -1,52 +1,78 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.common.internal;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.testkit.SourceDependencies;
-import io.gossip.testkit.SourceDependencies.Dependency;
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.PackageMatchers;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.gossip.testkit.ConstantPool;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The rules for the dependencies between the packages of this module, and on other libraries. */
 class ArchitectureTest {
     private static final String INTERNAL = "io.gossip.common.internal.";
-    private static final List<Dependency> DEPENDENCIES = SourceDependencies.ofCurrentModule();
+    private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
 
     @Test
     void keysSerializationAndStatusAreIndependent() {
-        assertThat(uses(type -> type.startsWith(INTERNAL)))
-                .filteredOn(use -> !use.toPackage().equals(use.fromPackage()))
-                .extracting(Dependency::toPackage)
+        assertThat(packagesOf(CLASSES))
+                .filteredOn(name -> name.startsWith(INTERNAL))
+                .filteredOn(name -> CLASSES.stream().anyMatch(use(name).and(resideOutsideOfPackage(name))))
+                .as("internal packages that another package uses")
                 .containsOnly(INTERNAL + "vertx");
     }
 
     @Test
     void onlyOnePackageUsesVertxInternals() {
-        assertThat(uses(type -> type.matches("io\\.vertx\\..*\\b(internal|impl)\\..*")))
-                .extracting(Dependency::fromPackage)
-                .containsOnly(INTERNAL + "vertx");
+        classes()
+                .that(use("io.vertx..internal..", "io.vertx..impl.."))
+                .should()
+                .resideInAPackage(INTERNAL + "vertx")
+                .check(CLASSES);
     }
 
     /** Deserialization instantiates the application's classes, which is impossible without reflection. */
     @Test
     void onlySerializationUsesReflection() {
-        assertThat(uses(type -> type.startsWith("java.lang.reflect.")))
-                .extracting(Dependency::fromPackage)
-                .containsOnly(INTERNAL + "serialization");
+        classes()
+                .that(use("java.lang.reflect.."))
+                .should()
+                .resideInAPackage(INTERNAL + "serialization")
+                .check(CLASSES);
     }
 
     @Test
     void onlyTheMetersNeedMicrometer() {
-        assertThat(uses(type -> type.startsWith("io.micrometer.")))
-                .extracting(Dependency::from)
-                .containsOnly(INTERNAL + "status.ClusterManagerMeters");
+        classes()
+                .that(use("io.micrometer.."))
+                .should()
+                .haveNameMatching(INTERNAL + "status.ClusterManagerMeters(\\$.*)?")
+                .check(CLASSES);
     }
 
-    private static List<Dependency> uses(Predicate<String> type) {
-        return DEPENDENCIES.stream()
-                .filter(dependency -> type.test(dependency.to()))
-                .toList();
+    private static Set<String> packagesOf(JavaClasses types) {
+        return types.stream().map(JavaClass::getPackageName).collect(Collectors.toSet());
+    }
+
+    /** Matches the classes that depend on one of the packages, even if only through an inlined constant. */
+    private static DescribedPredicate<JavaClass> use(String... packages) {
+        return describe(
+                "use " + List.of(packages),
+                type -> Stream.concat(
+                                type.getDirectDependenciesFromSelf().stream()
+                                        .map(dependency ->
+                                                dependency.getTargetClass().getPackageName()),
+                                ConstantPool.packagesOf(type.getName()))
+                        .anyMatch(PackageMatchers.of(packages)));
     }
 }
