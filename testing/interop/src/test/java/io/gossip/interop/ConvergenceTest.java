@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.interop;
 
+import static io.gossip.interop.InteropCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.wire.ProtocolVersion;
+import io.gossip.testkit.Waiting;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Timeout;
@@ -26,7 +28,7 @@ class ConvergenceTest {
                 cluster.java(slow("j3", variant).seedNode(first)),
                 cluster.rust(slow("r3", variant).seedNode(first)));
 
-        Await.until(() -> {
+        Waiting.untilPasses(TIMEOUT, () -> {
             InteropCluster.assertAllLive(peers.toArray(RunningMember[]::new));
             for (RunningMember reader : peers) {
                 ObservedCluster view = reader.view();
@@ -61,7 +63,7 @@ class ConvergenceTest {
 
         InteropCluster.awaitAllLive(asked, opener, late);
 
-        Await.until(() -> {
+        Waiting.untilPasses(TIMEOUT, () -> {
             for (RunningMember peer : List.of(asked, opener, late)) {
                 assertThat(peer.view().valueOf(asked.identity(), "from")).isEqualTo("Rust");
                 assertThat(peer.view().valueOf(opener.identity(), "from")).isEqualTo("Java");
@@ -83,8 +85,10 @@ class ConvergenceTest {
                 new PeerOptions("foreign-java", variant).clusterId("other").seedNode(rust));
 
         // The Java member rejects the foreign Rust member, and the Rust member rejects the foreign Java member.
-        Await.until(() -> assertThat(java.stats().badClusters()).isGreaterThan(5));
-        Await.until(() -> assertThat(foreignJava.stats().badClusters()).isGreaterThan(5));
+        Waiting.untilPasses(
+                TIMEOUT, () -> assertThat(java.stats().badClusters()).isGreaterThan(5));
+        Waiting.untilPasses(
+                TIMEOUT, () -> assertThat(foreignJava.stats().badClusters()).isGreaterThan(5));
         for (RunningMember alone : List.of(foreignRust, foreignJava)) {
             assertThat(alone.view().members()).containsOnlyKeys(alone.identity());
         }

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.interop;
 
+import static io.gossip.interop.InteropCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.testkit.Waiting;
 import java.util.List;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +38,7 @@ class FailureTest {
         JavaMemberProcess.Running victim = JavaMemberProcess.start("victim", variant, java);
         cluster.onClose(victim.process()::close);
         for (RunningMember peer : List.of(java, first, second)) {
-            Await.until(() -> assertThat(peer.view().live()).contains(victim.identity()));
+            Waiting.untilPasses(TIMEOUT, () -> assertThat(peer.view().live()).contains(victim.identity()));
         }
 
         victim.process().kill();
@@ -97,9 +99,11 @@ class FailureTest {
 
         leaves.leave();
 
-        Await.until(() -> assertThat(stays.left()).containsExactly(leaves.identity()));
-        Await.until(() -> assertThat(rust.view().valueOf(leaves.identity(), "gossip:state"))
-                .isEqualTo("leaving"));
+        Waiting.untilPasses(TIMEOUT, () -> assertThat(stays.left()).containsExactly(leaves.identity()));
+        Waiting.untilPasses(
+                TIMEOUT,
+                () -> assertThat(rust.view().valueOf(leaves.identity(), "gossip:state"))
+                        .isEqualTo("leaving"));
         assertThat(rust.events()).containsExactly(List.of("leaves", "state", "leaving"));
         assertSeenDead(leaves.identity(), stays, rust);
         InteropCluster.awaitAllLive(stays, rust);
@@ -107,15 +111,17 @@ class FailureTest {
 
     private static void assertSeenDead(NodeIdentity victim, RunningMember... survivors) {
         for (RunningMember survivor : survivors) {
-            Await.until(() -> assertThat(survivor.view().dead())
-                    .as("dead to %s", survivor)
-                    .contains(victim));
+            Waiting.untilPasses(
+                    TIMEOUT,
+                    () -> assertThat(survivor.view().dead())
+                            .as("dead to %s", survivor)
+                            .contains(victim));
         }
     }
 
     private static void assertSucceeded(RunningMember former, RunningMember successor, RunningMember... witnesses) {
         for (RunningMember witness : witnesses) {
-            Await.until(() -> {
+            Waiting.untilPasses(TIMEOUT, () -> {
                 ObservedCluster view = witness.view();
                 assertThat(view.live())
                         .as("live to %s", witness)

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.interop;
 
+import static io.gossip.interop.InteropCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.reconcile.NodeDigest;
+import io.gossip.testkit.Waiting;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -30,7 +32,7 @@ final class FakeMember implements AutoCloseable {
     static FakeMember liveAt(RunningMember peer, NetworkVariant variant) {
         FakeMember fake = new FakeMember(new RawGossipSocket(variant), peer.address());
         Future<?> beating = fake.beats.scheduleAtFixedRate(fake::beat, 0, BEAT_MILLIS, TimeUnit.MILLISECONDS);
-        Await.until(() -> {
+        Waiting.untilPasses(TIMEOUT, () -> {
             assertThat(beating).as("the fake member still beats").isNotDone();
             assertThat(peer.view().live()).contains(fake.identity);
         });

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.interop;
 
+import static io.gossip.interop.InteropCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.NodeIdentity;
@@ -8,6 +9,7 @@ import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
+import io.gossip.testkit.Waiting;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
@@ -68,7 +70,8 @@ class ForgeryTest {
         RawGossipSocket outsider = socketOf(Forger.UNVERIFIED_SENDER, java, variant, cluster);
 
         outsider.ack(java.address(), resetOf(rust.identity()));
-        Await.until(() -> assertThat(java.stats().nodeDeltasIgnored()).isPositive());
+        Waiting.untilPasses(
+                TIMEOUT, () -> assertThat(java.stats().nodeDeltasIgnored()).isPositive());
 
         assertStayLive(java, honest);
         for (RunningMember reader : honest) {
@@ -87,7 +90,7 @@ class ForgeryTest {
         InteropCluster.awaitAllLive(java, rust);
         RawGossipSocket member = socketOf(Forger.LIVE_MEMBER, java, variant, cluster);
 
-        Await.until(() -> {
+        Waiting.untilPasses(TIMEOUT, () -> {
             // Repeated, because a member is live after one direct heartbeat but trusted about others only after two.
             member.ack(java.address(), resetOf(rust.identity()));
             assertThat(java.view().valueOf(rust.identity(), "own")).isEqualTo("false");

@@ -4,7 +4,9 @@ package io.gossip.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.testkit.Waiting;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +14,9 @@ import java.util.stream.Collectors;
 
 /** The members and other resources of one test, which are all closed when it ends. */
 final class InteropCluster implements AutoCloseable {
+    /** The time that a test gives the members to reach an expected state. */
+    static final Duration TIMEOUT = Duration.ofSeconds(90);
+
     private final Path rustProgram;
     private final List<Runnable> closers = new ArrayList<>();
 
@@ -45,7 +50,7 @@ final class InteropCluster implements AutoCloseable {
 
     /** Waits until each of the peers considers exactly these peers live. */
     static void awaitAllLive(RunningMember... peers) {
-        Await.until(() -> assertAllLive(peers));
+        Waiting.untilPasses(TIMEOUT, () -> assertAllLive(peers));
     }
 
     static void assertAllLive(RunningMember... peers) {

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.interop;
 
+import static io.gossip.interop.InteropCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.state.EntryStatus;
+import io.gossip.testkit.Waiting;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,13 +29,13 @@ class KeysTest {
         for (RunningMember writer : List.of(java, rust)) {
             RunningMember reader = writer == java ? rust : java;
             writer.set("key", "first");
-            Await.until(() -> assertValue(reader, writer, "key", "first"));
+            Waiting.untilPasses(TIMEOUT, () -> assertValue(reader, writer, "key", "first"));
             writer.set("key", "second");
-            Await.until(() -> assertValue(reader, writer, "key", "second"));
+            Waiting.untilPasses(TIMEOUT, () -> assertValue(reader, writer, "key", "second"));
             writer.delete("key");
-            Await.until(() -> assertStatus(reader, writer, "key", EntryStatus.TOMBSTONE));
+            Waiting.untilPasses(TIMEOUT, () -> assertStatus(reader, writer, "key", EntryStatus.TOMBSTONE));
             writer.set("key", "third");
-            Await.until(() -> assertValue(reader, writer, "key", "third"));
+            Waiting.untilPasses(TIMEOUT, () -> assertValue(reader, writer, "key", "third"));
 
             assertThat(reader.view().of(writer.identity()).entries())
                     .isEqualTo(writer.view().of(writer.identity()).entries());
@@ -59,7 +61,7 @@ class KeysTest {
 
         for (RunningMember writer : List.of(java, rust)) {
             for (RunningMember reader : List.of(java, rust)) {
-                Await.until(() -> {
+                Waiting.untilPasses(TIMEOUT, () -> {
                     assertStatus(reader, writer, "short", EntryStatus.DELETE_AFTER_TTL);
                     assertStatus(reader, writer, "marked", EntryStatus.DELETE_AFTER_TTL);
                     assertValue(reader, writer, "short", "lived");
@@ -69,9 +71,11 @@ class KeysTest {
         }
         for (RunningMember writer : List.of(java, rust)) {
             for (RunningMember reader : List.of(java, rust)) {
-                Await.until(() -> assertThat(reader.view().of(writer.identity()).entries())
-                        .as("%s at %s", writer, reader)
-                        .containsOnlyKeys("plain"));
+                Waiting.untilPasses(
+                        TIMEOUT,
+                        () -> assertThat(reader.view().of(writer.identity()).entries())
+                                .as("%s at %s", writer, reader)
+                                .containsOnlyKeys("plain"));
             }
         }
     }
@@ -86,8 +90,10 @@ class KeysTest {
             RunningMember reader = writer == java ? rust : java;
             TEXTS.forEach(writer::set);
 
-            Await.until(() -> assertThat(reader.fingerprintOf(writer.identity()))
-                    .isEqualTo(writer.fingerprintOf(writer.identity())));
+            Waiting.untilPasses(
+                    TIMEOUT,
+                    () -> assertThat(reader.fingerprintOf(writer.identity()))
+                            .isEqualTo(writer.fingerprintOf(writer.identity())));
             ObservedCluster view = reader.view();
             TEXTS.forEach((key, value) ->
                     assertThat(view.valueOf(writer.identity(), key)).isEqualTo(value));
@@ -113,7 +119,7 @@ class KeysTest {
                     .as("including the capability keys of a Java member")
                     .isEqualTo(writer == java ? 1_002 : 1_000);
             for (RunningMember reader : List.of(java, rust, lateJava, lateRust)) {
-                Await.until(
+                Waiting.untilPasses(
                         Duration.ofSeconds(40),
                         () -> assertThat(reader.fingerprintOf(writer.identity()))
                                 .as("%s at %s", writer, reader)

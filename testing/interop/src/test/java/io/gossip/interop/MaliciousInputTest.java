@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.interop;
 
+import static io.gossip.interop.InteropCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.Zstd;
@@ -11,6 +12,7 @@ import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
 import io.gossip.core.wire.DecodeError;
+import io.gossip.testkit.Waiting;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -41,7 +43,7 @@ class MaliciousInputTest {
         InteropCluster.awaitAllLive(java, rust);
         FakeMember fake = FakeMember.liveAt(java, variant);
         cluster.onClose(fake::close);
-        Await.until(() -> assertThat(rust.view().members()).containsKey(fake.identity()));
+        Waiting.untilPasses(TIMEOUT, () -> assertThat(rust.view().members()).containsKey(fake.identity()));
 
         List<KeyMutation> keys = List.of(
                 new KeyMutation("harmless", "1", 1, EntryStatus.SET),
@@ -49,13 +51,17 @@ class MaliciousInputTest {
                 new KeyMutation("\ud83d\ude00", "this one too", 3, EntryStatus.DELETE_AFTER_TTL));
         fake.socket().ack(java.address(), new NodeDelta(fake.identity(), 0, 0, keys, 3));
 
-        Await.until(
+        Waiting.untilPasses(
+                TIMEOUT,
                 () -> assertThat(java.view().valueOf(fake.identity(), "\u00e9")).isNotNull());
-        Await.until(() ->
-                assertThat(rust.view().valueOf(fake.identity(), "harmless")).isEqualTo("1"));
-        Await.until(() -> assertThat(java.stats().harmfulKeysHeld()).isGreaterThanOrEqualTo(2));
+        Waiting.untilPasses(
+                TIMEOUT,
+                () -> assertThat(rust.view().valueOf(fake.identity(), "harmless"))
+                        .isEqualTo("1"));
+        Waiting.untilPasses(
+                TIMEOUT, () -> assertThat(java.stats().harmfulKeysHeld()).isGreaterThanOrEqualTo(2));
         long later = java.stats().rounds() + 10;
-        Await.until(() -> assertThat(java.stats().rounds()).isGreaterThan(later));
+        Waiting.untilPasses(TIMEOUT, () -> assertThat(java.stats().rounds()).isGreaterThan(later));
         assertThat(rust.isAlive()).isTrue();
         assertThat(rust.view().of(fake.identity()).entries()).containsOnlyKeys("harmless");
         assertKeysStillFlow(java, rust);
@@ -111,7 +117,9 @@ class MaliciousInputTest {
             int type = i % 3;
             outsider.send(bomb(type), java.address());
             long sent = i + 1L;
-            Await.until(() -> assertThat(java.stats().refused()).isEqualTo(Map.of(DecodeError.STREAM_TOO_LARGE, sent)));
+            Waiting.untilPasses(
+                    TIMEOUT,
+                    () -> assertThat(java.stats().refused()).isEqualTo(Map.of(DecodeError.STREAM_TOO_LARGE, sent)));
         }
 
         InteropCluster.assertAllLive(java, rust);
@@ -138,11 +146,13 @@ class MaliciousInputTest {
         InteropCluster.awaitAllLive(java, rust);
         java.fill("k", 100, 2_000);
         floodWithEmptySyns(java, variant, cluster);
-        Await.until(() -> assertThat(java.stats().repliesLimited()).isGreaterThan(100));
+        Waiting.untilPasses(
+                TIMEOUT, () -> assertThat(java.stats().repliesLimited()).isGreaterThan(100));
 
         RustPeer joiner = cluster.rust(steady("joiner", variant).seedNode(java));
         InteropCluster.awaitAllLive(java, rust, joiner);
-        Await.until(
+        Waiting.untilPasses(
+                TIMEOUT,
                 () -> assertThat(joiner.fingerprintOf(java.identity())).isEqualTo(java.fingerprintOf(java.identity())));
     }
 
@@ -161,9 +171,11 @@ class MaliciousInputTest {
     private static void assertKeysStillFlow(JavaPeer java, RustPeer rust) {
         java.set("after", "Java");
         rust.set("after", "Rust");
-        Await.until(
+        Waiting.untilPasses(
+                TIMEOUT,
                 () -> assertThat(rust.view().valueOf(java.identity(), "after")).isEqualTo("Java"));
-        Await.until(
+        Waiting.untilPasses(
+                TIMEOUT,
                 () -> assertThat(java.view().valueOf(rust.identity(), "after")).isEqualTo("Rust"));
         assertThat(rust.isAlive()).isTrue();
     }

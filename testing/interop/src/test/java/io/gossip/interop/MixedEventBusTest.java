@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.interop;
 
+import static io.gossip.interop.InteropCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -40,7 +42,7 @@ class MixedEventBusTest {
     }
 
     private static void assertReaches(Vertx from, String address) {
-        Await.until(() -> {
+        Waiting.untilPasses(TIMEOUT, () -> {
             String answer = await(from.eventBus().<String>request(address, "").map(Message::body));
             assertThat(answer).isEqualTo("from " + address);
         });

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.interop;
 
+import static io.gossip.interop.InteropCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.wire.ProtocolVersion;
+import io.gossip.testkit.Waiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -26,12 +28,12 @@ class ProtocolNegotiationTest {
         // Wait until both Java members have probed whether the old member reads V1.
         long rounds = Math.max(one.stats().rounds(), two.stats().rounds());
         int passed = program.passed();
-        Await.until(() -> {
+        Waiting.untilPasses(TIMEOUT, () -> {
             assertThat(one.stats().rounds()).isGreaterThan(rounds + ROUNDS);
             assertThat(two.stats().rounds()).isGreaterThan(rounds + ROUNDS);
             assertThat(program.lost()).as("probes in V1").isPositive();
         });
-        Await.until(() -> {
+        Waiting.untilPasses(TIMEOUT, () -> {
             InteropCluster.assertAllLive(old, one, two);
             assertThat(one.initiates()).isEqualTo(ProtocolVersion.V0);
             assertThat(two.initiates()).isEqualTo(ProtocolVersion.V0);
@@ -41,7 +43,7 @@ class ProtocolNegotiationTest {
         spreads(old, two);
 
         old.kill();
-        Await.until(() -> {
+        Waiting.untilPasses(TIMEOUT, () -> {
             assertThat(one.initiates()).isEqualTo(ProtocolVersion.V2);
             assertThat(two.initiates()).isEqualTo(ProtocolVersion.V2);
         });
@@ -49,7 +51,7 @@ class ProtocolNegotiationTest {
         // This member initiates handshakes in V0 but, like every member of its release, reads V1.
         RustPeer recent = cluster.rust(options("recent").seedNode(one));
         InteropCluster.awaitAllLive(recent, one, two);
-        Await.until(() -> {
+        Waiting.untilPasses(TIMEOUT, () -> {
             assertThat(one.initiates()).isEqualTo(ProtocolVersion.V1);
             assertThat(two.initiates()).isEqualTo(ProtocolVersion.V1);
         });
@@ -71,8 +73,10 @@ class ProtocolNegotiationTest {
 
     private static void spreads(RunningMember writer, RunningMember reader) {
         writer.set("to " + reader.nodeId(), "hello");
-        Await.until(() -> assertThat(reader.view().valueOf(writer.identity(), "to " + reader.nodeId()))
-                .isEqualTo("hello"));
+        Waiting.untilPasses(
+                TIMEOUT,
+                () -> assertThat(reader.view().valueOf(writer.identity(), "to " + reader.nodeId()))
+                        .isEqualTo("hello"));
     }
 
     private static PeerOptions options(String nodeId) {

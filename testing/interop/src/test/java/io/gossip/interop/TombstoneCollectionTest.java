@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.interop;
 
+import static io.gossip.interop.InteropCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Waiting;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Timeout;
@@ -28,7 +30,7 @@ class TombstoneCollectionTest {
         }
         for (RunningMember writer : List.of(java, rust)) {
             for (RunningMember reader : List.of(java, rust)) {
-                Await.until(() -> assertCollected(writer, reader));
+                Waiting.untilPasses(TIMEOUT, () -> assertCollected(writer, reader));
             }
         }
 
@@ -37,7 +39,7 @@ class TombstoneCollectionTest {
 
         for (RunningMember writer : List.of(java, rust)) {
             for (RunningMember reader : List.of(lateJava, lateRust)) {
-                Await.until(() -> assertCollected(writer, reader));
+                Waiting.untilPasses(TIMEOUT, () -> assertCollected(writer, reader));
             }
         }
     }
@@ -72,21 +74,26 @@ class TombstoneCollectionTest {
         InteropCluster.awaitAllLive(writer, paused);
         writer.set("stays", "1");
         writer.set("goes", "2");
-        Await.until(
+        Waiting.untilPasses(
+                TIMEOUT,
                 () -> assertThat(paused.view().of(writer.identity()).entries()).containsOnlyKeys("stays", "goes"));
 
         paused.pause();
         // Wait first, because the response to the paused member's last datagram could carry the tombstone.
         long beat = writer.view().of(writer.identity()).heartbeat();
-        Await.until(() ->
-                assertThat(writer.view().of(writer.identity()).heartbeat()).isGreaterThan(beat + 5));
+        Waiting.untilPasses(
+                TIMEOUT,
+                () -> assertThat(writer.view().of(writer.identity()).heartbeat())
+                        .isGreaterThan(beat + 5));
         writer.delete("goes");
         writer.set("comes", "4");
-        Await.until(() ->
-                assertThat(writer.view().of(writer.identity()).lastGcVersion()).isEqualTo(3));
+        Waiting.untilPasses(
+                TIMEOUT,
+                () -> assertThat(writer.view().of(writer.identity()).lastGcVersion())
+                        .isEqualTo(3));
         paused.resume();
 
-        Await.until(() -> {
+        Waiting.untilPasses(TIMEOUT, () -> {
             ObservedCluster.NodeState known = paused.view().of(writer.identity());
             assertThat(known.entries()).containsOnlyKeys("stays", "comes");
             assertThat(known.lastGcVersion()).isEqualTo(3);

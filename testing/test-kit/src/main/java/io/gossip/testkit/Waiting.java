@@ -4,6 +4,7 @@ package io.gossip.testkit;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -14,10 +15,17 @@ import java.util.function.Supplier;
 
 /** Blocks a test's thread until a future completes or a condition holds. A timeout is an {@link AssertionError}. */
 public final class Waiting {
-    /** The longest wait. It is generous because only a failing test waits that long. */
+    /** The longest wait of the methods that take no timeout. It is generous because only a failing test waits that long. */
     public static final int TIMEOUT_SECONDS = 180;
 
     private static final long POLL_MILLIS = 5;
+
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(10);
+
+    /** A check that throws while its condition does not hold. */
+    public interface Check {
+        void run() throws Exception;
+    }
 
     private Waiting() {}
 
@@ -27,6 +35,20 @@ public final class Waiting {
             return await(future);
         } catch (ExecutionException e) {
             throw new AssertionError("Expected success, but got " + e.getCause(), e.getCause());
+        }
+    }
+
+    /** Returns the result of a JDK future that must succeed. {@code what} names it after a failure. */
+    public static <T> T result(Duration timeout, String what, java.util.concurrent.Future<T> future) {
+        try {
+            return future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw new AssertionError("Failed: " + what + ": " + e.getCause(), e);
+        } catch (TimeoutException e) {
+            throw new AssertionError("Timed out after " + timeout.toSeconds() + " s: " + what, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError("Interrupted: " + what, e);
         }
     }
 
@@ -61,6 +83,34 @@ public final class Waiting {
     /** Polls an asynchronous condition on a Vert.x context until it holds. A poll starts after the previous one has ended. */
     public static void until(Vertx vertx, Supplier<Future<Boolean>> condition) {
         until(() -> result(onContext(vertx, condition)), () -> "the condition does not hold");
+    }
+
+    /** Repeats an assertion until it holds, and reports its last failure after the timeout. An exception ends the wait at once. */
+    public static void untilAsserted(Duration timeout, Duration interval, Runnable assertion) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            try {
+                assertion.run();
+                return;
+            } catch (AssertionError failure) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new AssertionError(
+                            "Timed out after " + timeout.toSeconds() + " s: " + failure.getMessage(), failure);
+                }
+            }
+            LockSupport.parkNanos(interval.toNanos());
+        }
+    }
+
+    /** Repeats a check until it passes. Unlike {@link #untilAsserted}, it also tries again after an exception. */
+    public static void untilPasses(Duration timeout, Check check) {
+        untilAsserted(timeout, CHECK_INTERVAL, () -> {
+            try {
+                check.run();
+            } catch (Exception e) {
+                throw new AssertionError(e);
+            }
+        });
     }
 
     private static <T> T await(Future<T> future) throws ExecutionException {
