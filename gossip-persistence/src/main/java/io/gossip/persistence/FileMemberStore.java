@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -107,7 +108,7 @@ public final class FileMemberStore implements MemberStore {
     public void append(List<MemberRecord> records) throws IOException {
         DataDirectoryLock held = lock;
         if (held == null) {
-            throw new IOException(this + " is not open");
+            throw new IOException(this + " is not open. Call open() before append(), and do not use a closed store");
         }
         try {
             byte[] lines = RecordLineCodec.write(applyToImage(records));
@@ -177,7 +178,10 @@ public final class FileMemberStore implements MemberStore {
         try {
             held.release();
         } catch (IOException e) {
-            logger.log(Level.WARNING, "cannot unlock data directory " + directory + ": " + reason(e));
+            logger.log(
+                    Level.WARNING,
+                    "cannot unlock data directory " + directory + ": " + reason(e)
+                            + ". No action is needed, unless another member finds the directory in use; then end this process");
         }
     }
 
@@ -192,8 +196,16 @@ public final class FileMemberStore implements MemberStore {
             throw new IOException(
                     "data directory " + directory + " cannot be created: its parent does not exist. Create it first",
                     e);
+        } catch (AccessDeniedException e) {
+            throw new IOException(
+                    "data directory " + directory
+                            + " cannot be created: permission denied. Create it for the user of this process, or use another directory",
+                    e);
         } catch (IOException e) {
-            throw new IOException("data directory " + directory + " cannot be created: " + reason(e), e);
+            throw new IOException(
+                    "data directory " + directory + " cannot be created: " + reason(e)
+                            + ". Check the path and its disk, or use another directory",
+                    e);
         }
         if (!Files.isWritable(directory)) {
             throw new IOException("data directory " + directory
@@ -226,7 +238,8 @@ public final class FileMemberStore implements MemberStore {
                     Level.WARNING,
                     file + " ends with an incomplete line. Either the last write was interrupted before it was"
                             + " acknowledged, or the file was truncated. Loading all complete lines and ignoring the last "
-                            + parsed.truncatedBytes() + " bytes");
+                            + parsed.truncatedBytes()
+                            + " bytes. No action is needed after a crash; otherwise, check this member's keys");
         }
         return parsed.image();
     }
@@ -239,7 +252,10 @@ public final class FileMemberStore implements MemberStore {
         String problem = parsed.format() == ParsedStateLog.Format.KNOWN
                 ? parsed.damagedLines() + " lines are damaged. Loading all other lines"
                 : "the header is invalid. Loading all intact lines";
-        logger.log(Level.WARNING, file + ": " + problem + ". The damaged file was copied to " + backup);
+        logger.log(
+                Level.WARNING,
+                file + ": " + problem + ". The damaged file was copied to " + backup
+                        + ". Check the disk and this member's keys, because the changes in damaged lines are lost");
     }
 
     private void compact() throws IOException {
@@ -264,6 +280,9 @@ public final class FileMemberStore implements MemberStore {
 
     // The message of a file system exception is often only the file name, and its class gives the cause.
     private static String reason(IOException e) {
+        if (e instanceof AccessDeniedException) {
+            return "permission denied for " + e.getMessage() + ". Give the user of this process read and write access";
+        }
         if (e.getClass() == IOException.class && e.getMessage() != null) {
             return e.getMessage();
         }

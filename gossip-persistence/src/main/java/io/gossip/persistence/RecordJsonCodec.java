@@ -79,7 +79,8 @@ final class RecordJsonCodec {
         if (json.containsKey("peers")) {
             return peers(json.getJsonArray("peers"));
         }
-        throw new IllegalArgumentException("unknown record type with the fields " + json.fieldNames());
+        throw new IllegalArgumentException(
+                "damaged line in member.log: no record type has the fields " + json.fieldNames());
     }
 
     private static Optional<Instant> since(JsonObject json) {
@@ -107,7 +108,7 @@ final class RecordJsonCodec {
     private static String text(JsonObject json, String name) {
         String text = json.getString(name);
         if (text == null) {
-            throw new IllegalArgumentException("missing field " + name);
+            throw new IllegalArgumentException("damaged line in member.log: the record lacks the field " + name);
         }
         return text;
     }

@@ -71,7 +71,9 @@ final class EventReplayChecker {
         NodeIdentity identity = event.identity();
         if (event instanceof ClusterEvent.MemberJoined) {
             if (copies.put(identity, new Copy(MemberState.DEAD)) != null) {
-                log.report(LawBook.SNAPSHOT_PLUS_EVENTS, self + " lists " + identity + " twice");
+                log.report(
+                        LawBook.SNAPSHOT_PLUS_EVENTS,
+                        self + " reports that " + identity + " joined, although it is already listed");
             }
             Long removed = removedAt.remove(identity);
             boolean isWaived = removed != null && waiverTracker.relisted(self, identity);
@@ -135,7 +137,7 @@ final class EventReplayChecker {
         if (byGc < 0 || (byGc == 0 && Long.compareUnsigned(event.maxVersion(), copy.maxVersion) < 0)) {
             log.report(
                     LawBook.VERSIONS_NEVER_DECREASE,
-                    "at %s, %s went from gc %d max %d to gc %d max %d"
+                    "at %s, %s went back from GC version %d and max version %d to GC version %d and max version %d"
                             .formatted(
                                     self,
                                     event.identity(),

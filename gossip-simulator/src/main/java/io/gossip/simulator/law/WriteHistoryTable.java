@@ -109,8 +109,8 @@ final class WriteHistoryTable {
     void changed(ClusterEvent.KeysChanged own) {
         History history = histories.get(own.identity());
         if (history == null) {
-            throw new IllegalStateException(
-                    "received an event from a member that was never started: " + own.identity());
+            throw new IllegalStateException("received an event from a member that was never started: " + own.identity()
+                    + ". Call LawBook.started before LawBook.changed");
         }
         history.latestRun().maxVersion = own.maxVersion();
         for (KeyChange change : own.changes()) {

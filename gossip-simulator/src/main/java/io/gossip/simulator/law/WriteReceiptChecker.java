@@ -119,7 +119,10 @@ final class WriteReceiptChecker {
         reviewWaivers();
         Wait wait = waits.remove(settled.id());
         if (wait == null) {
-            log.report(LawBook.CONFIRMED_IS_KNOWN, "a wait has ended twice");
+            log.report(
+                    LawBook.CONFIRMED_IS_KNOWN,
+                    "an engine reports the end of 'await' number " + settled.id()
+                            + ", which has already ended or never began");
             return;
         }
         for (NodeIdentity reader : wait.readers) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.simulator.report;
 
+import io.gossip.simulator.law.LawBook;
 import io.gossip.simulator.law.Violation;
 import io.gossip.simulator.run.RunResult;
 import io.gossip.simulator.run.RunResult.Point;
@@ -12,6 +13,10 @@ import java.util.TreeSet;
 
 /** Formats the result of a run as a short text for people. */
 public final class SummaryText {
+    /** The invariants that a scenario adds with {@code expect}, which a correct engine can also miss. */
+    private static final Set<String> EXPECTATIONS =
+            Set.of(LawBook.AGREEMENT, LawBook.NO_FALSE_DEATHS, LawBook.EXPECTATION);
+
     private final StringBuilder text = new StringBuilder();
 
     private SummaryText() {}
@@ -99,10 +104,22 @@ public final class SummaryText {
         if (more > 0) {
             line("  and %d more", more);
         }
+        advice(result.violations());
         if (result.excusedCount() > 0) {
             Set<String> waived = new TreeSet<>(result.scenario().excused());
             waived.addAll(result.scenario().excusedWhereAffected());
             line("  %d violations were waived (waivers: %s)", result.excusedCount(), String.join(", ", waived));
+        }
+    }
+
+    private void advice(List<Violation> violations) {
+        if (violations.stream().anyMatch(violation -> EXPECTATIONS.contains(violation.law()))) {
+            line(
+                    "  An 'expect' line was not met. Check that the scenario's faults and time limits allow it to be met.");
+        }
+        if (violations.stream().anyMatch(violation -> !EXPECTATIONS.contains(violation.law()))) {
+            line("  If 'Known limits' in docs/reference/simulator.md explains a violation, waive it with 'excuse'.");
+            line("  Otherwise it is a bug in this library; please report it with the scenario and the random seed.");
         }
     }
 

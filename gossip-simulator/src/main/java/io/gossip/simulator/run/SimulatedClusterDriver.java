@@ -109,7 +109,8 @@ final class SimulatedClusterDriver {
         ClusterSnapshot snapshot =
                 member.engine().withState(ClusterAccess::snapshot, localNanos).value();
         if (snapshot == null) {
-            throw new IllegalStateException("no snapshot of " + identity);
+            throw new IllegalStateException("the engine of " + identity
+                    + " returned no snapshot at its start. This is a bug; please report it with the scenario");
         }
         invariants.started(member.number, snapshot.members().get(0).node(), snapshot);
         statistics.started(member, nowNanos);

@@ -55,7 +55,8 @@ final class ActionParser {
     private static double factor(LineTokenizer words) {
         words.word("by");
         double factor = words.number();
-        ScenarioValidator.require(factor >= 0.1 && factor <= 10, "expected a factor from 0.1 to 10, got " + factor);
+        ScenarioValidator.require(
+                factor >= 0.1 && factor <= 10, "expected a drift factor from 0.1 to 10, got " + factor);
         return factor;
     }
 

@@ -44,7 +44,8 @@ public final class Catalogue {
     private static String text(String file) {
         try (InputStream in = Catalogue.class.getResourceAsStream(FOLDER + file)) {
             if (in == null) {
-                throw new IllegalStateException("the simulator jar lacks the resource " + FOLDER + file);
+                throw new IllegalStateException("the simulator jar lacks the resource " + FOLDER + file
+                        + ". Reinstall it, or keep its resources if you repackage it");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -25,7 +25,9 @@ public record MemberSet(List<Range> ranges) {
          */
         public Range {
             if (from < 1 || to < from || to > 1_000_000) {
-                throw new ScenarioException("expected members like 3 or 1-3,7, got " + from + "-" + to);
+                throw new ScenarioException(
+                        "expected member numbers from 1 to 1000000, with the lower end of a range first, got " + from
+                                + "-" + to);
             }
         }
     }

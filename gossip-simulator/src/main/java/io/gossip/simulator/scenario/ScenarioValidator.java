@@ -22,7 +22,8 @@ final class ScenarioValidator {
         require(
                 SCOPABLE.contains(invariant),
                 "'" + invariant + "' cannot be waived with 'where-affected': expected one of "
-                        + String.join(", ", SCOPABLE));
+                        + String.join(", ", SCOPABLE)
+                        + "; correct the name, or remove 'where-affected' to waive it for the whole run");
     }
 
     static void check(
@@ -35,12 +36,13 @@ final class ScenarioValidator {
             String name) {
         require(
                 !name.isEmpty() && name.chars().noneMatch(Character::isWhitespace),
-                "expected a name without spaces, got '" + name + "'");
+                "expected a scenario name without spaces, got '" + name + "'");
         require(members >= 1 && members <= 100_000, "expected 1 to 100000 members, got " + members);
         require(
                 duration.compareTo(QuantityFormat.MAX_DURATION) <= 0,
                 "expected a run of at most " + QuantityFormat.text(QuantityFormat.MAX_DURATION)
-                        + " of virtual time, got " + duration);
+                        + " of virtual time, got " + duration
+                        + "; shorten 'duration' or 'at-most', or schedule the actions and expectations earlier");
         within(seedNodes, members);
         within(engine.older(), members);
         within(engine.rustLike(), members);
@@ -75,7 +77,8 @@ final class ScenarioValidator {
         require(
                 deadline.compareTo(duration) <= 0,
                 "expected a duration of at least " + QuantityFormat.text(deadline) + " to check '"
-                        + ScenarioPrinter.of(expectation) + "', got " + QuantityFormat.text(duration));
+                        + ScenarioPrinter.of(expectation) + "', got " + QuantityFormat.text(duration)
+                        + "; raise 'duration' or 'at-most', or remove that setting");
     }
 
     /** {@return the time at which the last action ends, but no earlier than {@code min}} */

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The syntax of values in scenarios. {@code x*500} stands for x repeated 500 times, and {@code random:500} for 500
+ * Expands the shorthand for the values that members write in scenarios. {@code x*500} stands for x repeated 500 times, and {@code random:500} for 500
  * random ASCII characters, which are almost incompressible.
  */
 public final class ValueText {

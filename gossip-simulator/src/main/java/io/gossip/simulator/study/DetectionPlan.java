@@ -39,13 +39,18 @@ public record DetectionPlan(
         losses = List.copyOf(losses);
         intervals = List.copyOf(intervals);
         rules = List.copyOf(rules);
-        members.forEach(n -> between("members", n, 3, 10_000));
-        losses.forEach(share -> between("percent of loss", 100 * share, 0, 100));
-        intervals.forEach(interval -> between("milliseconds per interval", (double) interval.toMillis(), 1, 3_600_000));
-        between("milliseconds of the initial interval", (double) initialInterval.toMillis(), 1, 3_600_000);
-        between("warm-up rounds", warmUpRounds, 1, 1_000_000);
-        between("watched rounds", watchRounds, 1, 1_000_000);
-        between("runs", runs, 1, 1_000_000);
+        members.forEach(n -> between("a cluster size (--members)", n, 3, 10_000));
+        losses.forEach(share -> between("a loss in percent (--loss)", 100 * share, 0, 100));
+        intervals.forEach(interval ->
+                between("a gossip interval in milliseconds (--intervals)", (double) interval.toMillis(), 1, 3_600_000));
+        between(
+                "an initial interval in milliseconds (--initial-interval)",
+                (double) initialInterval.toMillis(),
+                1,
+                3_600_000);
+        between("a number of warm-up rounds (--warm-up)", warmUpRounds, 1, 1_000_000);
+        between("a number of watched rounds (--watch)", watchRounds, 1, 1_000_000);
+        between("a number of runs (--runs)", runs, 1, 1_000_000);
     }
 
     private static void between(String what, double value, double min, double max) {

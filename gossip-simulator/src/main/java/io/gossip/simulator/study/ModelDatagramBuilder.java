@@ -201,7 +201,8 @@ final class ModelDatagramBuilder {
         outgoingBuckets.sort(Comparator.comparingInt(bucket -> bucket.range().start()));
         writer.begin(ProtocolVersion.V2, type);
         if (!writer.compactDigest(Digest.of(entries).with(new Buckets(outgoingBuckets, asksBack)))) {
-            throw new IllegalStateException("the digest of a modelled member does not fit a datagram");
+            throw new IllegalStateException(
+                    "the digest of a modelled member does not fit a datagram. This is a bug in the simulator; please report it with the options of the study");
         }
     }
 

@@ -79,7 +79,9 @@ final class ModelledHeartbeatMatrix {
 
     void hear(int reader, int member, long heartbeat) {
         if (heartbeat > Character.MAX_VALUE) {
-            throw new IllegalStateException("the heartbeat " + heartbeat + " exceeds the 16 bits of the model");
+            throw new IllegalStateException(
+                    "the heartbeat " + heartbeat
+                            + " exceeds the 16 bits of the model. This is a bug in the simulator; please report it with the options of the study");
         }
         heartbeats[reader][member] = (char) Math.max(heartbeats[reader][member], heartbeat);
     }

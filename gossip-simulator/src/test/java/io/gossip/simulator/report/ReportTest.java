@@ -3,9 +3,12 @@ package io.gossip.simulator.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.simulator.law.LawBook;
+import io.gossip.simulator.law.Violation;
 import io.gossip.simulator.run.RunResult;
 import io.gossip.simulator.run.Simulation;
 import io.gossip.simulator.scenario.Scenario;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Checks the text, JSON and HTML reports. */
@@ -27,9 +30,32 @@ class ReportTest {
         assertThat(SummaryText.of(RESULT))
                 .startsWith("report: INVARIANTS VIOLATED\n")
                 .contains("violated: expectation at 7.000 s: members 1-5 read color of 2: ")
+                .contains("An 'expect' line was not met")
+                .doesNotContain("bug")
                 .contains("'n2 color' at 3.0 s: reached 50 % of members after")
                 .contains("crash detection took");
         assertThat(SummaryText.oneLine(RESULT)).startsWith("report ").contains("VIOLATED");
+    }
+
+    @Test
+    void summaryAsksForABugReportIfAnEngineViolatesAnInvariant() {
+        RunResult failed = new RunResult(
+                RESULT.scenario(),
+                List.of(new Violation(LawBook.TOTAL, 0, "threw")),
+                1,
+                0,
+                RESULT.fingerprint(),
+                RESULT.totals(),
+                RESULT.virtualSeconds(),
+                RESULT.convergedSeconds(),
+                List.of(),
+                List.of(),
+                List.of(),
+                RESULT.series());
+
+        assertThat(SummaryText.of(failed))
+                .contains("Known limits", "please report it")
+                .doesNotContain("'expect' line");
     }
 
     @Test

@@ -68,6 +68,6 @@ class DetectionStudyTest {
     void rejectsAnInvalidPlan() {
         assertThatThrownBy(() -> new DetectionPlan(List.of(2), List.of(), List.of(), BOTH, INITIAL, 1, 1, 1, 1))
                 .isInstanceOf(ScenarioException.class)
-                .hasMessage("expected members between 3 and 10000, got 2.0");
+                .hasMessage("expected a cluster size (--members) between 3 and 10000, got 2.0");
     }
 }

@@ -63,7 +63,7 @@ public final class SmallFileReader {
 
         @Override
         public String getMessage() {
-            return "it is not valid UTF-8 text";
+            return "it is not valid UTF-8 text; check that it is the right file, and save it as UTF-8";
         }
     }
 
@@ -76,10 +76,10 @@ public final class SmallFileReader {
     public static void require(Path file) throws IOException {
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         if (attributes.isDirectory()) {
-            throw new IOException("it is a directory, not a file");
+            throw new IOException("it is a directory, not a file; specify the file itself");
         }
         if (!attributes.isRegularFile()) {
-            throw new IOException("it is a pipe, a socket or a device, not a regular file");
+            throw new IOException("it is a pipe, a socket or a device, not a regular file; save the content in a file");
         }
     }
 }

@@ -174,7 +174,7 @@ final class JsonFileParser {
 
     private String describeToken() throws IOException {
         if (isAlias.test(parser)) {
-            return "an alias";
+            return "an alias; aliases are not supported, so write the value itself, or quote text that starts with '*'";
         }
         JsonToken token = parser.currentToken();
         return switch (token) {

@@ -63,7 +63,7 @@ final class ParsedConfigFileBuilder {
         RawSetting before =
                 settings.getOrDefault(map, new RawSetting(map, List.of(), SettingOrigin.inFile(file.toString(), line)));
         if (before.names().contains(name)) {
-            error(line, map.name() + ": '" + name + "' is given twice");
+            error(line, map.name() + ": '" + name + "' is given twice; remove one of the two entries");
         }
         settings.put(
                 map,
@@ -118,7 +118,7 @@ final class ParsedConfigFileBuilder {
         if (before != null) {
             error(
                     line,
-                    key.name() + ": given twice, first at " + before.origin().where());
+                    key.name() + ": given twice, first at " + before.origin().where() + "; remove one of the two");
         }
         return before == null;
     }

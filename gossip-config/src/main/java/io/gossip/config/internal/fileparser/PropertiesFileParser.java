@@ -42,7 +42,9 @@ final class PropertiesFileParser {
         try {
             parsed.load(new StringReader(TRAILING_SPACE.matcher(logical).replaceFirst("")));
         } catch (IllegalArgumentException malformed) {
-            content.error(line, "invalid properties syntax: " + malformed.getMessage());
+            content.error(
+                    line,
+                    "invalid properties syntax: a Unicode escape needs four hexadecimal digits; write \\\\ for a backslash");
             content.markIncomplete();
         }
         if (!parsed.isEmpty() && losesBackslash(logical)) {

@@ -99,7 +99,7 @@ public record EnvironmentVariableSettings(List<RawSetting> settings, List<String
         return "Ignoring unknown environment variable " + name
                 + NameSuggester.of(name.substring(PREFIX.length()), withoutPrefix(known))
                         .map(nearest -> ", did you mean " + PREFIX + nearest + "?")
-                        .orElse("");
+                        .orElse("; correct its name or unset it");
     }
 
     private static List<String> withoutPrefix(Set<String> names) {

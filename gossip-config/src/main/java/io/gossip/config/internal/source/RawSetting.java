@@ -62,7 +62,8 @@ public record RawSetting(ConfigKey key, List<String> values, SettingOrigin origi
             reasons.add("given " + items.size() + " times, but it takes one value");
         }
         if (key.shape() == Shape.MAP && names.isEmpty()) { // the file parsers report duplicates with their line
-            duplicateNames().forEach(name -> reasons.add("'" + name + "' is given twice"));
+            duplicateNames()
+                    .forEach(name -> reasons.add("'" + name + "' is given twice; remove one of the two entries"));
         }
         return reasons.stream().map(this::error).toList();
     }

@@ -27,7 +27,8 @@ public final class NumberParser {
         try {
             BigDecimal number = new BigDecimal(text.strip());
             if ((long) number.precision() - number.scale() > MAX_DIGITS) {
-                throw new ArithmeticException("expanding a number such as 1e999999999 would exhaust the heap");
+                // Expanding a number such as 1e999999999 would exhaust the heap. Reported below.
+                throw new ArithmeticException();
             }
             return exact.apply(number);
         } catch (NumberFormatException malformed) {
@@ -36,6 +37,7 @@ public final class NumberParser {
             throw new IllegalArgumentException(
                     text.matches("-?[0-9]+")
                             ? "the number " + text + " is too " + (text.startsWith("-") ? "small" : "large")
+                                    + "; use a value in the documented range"
                             : "expected " + expected + ", got '" + text + "'");
         }
     }

@@ -122,11 +122,11 @@ public record IntegerQuantityType<T extends Number>(Unit unit, long min, long ma
         };
     }
 
-    private static long parseMillis(String text) {
+    private long parseMillis(String text) {
         try {
             return DurationFormat.parse(text).toMillis();
         } catch (ArithmeticException overflow) {
-            throw new IllegalArgumentException("the duration " + text + " is too long");
+            throw new IllegalArgumentException("the duration " + text + " is too long; the maximum is " + format(max));
         }
     }
 
@@ -157,7 +157,7 @@ public record IntegerQuantityType<T extends Number>(Unit unit, long min, long ma
         try {
             return new BigDecimal(json.toString()).longValueExact();
         } catch (ArithmeticException | NumberFormatException inexact) {
-            throw new OptionException(name, Form.mustBe("a whole number of 64 bits", json));
+            throw new OptionException(name, Form.mustBe("a whole number that fits in 64 bits", json));
         }
     }
 }

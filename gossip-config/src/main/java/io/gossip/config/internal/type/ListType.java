@@ -27,7 +27,8 @@ public record ListType<E>(Form<E> element, String pluralName) implements Form<Li
         List<E> values = new ArrayList<>();
         for (Object item : (JsonArray) json) {
             if (item == null) {
-                throw new OptionException(name, "must be an array of " + pluralName + ", one was null");
+                throw new OptionException(
+                        name, "must be an array of " + pluralName + ", but an item was null; remove that item");
             }
             values.add(element.read(name, item));
         }

@@ -27,7 +27,8 @@ public record OptionalTimeoutType(ScalarType<Long> finite, long neverMillis) imp
         if (json instanceof Number) {
             return finite.read(name, json);
         }
-        OptionException.unless(NEVER.equals(json), name, Form.mustBe("a whole number or '" + NEVER + "'", json));
+        OptionException.unless(
+                NEVER.equals(json), name, Form.mustBe("a whole number of milliseconds or '" + NEVER + "'", json));
         return neverMillis;
     }
 

@@ -21,7 +21,7 @@ public record UnsignedLongType() implements ScalarType<Long> {
                 return number.longValue();
             }
         }
-        throw new OptionException(name, Form.mustBe("an unsigned number of 64 bits", json));
+        throw new OptionException(name, Form.mustBe("a whole number from 0 to 18446744073709551615", json));
     }
 
     @Override
