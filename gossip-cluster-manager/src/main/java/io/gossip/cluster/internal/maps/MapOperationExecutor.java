@@ -218,8 +218,9 @@ public final class MapOperationExecutor {
             case REPLICATED -> null;
             case TIMED_OUT ->
                 new TimeoutException("No other member acknowledged the write to " + key
-                        + " in time. This member has it, and it may still reach the others."
-                        + " Check the other members' load and the TCP peer port (peer-port)");
+                        + " before it timed out or this member stopped. This member has it, and it may still reach the others."
+                        + " Unless this member is stopping, check the other members' load and"
+                        + " the TCP peer port (peer-port)");
             case REJECTED_BY_PEER -> {
                 monitor.rejectedWrite(0);
                 yield new MapFullException("Another member had no capacity for " + key

@@ -63,10 +63,12 @@ public final class MapProblemReporter {
         return maps.others().stream()
                 .filter(member -> maps.fallback().readers().contains(member.identity()))
                 .limit(MemberListFormatter.MAX_LISTED)
-                .map(member -> member.replicates()
-                        ? "Member " + member.identity().nodeId() + " is unreachable at " + peerPort(member)
-                                + ": allow that port between the members (peer-port)"
-                        : "Member " + member.identity().nodeId() + " runs release 0.2: complete the upgrade")
+                .map(
+                        member -> member.replicates()
+                                ? "Member " + member.identity().nodeId() + " is unreachable at " + peerPort(member)
+                                        + ": allow that port between the members (peer-port)"
+                                : "Member " + member.identity().nodeId()
+                                        + " runs a release without this replication protocol, such as 0.2: complete the upgrade")
                 .collect(Collectors.joining(". "));
     }
 

@@ -238,7 +238,8 @@ public final class InProcessGossipServiceClient implements GossipService {
                         .recover(failure -> Future.failedFuture(
                                 failure instanceof TimeoutException
                                         ? ServiceExceptionFactory.unavailable("the node did not respond within "
-                                                + seconds + " s: check for a blocked event loop or a stalled disk")
+                                                + seconds + " s, so the outcome of a write is unknown: check for a"
+                                                + " blocked event loop or a stalled disk")
                                         : failure))
                         .toCompletionStage(),
                 caller);
