@@ -6,7 +6,7 @@ import io.gossip.cluster.internal.consistent.ConsistentDataUnavailableErrors;
 import io.gossip.cluster.internal.consistent.RaftConsistentBackend;
 import io.gossip.cluster.internal.eventbus.BusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.ManagerListenerDispatcher;
-import io.gossip.cluster.internal.keyed.KeyedBusState;
+import io.gossip.cluster.internal.keyed.KeyedBusRegistry;
 import io.gossip.cluster.internal.lifecycle.ClusterManagerNode;
 import io.gossip.cluster.internal.maps.EventuallyConsistentMap;
 import io.gossip.cluster.internal.maps.conflict.KindConflictCheckingMap;
@@ -76,7 +76,7 @@ public class GossipClusterManager implements ClusterManager {
     private volatile @Nullable Vertx vertx;
     private volatile @Nullable BusMemberAndConsumerRegistry members;
     private volatile @Nullable ClusterManagerNode managerNode;
-    private volatile @Nullable KeyedBusState keyed;
+    private volatile @Nullable KeyedBusRegistry keyed;
     private volatile @Nullable EventBusSharedSecretTls tls;
     private volatile @Nullable NodeInfo info;
     private volatile @Nullable ConsistentBackend consistent;
@@ -155,7 +155,7 @@ public class GossipClusterManager implements ClusterManager {
 
     /** {@return the state of this member's keyed buses; null unless its event bus runs} */
     @Nullable
-    KeyedBusState keyedBusState() {
+    KeyedBusRegistry keyedBusRegistry() {
         return isActive() && info != null ? keyed : null;
     }
 
@@ -169,12 +169,12 @@ public class GossipClusterManager implements ClusterManager {
     @Override
     public void join(Completable<Void> promise) {
         Vertx owner = Objects.requireNonNull(vertx, "Call init before join");
-        KeyedBusState keyedBusState = new KeyedBusState(owner.getOrCreateContext(), this);
-        keyed = keyedBusState;
+        KeyedBusRegistry keyedBusRegistry = new KeyedBusRegistry(owner.getOrCreateContext(), this);
+        keyed = keyedBusRegistry;
         owner.executeBlocking(options::get) // it may read a file
                 .compose(own -> ClusterManagerNode.start(owner, own, registry -> {
                     listeners.listenTo(registry);
-                    registry.keyedRoutes(keyedBusState.routes());
+                    registry.keyedRoutes(keyedBusRegistry.routes());
                     members = registry;
                 }))
                 .compose(joined -> {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.cluster.internal.keyed.KeyedBusState;
+import io.gossip.cluster.internal.keyed.KeyedBusRegistry;
 import io.gossip.cluster.internal.keyed.RefCountedConsumerRoute;
 import io.gossip.cluster.internal.keyed.RoutingTable;
 import io.gossip.core.identity.Utf8;
@@ -41,15 +41,15 @@ public final class KeyedBus {
     private static final DeliveryOptions DEFAULT_OPTIONS = new DeliveryOptions();
 
     private final GossipClusterManager manager;
-    private final KeyedBusState state;
+    private final KeyedBusRegistry registry;
     private final EventBus eventBus;
     private final String name;
     private final int minMembers;
 
-    private KeyedBus(GossipClusterManager manager, KeyedBusState state, String name, int minMembers) {
+    private KeyedBus(GossipClusterManager manager, KeyedBusRegistry registry, String name, int minMembers) {
         this.manager = manager;
-        this.state = state;
-        this.eventBus = state.vertx().eventBus();
+        this.registry = registry;
+        this.eventBus = registry.vertx().eventBus();
         this.name = name;
         this.minMembers = minMembers;
     }
@@ -73,13 +73,13 @@ public final class KeyedBus {
             throw new IllegalArgumentException("The name of a keyed bus must be valid Unicode of at most "
                     + MAX_NAME_BYTES + " bytes in UTF-8, but is '" + Utf8.shortened(name, 40) + "'");
         }
-        KeyedBusState state = manager.keyedBusState();
-        if (state == null) {
+        KeyedBusRegistry registry = manager.keyedBusRegistry();
+        if (registry == null) {
             throw new IllegalStateException(
                     "Cannot create the keyed bus '" + name + "'. " + ClusterManagerLookup.NOT_JOINED);
         }
-        state.drain().startResponding();
-        return new KeyedBus(manager, state, name, 1);
+        registry.drain().startResponding();
+        return new KeyedBus(manager, registry, name, 1);
     }
 
     /**
@@ -95,7 +95,7 @@ public final class KeyedBus {
         if (minMembers < 1) {
             throw new IllegalArgumentException("minMembers must be at least 1, but is " + minMembers);
         }
-        return new KeyedBus(manager, state, name, minMembers);
+        return new KeyedBus(manager, registry, name, minMembers);
     }
 
     /**
@@ -121,7 +121,7 @@ public final class KeyedBus {
      */
     public <T> KeyedConsumer consumer(Handler<Message<T>> handler) {
         Objects.requireNonNull(handler, "The handler must not be null");
-        return KeyedConsumer.register(manager, state, name, this::target, handler);
+        return KeyedConsumer.register(manager, registry, name, this::target, handler);
     }
 
     /** {@return the node ID of the member that owns a key in this member's view; empty if too few members have a consumer} */
@@ -177,7 +177,7 @@ public final class KeyedBus {
 
     private @Nullable RefCountedConsumerRoute target(String key) {
         Objects.requireNonNull(key, "The key must not be null");
-        RoutingTable table = state.routes().table(name);
+        RoutingTable table = registry.routes().table(name);
         return table.members() < minMembers ? null : table.owner(key);
     }
 
@@ -200,13 +200,13 @@ public final class KeyedBus {
 
     /** As on the plain bus, a member can send to a consumer that it has only just registered. */
     private <R> Future<R> routeWithoutOwner(String key, Function<String, Future<R>> deliver) {
-        Optional<Future<Void>> pending = state.pendingRegistration(name);
+        Optional<Future<Void>> pending = registry.pendingRegistration(name);
         if (pending.isPresent()) {
             return Future.fromCompletionStage(
-                            pending.get().toCompletionStage(), state.vertx().getOrCreateContext())
+                            pending.get().toCompletionStage(), registry.vertx().getOrCreateContext())
                     .transform(registered -> route(key, deliver));
         }
-        int members = state.routes().table(name).members();
+        int members = registry.routes().table(name).members();
         if (members >= minMembers) {
             return route(key, deliver); // a registration completed meanwhile
         }

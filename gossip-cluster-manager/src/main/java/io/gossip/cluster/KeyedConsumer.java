@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.cluster.internal.keyed.KeyedBusState;
+import io.gossip.cluster.internal.keyed.KeyedBusRegistry;
 import io.gossip.cluster.internal.keyed.RefCountedConsumerRoute;
 import io.gossip.cluster.internal.keyed.RoutingTableRegistry;
 import io.gossip.transport.internal.logging.LoggerProvider;
@@ -34,7 +34,7 @@ public final class KeyedConsumer {
     private final Vertx vertx;
     private final Context context;
     private final ClusterManager manager;
-    private final KeyedBusState state;
+    private final KeyedBusRegistry registry;
     private final String name;
     private final Function<String, @Nullable RefCountedConsumerRoute> owner;
     private final Promise<Void> registered = Promise.promise();
@@ -48,38 +48,39 @@ public final class KeyedConsumer {
 
     private KeyedConsumer(
             ClusterManager manager,
-            KeyedBusState state,
+            KeyedBusRegistry registry,
             String name,
             Function<String, @Nullable RefCountedConsumerRoute> owner) {
-        this.vertx = state.vertx();
+        this.vertx = registry.vertx();
         this.context = vertx.getOrCreateContext();
         this.manager = manager;
-        this.state = state;
+        this.registry = registry;
         this.name = name;
         this.owner = owner;
     }
 
     static <T> KeyedConsumer register(
             ClusterManager manager,
-            KeyedBusState state,
+            KeyedBusRegistry registry,
             String name,
             Function<String, @Nullable RefCountedConsumerRoute> owner,
             Handler<Message<T>> handler) {
-        KeyedConsumer consumer = new KeyedConsumer(manager, state, name, owner);
+        KeyedConsumer consumer = new KeyedConsumer(manager, registry, name, owner);
         consumer.start(handler);
         return consumer;
     }
 
     // The consumer listens before it owns keys, and owns none before it stops listening.
     private <T> void start(Handler<Message<T>> handler) {
-        int number = state.add(name, new KeyedBusState.LocalConsumer(registered.future(), this::ownershipChanged));
+        int number =
+                registry.add(name, new KeyedBusRegistry.LocalConsumer(registered.future(), this::ownershipChanged));
         String ownAddress = RoutingTableRegistry.consumerAddress(name, manager.getNodeId(), number);
         address = ownAddress;
         MessageConsumer<T> listener;
         try {
             listener = vertx.eventBus().consumer(ownAddress, handler);
         } catch (RuntimeException rejected) {
-            state.remove(name, number);
+            registry.remove(name, number);
             registered.fail(rejected);
             throw rejected;
         }
@@ -100,11 +101,11 @@ public final class KeyedConsumer {
                 .future()
                 .compose(requested -> registered.future().otherwiseEmpty())
                 .compose(settled -> Future.<Void>future(removed -> manager.removeRegistration(owners, share, removed)))
-                .compose(removed -> state.drain().await(ownAddress))
+                .compose(removed -> registry.drain().await(ownAddress))
                 .eventually(() -> afterQueuedMessages().compose(handled -> listener.unregister()))
                 .onComplete(outcome -> {
                     address = null;
-                    state.remove(name, number);
+                    registry.remove(name, number);
                     if (outcome.failed()) {
                         LOG.log(
                                 Level.WARNING,

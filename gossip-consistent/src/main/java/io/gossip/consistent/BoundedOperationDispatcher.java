@@ -2,7 +2,7 @@
 package io.gossip.consistent;
 
 import io.gossip.consistent.internal.group.RejectedOperationException;
-import io.gossip.consistent.internal.vertx.EventLoopTaskScheduler;
+import io.gossip.consistent.internal.vertx.AfterIoTaskScheduler;
 import io.gossip.transport.internal.vertx.CallbackThreadDispatcher;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -142,6 +142,6 @@ final class BoundedOperationDispatcher {
             }
             task.action.run();
         }
-        onLoop(() -> EventLoopTaskScheduler.runAfterIo(context, this::runBatch));
+        onLoop(() -> AfterIoTaskScheduler.runAfterIo(context, this::runBatch));
     }
 }

@@ -3,7 +3,7 @@ package io.gossip.consistent;
 
 import io.gossip.common.internal.serialization.AbstractSerializingMap;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
-import io.gossip.common.internal.serialization.SerializedValueFormat;
+import io.gossip.common.internal.serialization.MapValueCodec;
 import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.StateMachineCommand;
 import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
@@ -19,7 +19,7 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
     private final String name;
 
     RaftMap(ConsistentData data, String name) {
-        super(SerializedValueFormat.TEXT);
+        super(MapValueCodec.TEXT);
         this.data = data;
         this.name = name;
     }

@@ -4,7 +4,7 @@ package io.gossip.transport;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.AddressSelectionRules.Choice;
 import io.gossip.transport.AddressSelectionRules.Seed;
-import io.gossip.transport.internal.address.AddressSelectionContext;
+import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.address.HostRoutingTable;
 import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.seeds.PeriodicSeedRefresher;
@@ -46,7 +46,7 @@ final class BindAndAdvertiseAddressSelector {
 
     private final NodeEventLoopContext context;
     private final GossipNodeOptions options;
-    private final AddressSelectionContext environment;
+    private final ClusterManagerAddressHints addressHints;
     private final Network network;
     private final @Nullable SeedSourceTimeoutGuard seedPoller;
     private @Nullable String reason;
@@ -57,12 +57,12 @@ final class BindAndAdvertiseAddressSelector {
     BindAndAdvertiseAddressSelector(
             NodeEventLoopContext context,
             GossipNodeOptions options,
-            AddressSelectionContext environment,
+            ClusterManagerAddressHints addressHints,
             Network network,
             @Nullable SeedSourceTimeoutGuard seedPoller) {
         this.context = context;
         this.options = options;
-        this.environment = environment;
+        this.addressHints = addressHints;
         this.network = network;
         this.seedPoller = seedPoller;
     }
@@ -139,7 +139,7 @@ final class BindAndAdvertiseAddressSelector {
     }
 
     private boolean mayUseLocalRange() {
-        return environment.isClusterManager() && options.isLocalDiscovery() && options.advertiseAddressAsSet() == null;
+        return addressHints.isClusterManager() && options.isLocalDiscovery() && options.advertiseAddressAsSet() == null;
     }
 
     /** A member that takes a port of the range also probes it, because its seeds may name none of those ports. */
@@ -222,7 +222,7 @@ final class BindAndAdvertiseAddressSelector {
     }
 
     private Future<Optional<InetAddress>> clusterHost() {
-        String text = environment.clusterHost();
+        String text = addressHints.clusterHost();
         if (text == null) {
             return Future.succeededFuture(Optional.empty());
         }

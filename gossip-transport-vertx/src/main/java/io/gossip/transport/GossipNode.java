@@ -14,7 +14,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.Handover;
-import io.gossip.transport.internal.address.AddressSelectionContext;
+import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.DeprecatedMailFactory;
@@ -139,7 +139,7 @@ public final class GossipNode {
                 initialKeyValues,
                 transport,
                 store,
-                AddressSelectionContext.NONE);
+                ClusterManagerAddressHints.NONE);
     }
 
     /** Starts a node over UDP without initial keys. See {@link #start(Vertx, GossipNodeOptions, Map, Transport)}. */
@@ -581,14 +581,14 @@ public final class GossipNode {
 
         @Override
         public Future<GossipNode> startEmbedded(
-                Vertx vertx, GossipNodeOptions options, AddressSelectionContext environment) {
+                Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressHints) {
             return NodeStarter.on(
                     vertx,
                     new GossipNodeOptions(options),
                     self -> Map.of(),
                     UdpTransport.of(options),
                     null,
-                    environment);
+                    addressHints);
         }
     }
 }

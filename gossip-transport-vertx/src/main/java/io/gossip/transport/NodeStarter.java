@@ -8,7 +8,7 @@ import io.gossip.core.engine.Step;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.Compression;
-import io.gossip.transport.internal.address.AddressSelectionContext;
+import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.address.NodeIdGenerator;
 import io.gossip.transport.internal.address.StartupAddressReport;
 import io.gossip.transport.internal.address.SystemRoutingTable;
@@ -61,7 +61,7 @@ final class NodeStarter {
     private final @Nullable GroupCommitStoreWriter writer;
     private final InstantSource clock;
     private final HostResolver resolver;
-    private final AddressSelectionContext environment;
+    private final ClusterManagerAddressHints addressHints;
     private final @Nullable SeedSourceTimeoutGuard seedPoller;
     private final BindAndAdvertiseAddressSelector addresses;
     private final Logger logger = LoggerProvider.of(GossipNode.class);
@@ -78,7 +78,7 @@ final class NodeStarter {
             @Nullable MemberStore store,
             InstantSource clock,
             BindAndAdvertiseAddressSelector.Network network,
-            AddressSelectionContext environment,
+            ClusterManagerAddressHints addressHints,
             GroupCommitStoreWriter.Limits storeLimits) {
         this.context = context;
         this.options = options;
@@ -87,9 +87,9 @@ final class NodeStarter {
         this.writer = store == null ? null : new GroupCommitStoreWriter(context, store, logger, storeLimits);
         this.clock = clock;
         this.resolver = network.resolver();
-        this.environment = environment;
+        this.addressHints = addressHints;
         this.seedPoller = SeedSourceTimeoutGuard.of(options.getSeedSource(), context, logger);
-        this.addresses = new BindAndAdvertiseAddressSelector(context, options, environment, network, seedPoller);
+        this.addresses = new BindAndAdvertiseAddressSelector(context, options, addressHints, network, seedPoller);
     }
 
     /** Starts a node with the clock, the name resolver and the routes of the system. */
@@ -99,7 +99,7 @@ final class NodeStarter {
             Function<NodeIdentity, Map<String, String>> initialKeyValues,
             Transport transport,
             @Nullable MemberStore store,
-            AddressSelectionContext environment) {
+            ClusterManagerAddressHints addressHints) {
         NodeEventLoopContext context = NodeEventLoopContext.create(vertx);
         NodeStarter start = new NodeStarter(
                 context,
@@ -109,7 +109,7 @@ final class NodeStarter {
                 store,
                 InstantSource.system(),
                 new BindAndAdvertiseAddressSelector.Network(HostResolver.system(context), new SystemRoutingTable()),
-                environment,
+                addressHints,
                 GroupCommitStoreWriter.Limits.forHeap(Runtime.getRuntime().maxMemory()));
         return context.call(start::run);
     }
@@ -315,7 +315,7 @@ final class NodeStarter {
         if (port != null && livenessPort == null) { // otherwise the liveness monitor announces it
             driver.announce(ReservedKeys.PEER_PORT, Integer.toString(port.number()));
         }
-        if (!environment.isClusterManager()) {
+        if (!addressHints.isClusterManager()) {
             logger.log(Level.INFO, report.logLine());
         }
         if (transport.hasTcp()) {

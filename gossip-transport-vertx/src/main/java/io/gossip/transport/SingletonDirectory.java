@@ -3,7 +3,7 @@ package io.gossip.transport;
 
 import io.gossip.transport.group.SingletonStatus;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.singleton.SingletonAnnouncement;
+import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.util.List;
@@ -28,15 +28,16 @@ public final class SingletonDirectory {
 
     /** {@return all singletons that a live member has deployed, in the order of their names} */
     public Future<List<SingletonStatus>> list() {
-        return node.withState(access -> SingletonAnnouncement.statuses(SingletonAnnouncement.readAll(access)));
+        return node.withState(
+                access -> SingletonCandidateAnnouncement.statuses(SingletonCandidateAnnouncement.readAll(access)));
     }
 
     /** {@return the status of a singleton, which has no owner and no candidates if no live member has deployed it} */
     public Future<SingletonStatus> status(String name) {
         Objects.requireNonNull(name, "name");
-        return node.withState(access -> SingletonAnnouncement.status(
+        return node.withState(access -> SingletonCandidateAnnouncement.status(
                 name,
-                SingletonAnnouncement.readAll(access).stream()
+                SingletonCandidateAnnouncement.readAll(access).stream()
                         .filter(key -> key.name().equals(name))
                         .toList()));
     }
@@ -51,7 +52,7 @@ public final class SingletonDirectory {
     public Future<Subscription> watch(String name, Handler<SingletonStatus> handler) {
         Watch watch = new Watch(Objects.requireNonNull(name, "name"), Objects.requireNonNull(handler, "handler"));
         return node.observe(first -> watch.refresh(), changes -> {
-                    if (SingletonAnnouncement.areAffectedBy(changes)) {
+                    if (SingletonCandidateAnnouncement.areAffectedBy(changes)) {
                         watch.refresh();
                     }
                 })

@@ -51,7 +51,7 @@ public class GossipWebVerticle extends VerticleBase {
     private @Nullable Supplier<Future<JsonObject>> reloader;
     private Runnable afterLeave = () -> {};
     private Future<Reconfiguration> pendingChange = Future.succeededFuture(Reconfiguration.NOTHING);
-    private volatile @Nullable WebApiAssembler api;
+    private volatile @Nullable WebApiRuntime api;
 
     /** Creates a verticle that reads its options from the deployment configuration. */
     public GossipWebVerticle() {
@@ -148,11 +148,11 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private Future<?> start(GossipWebOptions options) {
-        WebApiAssembler webApi = new WebApiAssembler(
+        WebApiRuntime webApi = new WebApiRuntime(
                 vertx,
                 options,
                 this::actualPort,
-                new WebApiAssembler.Integration(constraints, registry, reloader, afterLeave));
+                new WebApiRuntime.Integration(constraints, registry, reloader, afterLeave));
         api = webApi;
         WebHttpServer listening =
                 new WebHttpServer(vertx, options, (request, status) -> webApi.count(request, Optional.empty(), status));
@@ -174,7 +174,7 @@ public class GossipWebVerticle extends VerticleBase {
     @Override
     public Future<?> stop() {
         currentOptions = null;
-        WebApiAssembler webApi = api;
+        WebApiRuntime webApi = api;
         HttpServer bound = server;
         Future<Void> apiClosed = webApi == null ? Future.succeededFuture() : webApi.close();
         Future<Void> closed =
@@ -255,7 +255,7 @@ public class GossipWebVerticle extends VerticleBase {
                         throw new IllegalStateException(STOPPED);
                     }
                     currentOptions = options;
-                    WebApiAssembler webApi = Objects.requireNonNull(api);
+                    WebApiRuntime webApi = Objects.requireNonNull(api);
                     webApi.reconfigure(options);
                     if (plan.changesTokens()) {
                         webApi.endStreams("the tokens have changed; reconnect with a current token");
@@ -290,7 +290,7 @@ public class GossipWebVerticle extends VerticleBase {
 
     /** Returns the API implementation, or null before the verticle has started. */
     @Nullable
-    WebApiAssembler api() {
+    WebApiRuntime api() {
         return api;
     }
 }

@@ -72,7 +72,7 @@ public final class WebFixture implements AutoCloseable {
         return verticle;
     }
 
-    public WebApiAssembler api() {
+    public WebApiRuntime api() {
         return java.util.Objects.requireNonNull(verticle.api());
     }
 

@@ -34,7 +34,7 @@ public final class NodeHttpClient {
     private final Duration timeout;
     private final Optional<String> token;
     private final HttpClient http;
-    private final ConnectionErrorTranslator errors;
+    private final RequestFailureTranslator errors;
 
     NodeHttpClient(NodeUrl url, Duration timeout, Optional<String> token, Optional<SSLContext> tls) {
         this(url, timeout, token, http(timeout, tls));
@@ -45,7 +45,7 @@ public final class NodeHttpClient {
         this.timeout = timeout;
         this.token = token;
         this.http = http;
-        errors = new ConnectionErrorTranslator(url, timeout);
+        errors = new RequestFailureTranslator(url, timeout);
     }
 
     /**

@@ -2,7 +2,7 @@
 package io.gossip.cli.config;
 
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.log.LogLevels;
+import io.gossip.cli.log.LogSettings;
 import io.gossip.config.internal.file.CredentialFileDamageCheck;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.ConfigException;
@@ -29,7 +29,7 @@ import java.util.Set;
  * @param member the resulting library options
  * @param log the resulting log levels
  */
-public record ValidatedNodeConfig(LayeredConfiguration configuration, MemberLibraryOptions member, LogLevels log) {
+public record ValidatedNodeConfig(LayeredConfiguration configuration, MemberLibraryOptions member, LogSettings log) {
     /** The minimum length of an {@link AccessToken}. */
     private static final int MIN_TOKEN_LENGTH = 16;
 
@@ -54,7 +54,7 @@ public record ValidatedNodeConfig(LayeredConfiguration configuration, MemberLibr
         // The valid settings are checked further, so that one run reports as many errors as possible.
         LayeredConfiguration valid = configuration.validPart();
         Optional<RawSetting> logSetting = valid.setting(ProgramOptionTable.key(ProgramOptionTable.LOG));
-        LogLevels log = LogLevels.parse(
+        LogSettings log = LogSettings.parse(
                 logSetting.map(setting -> setting.values().get(0)).orElse(""));
         logSetting
                 // Errors in GOSSIP_LOG were already logged when logging was set up.

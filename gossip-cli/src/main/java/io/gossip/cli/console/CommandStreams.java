@@ -20,7 +20,7 @@ public record CommandStreams(InputStream in, PrintStream out, PrintStream err) {
     public static CommandStreams ofProcess() {
         return new CommandStreams(
                 System.in,
-                Utf8StandardOutput.ofProcess(),
+                PipeAwareStandardOutput.ofProcess(),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8));
     }
 

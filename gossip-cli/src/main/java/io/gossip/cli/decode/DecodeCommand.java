@@ -82,7 +82,7 @@ public final class DecodeCommand implements Callable<Integer> {
             return readFrom(input, in -> new HexLineToJsonDecoder(in, streams.out()).run());
         }
         try {
-            return DatagramPrinter.print(datagram(input), streams);
+            return DatagramJsonPrinter.print(datagram(input), streams);
         } catch (HexParser.NotHexException e) {
             throw usageError("invalid hexadecimal input: " + e.getMessage()
                     + ". Pass two digits per byte, or omit --hex to read raw bytes");

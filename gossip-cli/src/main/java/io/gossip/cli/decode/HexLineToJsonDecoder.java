@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.decode;
 
-import io.gossip.cli.console.Utf8StandardOutput;
+import io.gossip.cli.console.PipeAwareStandardOutput;
 import io.gossip.config.internal.file.BomAwareTextDecoder;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -25,7 +25,7 @@ final class HexLineToJsonDecoder {
 
     /** {@return the exit status, which is 0 even if lines are malformed} */
     int run() throws IOException {
-        Utf8StandardOutput.exitWhenReaderCloses(out);
+        PipeAwareStandardOutput.exitWhenReaderCloses(out);
         StringBuilder pending = new StringBuilder();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             pending.append(decode(line)).append('\n');

@@ -11,7 +11,7 @@ import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
-import io.gossip.config.internal.text.EnvironmentValueParser;
+import io.gossip.config.internal.text.UnquotingTextSplitter;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -39,14 +39,14 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
     /** Configures the loggers, and tells Logback to skip all other configurators. */
     @Override
     public ExecutionStatus configure(LoggerContext context) {
-        LogLevels settings = LogLevels.parse(
-                EnvironmentValueParser.unquoted(Objects.requireNonNullElse(System.getenv(LogLevels.VARIABLE), "")));
+        LogSettings settings = LogSettings.parse(
+                UnquotingTextSplitter.unquoted(Objects.requireNonNullElse(System.getenv(LogSettings.VARIABLE), "")));
         AsyncAppender opened = queue(context, standardError(context, settings.json()));
         context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(opened);
         queue = opened;
         settings.apply(context);
         Logger logger = context.getLogger(LogConfigurator.class);
-        settings.warnings().forEach(warning -> logger.warn("{}: {}", LogLevels.VARIABLE, warning));
+        settings.warnings().forEach(warning -> logger.warn("{}: {}", LogSettings.VARIABLE, warning));
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 

@@ -75,20 +75,21 @@ final class ConfigReloadingMember {
     }
 
     /** Starts the member, and then polls its files. */
-    Future<RunningMember> start(ProcessMemberHost process) {
+    Future<MemberHttpEndpoint> start(MemberLifecycleManager lifecycle) {
         running.log().apply();
         sources.environment().warnings().forEach(LOG::warn);
         if (sources.file() != null && running.configuration().file().settings().isEmpty()) {
             LOG.info("Configuration file {} contains no settings", sources.file());
         }
-        Vertx vertx = process.vertx();
+        Vertx vertx = lifecycle.vertx();
         Promise<GossipServer> started = Promise.promise();
         SighupHandler.install(() -> {
             LOG.info("Received SIGHUP, reloading the configuration");
             started.future().compose(server -> reload(vertx, server)).onFailure(this::logRejection);
         });
         Supplier<Future<JsonObject>> byHttp = () -> started.future().compose(server -> reloadByHttp(vertx, server));
-        return process.start(running.member(), web -> web.reloader(byHttp))
+        return lifecycle
+                .start(running.member(), web -> web.reloader(byHttp))
                 .onFailure(started::fail)
                 .onSuccess(member -> {
                     running.serviceWarning(member.server().node().self().gossipAddress())

@@ -26,19 +26,19 @@ final class DemoCluster {
             new ServiceOffer("storage", 3, null),
             new ServiceOffer("analytics", 4, null));
 
-    private final ProcessMemberHost process;
+    private final MemberLifecycleManager lifecycle;
     private final int firstHttpPort;
     private final int firstGossipPort;
     private final long millisBetweenStarts;
-    private final List<RunningMember> members = new ArrayList<>();
+    private final List<MemberHttpEndpoint> members = new ArrayList<>();
 
-    DemoCluster(ProcessMemberHost process) {
-        this(process, FIRST_HTTP_PORT, FIRST_GOSSIP_PORT, MILLIS_BETWEEN_STARTS);
+    DemoCluster(MemberLifecycleManager lifecycle) {
+        this(lifecycle, FIRST_HTTP_PORT, FIRST_GOSSIP_PORT, MILLIS_BETWEEN_STARTS);
     }
 
     /** For tests, which cannot rely on the default ports. */
-    DemoCluster(ProcessMemberHost process, int firstHttpPort, int firstGossipPort, long millisBetweenStarts) {
-        this.process = process;
+    DemoCluster(MemberLifecycleManager lifecycle, int firstHttpPort, int firstGossipPort, long millisBetweenStarts) {
+        this.lifecycle = lifecycle;
         this.firstHttpPort = firstHttpPort;
         this.firstGossipPort = firstGossipPort;
         this.millisBetweenStarts = millisBetweenStarts;
@@ -46,17 +46,18 @@ final class DemoCluster {
 
     /** {@return the lines to print once all members run; fails if one cannot start} */
     Future<List<String>> start() {
-        Future<RunningMember> started = start(0);
+        Future<MemberHttpEndpoint> started = start(0);
         for (int i = 1; i < SERVICES.size(); i++) {
             int index = i;
-            started =
-                    started.compose(before -> process.pause(millisBetweenStarts).compose(paused -> start(index)));
+            started = started.compose(
+                    before -> lifecycle.pause(millisBetweenStarts).compose(paused -> start(index)));
         }
         return started.map(last -> lines());
     }
 
-    private Future<RunningMember> start(int index) {
-        return process.start(settings(index))
+    private Future<MemberHttpEndpoint> start(int index) {
+        return lifecycle
+                .start(settings(index))
                 .onSuccess(members::add)
                 .recover(
                         failure -> Future.failedFuture(isSocketFailure(failure) ? portTaken(index, failure) : failure));
@@ -97,7 +98,7 @@ final class DemoCluster {
     private List<String> lines() {
         List<String> lines = new ArrayList<>(List.of("Five members are running:"));
         members.forEach(member -> lines.add("  " + member.url("/members")));
-        RunningMember first = members.get(0);
+        MemberHttpEndpoint first = members.get(0);
         lines.add("Open the dashboard:");
         lines.add("  " + first.url("/dashboard"));
         lines.add("Change the service of the first member:");

@@ -2,7 +2,7 @@
 package io.gossip.cli.node;
 
 import io.gossip.cli.console.CommandStreams;
-import io.gossip.cli.log.LogLevels;
+import io.gossip.cli.log.LogSettings;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
@@ -23,8 +23,8 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (System.getenv(LogLevels.VARIABLE) == null) {
-            LogLevels.parse("warn").apply(); // the membership logs of five members would hide the printed URLs
+        if (System.getenv(LogSettings.VARIABLE) == null) {
+            LogSettings.parse("warn").apply(); // the membership logs of five members would hide the printed URLs
         }
         return ForegroundRunner.run(streams, process -> new DemoCluster(process).start());
     }

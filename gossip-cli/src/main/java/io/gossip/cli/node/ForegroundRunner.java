@@ -28,19 +28,19 @@ final class ForegroundRunner {
      * @throws IllegalArgumentException if a member rejects its options
      * @throws CommandException if a member cannot start; all members have been stopped by then
      */
-    static int run(CommandStreams streams, Function<ProcessMemberHost, Future<List<String>>> starter) {
+    static int run(CommandStreams streams, Function<MemberLifecycleManager, Future<List<String>>> starter) {
         JvmDnsCacheTtlOverride.shorten();
-        ProcessMemberHost process = new ProcessMemberHost();
-        ShutdownHook hook = ShutdownHook.install(() -> process.stop().toCompletionStage());
+        MemberLifecycleManager lifecycle = new MemberLifecycleManager();
+        ShutdownHook hook = ShutdownHook.install(() -> lifecycle.stop().toCompletionStage());
         try {
-            announce(await(starter.apply(process)), streams);
+            announce(await(starter.apply(lifecycle)), streams);
         } catch (ExecutionException e) {
-            stop(process);
+            stop(lifecycle);
             hook.remove();
             throw toCommandFailure(e.getCause() == null ? e : e.getCause());
         } catch (RuntimeException | Error e) {
             // Otherwise the hook would end the process with status 0.
-            stop(process);
+            stop(lifecycle);
             hook.remove();
             throw e;
         }
@@ -74,8 +74,8 @@ final class ForegroundRunner {
                 .replace("set another host or port", "set another --listen-addr");
     }
 
-    private static void stop(ProcessMemberHost process) {
-        CompletableFuture<Void> stopped = process.stop().toCompletionStage().toCompletableFuture();
+    private static void stop(MemberLifecycleManager lifecycle) {
+        CompletableFuture<Void> stopped = lifecycle.stop().toCompletionStage().toCompletableFuture();
         try {
             stopped.get(MAX_STOP_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException | InterruptedException e) {

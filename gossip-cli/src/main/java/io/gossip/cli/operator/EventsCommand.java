@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.operator;
 
-import io.gossip.cli.client.EventStreamReader;
+import io.gossip.cli.client.BackgroundLineReader;
 import io.gossip.cli.client.NodeHttpClient;
 import io.gossip.cli.client.ServerSentEventParser;
 import io.gossip.cli.console.CommandStreams;
@@ -29,10 +29,10 @@ public final class EventsCommand extends AbstractHttpApiCommand {
 
     @Override
     int run(NodeHttpClient node) {
-        RetryLoop retries = new RetryLoop(streams);
-        return retries.run(() -> {
-            follow(node).ifPresent(retries::setDelay);
-            retries.pause();
+        ReconnectingWatchLoop loop = new ReconnectingWatchLoop(streams);
+        return loop.run(() -> {
+            follow(node).ifPresent(loop::setDelay);
+            loop.pause();
         });
     }
 
@@ -40,7 +40,7 @@ public final class EventsCommand extends AbstractHttpApiCommand {
     private Optional<Duration> follow(NodeHttpClient node) {
         Map<String, String> headers = lastId.isEmpty() ? Map.of() : Map.of("Last-Event-ID", lastId);
         ServerSentEventParser events = new ServerSentEventParser(lastId);
-        try (EventStreamReader lines = new EventStreamReader(node.open("/api/v1/events", headers))) {
+        try (BackgroundLineReader lines = new BackgroundLineReader(node.open("/api/v1/events", headers))) {
             for (Optional<String> line = lines.next(); line.isPresent(); line = lines.next()) {
                 events.line(line.get()).ifPresent(this::print);
                 lastId = events.lastId();

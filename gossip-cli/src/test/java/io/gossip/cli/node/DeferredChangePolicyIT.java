@@ -49,7 +49,7 @@ final class DeferredChangePolicyIT {
         Map<String, String> before = new LinkedHashMap<>(BASE);
         before.put("secret-file", file("secrets", SECRET));
         before.put("trusted-signer", SIGNER);
-        ProcessMemberHost process = new ProcessMemberHost();
+        MemberLifecycleManager process = new MemberLifecycleManager();
         try {
             GossipServer server =
                     await(process.start(settings(before).member())).server();

@@ -8,7 +8,7 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.negotiation.ProtocolNegotiator;
 import io.gossip.core.state.AppliedDelta;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link ClusterAccess} for one function call, at one point in time. */
 final class CallScopedClusterAccess implements ClusterAccess {
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final LocalState localState;
     private final GossipRoundRunner rounds;
     private final ProtocolNegotiator versions;
@@ -37,7 +37,7 @@ final class CallScopedClusterAccess implements ClusterAccess {
     private boolean wroteKeys;
 
     CallScopedClusterAccess(
-            MemberRegistry members,
+            MemberLifecycleRegistry members,
             LocalState localState,
             GossipRoundRunner rounds,
             ProtocolNegotiator versions,

@@ -9,7 +9,7 @@ import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.heartbeat.HeartbeatValidator;
 import io.gossip.core.internal.memberliveness.HeartbeatArrivalRecorder;
 import io.gossip.core.internal.memberliveness.RelayedHeartbeatBatch;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.SourceAddressTrustPolicy;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.protocolv2.ResolvedCompactDigest;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Extracts the heartbeats from a received digest, and admits the unknown members that it lists. */
 final class DigestHeartbeatProcessor {
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final MemberAdmissionPolicy admission;
     private final LocalState localState;
     private final EngineCounters counters;
@@ -29,7 +29,7 @@ final class DigestHeartbeatProcessor {
 
     /**
      * The context that all entries of one digest share. {@code listenedNanos} is the time on the clock of
-     * {@link MemberRegistry#hearing()}. The batch of relayed heartbeats is applied after the last entry.
+     * {@link MemberLifecycleRegistry#hearing()}. The batch of relayed heartbeats is applied after the last entry.
      */
     private record Context(
             GossipAddress address,
@@ -42,7 +42,7 @@ final class DigestHeartbeatProcessor {
             RelayedHeartbeatBatch batch) {}
 
     DigestHeartbeatProcessor(
-            MemberRegistry members,
+            MemberLifecycleRegistry members,
             MemberAdmissionPolicy admission,
             LocalState localState,
             EngineCounters counters,

@@ -4,18 +4,18 @@ package io.gossip.core.engine;
 import io.gossip.core.internal.admission.MemberAdmissionPolicy;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.memberliveness.MemberLivenessEvaluator;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 
 /** Collects the engine's counters and gauges. This takes one pass over the members, so it is done on demand. */
 final class EngineStatsCollector {
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final MemberAdmissionPolicy admission;
     private final MemberLivenessEvaluator liveness;
     private final EngineCounters counters;
 
     EngineStatsCollector(
-            MemberRegistry members,
+            MemberLifecycleRegistry members,
             MemberAdmissionPolicy admission,
             MemberLivenessEvaluator liveness,
             EngineCounters counters) {

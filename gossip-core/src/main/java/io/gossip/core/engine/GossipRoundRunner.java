@@ -11,7 +11,7 @@ import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.memberliveness.MemberLivenessEvaluator;
 import io.gossip.core.internal.memberliveness.SuspectProbeSelector;
 import io.gossip.core.internal.membership.LiveNodesPublisher;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.negotiation.ProtocolNegotiator;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
@@ -51,7 +51,7 @@ final class GossipRoundRunner {
     /** Faster rounds would only add traffic. */
     private static final long SHORTEST_QUICK_NANOS = 100_000_000;
 
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final LocalState localState;
     private final OutgoingMessageEncoder outgoing;
     private final EffectBuffer effects;
@@ -64,7 +64,7 @@ final class GossipRoundRunner {
     private final SolicitedResponseFilter solicited;
     private final ProtocolNegotiator versions;
     private final CatchUpDriver catchUp;
-    private final JoinContactSelector joinAnnouncer;
+    private final JoinAnnouncementTargetSelector joinAnnouncer;
     private final RandomGenerator random;
     private final PeerSelector selector = new PeerSelector();
     /** The encoded SYNs of the current round. They can be shared, because nothing changes between them. */
@@ -80,7 +80,7 @@ final class GossipRoundRunner {
     private long acksInRound;
 
     GossipRoundRunner(
-            MemberRegistry members,
+            MemberLifecycleRegistry members,
             LocalState localState,
             OutgoingMessageEncoder outgoing,
             EffectBuffer effects,
@@ -105,7 +105,7 @@ final class GossipRoundRunner {
         this.solicited = solicited;
         this.versions = versions;
         this.catchUp = catchUp;
-        this.joinAnnouncer = new JoinContactSelector(members, versions);
+        this.joinAnnouncer = new JoinAnnouncementTargetSelector(members, versions);
         this.random = random;
     }
 

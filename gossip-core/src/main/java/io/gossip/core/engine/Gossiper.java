@@ -10,13 +10,13 @@ import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.memberliveness.MemberLivenessEvaluator;
 import io.gossip.core.internal.membership.MemberCapabilities;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.negotiation.ProtocolNegotiator;
 import io.gossip.core.internal.receipts.WriteReceiptTracker;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
 import io.gossip.core.internal.signedstate.LocalStateSigner;
 import io.gossip.core.internal.signedstate.SignatureVerificationScheduler;
-import io.gossip.core.internal.statelimit.ReadAheadRequester;
+import io.gossip.core.internal.statelimit.ControlKeyReadAheadRequester;
 import io.gossip.core.internal.statelimit.StateSizeLimiter;
 import io.gossip.core.message.Message;
 import io.gossip.core.wire.Decoded;
@@ -57,7 +57,7 @@ public final class Gossiper {
     private final EffectBuffer effects = new EffectBuffer(counters);
     private final IdentityTable identities = new IdentityTable();
     private MessageCodec codec;
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final LocalState localState;
     private final LocalStateSigner signature;
     private final SignatureVerificationScheduler verification;
@@ -66,7 +66,7 @@ public final class Gossiper {
     private final CatchUpDriver catchUp;
     private final EagerPush push;
     private final WriteReceiptTracker receipts;
-    private final ReadAheadRequester readAhead;
+    private final ControlKeyReadAheadRequester readAhead;
     private final HandshakeHandler exchange;
     private final GossipRoundRunner rounds;
     private final EngineStatsCollector report;
@@ -100,7 +100,7 @@ public final class Gossiper {
             RandomGenerator random,
             long nowNanos) {
         this.codec = MessageCodec.borrowing(config.maxStreamBytes(), identities);
-        this.members = new MemberRegistry(config, effects);
+        this.members = new MemberLifecycleRegistry(config, effects);
         SolicitedResponseFilter solicited = new SolicitedResponseFilter(members::config);
         this.verification = new SignatureVerificationScheduler(members, effects);
         StateSizeLimiter limiter = new StateSizeLimiter(members, verification, effects, counters);
@@ -113,7 +113,8 @@ public final class Gossiper {
         this.push = new EagerPush(members, outgoing, versions, effects, random);
         this.receipts = new WriteReceiptTracker(members, outgoing, versions, push, effects);
         this.localState = new LocalState(members::config, members.self, effects, counters, push, limiter);
-        this.readAhead = new ReadAheadRequester(members, limiter, outgoing, versions, solicited, effects, random);
+        this.readAhead =
+                new ControlKeyReadAheadRequester(members, limiter, outgoing, versions, solicited, effects, random);
         this.catchUp = new CatchUpDriver(members, outgoing, effects, solicited);
         this.exchange = new HandshakeHandler(
                 members,

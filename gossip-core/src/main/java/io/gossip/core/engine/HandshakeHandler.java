@@ -8,7 +8,7 @@ import io.gossip.core.internal.admission.SolicitedResponseFilter;
 import io.gossip.core.internal.catchup.CatchUpDriver;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.negotiation.ProtocolNegotiator;
 import io.gossip.core.internal.protocolv2.ResolvedCompactDigest;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles the messages of the three-way handshake (SYN, SYN-ACK, ACK), and sends the responses. */
 final class HandshakeHandler {
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final DigestHeartbeatProcessor digests;
     private final ReceivedDeltaApplier deltas;
     private final OutgoingMessageEncoder outgoing;
@@ -35,7 +35,7 @@ final class HandshakeHandler {
     private final RecentAddressSet sentSynInReturn = new RecentAddressSet(1_024);
 
     HandshakeHandler(
-            MemberRegistry members,
+            MemberLifecycleRegistry members,
             DigestHeartbeatProcessor digests,
             ReceivedDeltaApplier deltas,
             OutgoingMessageEncoder outgoing,

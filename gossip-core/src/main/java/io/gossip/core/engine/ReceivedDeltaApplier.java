@@ -7,11 +7,11 @@ import io.gossip.core.identity.Utf8;
 import io.gossip.core.internal.eagerpush.EagerPush;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.SourceAddressTrustPolicy;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.receipts.WriteReceiptTracker;
-import io.gossip.core.internal.statelimit.ReadAheadRequester;
+import io.gossip.core.internal.statelimit.ControlKeyReadAheadRequester;
 import io.gossip.core.internal.statelimit.StateSizeLimiter;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.state.AppliedDelta;
@@ -24,20 +24,20 @@ import java.util.List;
 final class ReceivedDeltaApplier {
 
     private static final int MAX_BYTES_PER_CHAR = 3;
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final EffectBuffer effects;
     private final EngineCounters counters;
     private final StateSizeLimiter bounds;
-    private final ReadAheadRequester readAhead;
+    private final ControlKeyReadAheadRequester readAhead;
     private final EagerPush push;
     private final WriteReceiptTracker receipts;
 
     ReceivedDeltaApplier(
-            MemberRegistry members,
+            MemberLifecycleRegistry members,
             EffectBuffer effects,
             EngineCounters counters,
             StateSizeLimiter bounds,
-            ReadAheadRequester readAhead,
+            ControlKeyReadAheadRequester readAhead,
             EagerPush push,
             WriteReceiptTracker receipts) {
         this.members = members;

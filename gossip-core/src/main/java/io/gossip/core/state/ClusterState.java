@@ -163,12 +163,12 @@ public final class ClusterState {
         return tables.size().bytes();
     }
 
-    /** {@return the {@link Footprint} of all entries, in bytes} */
+    /** {@return the {@link EntryFootprint} of all entries, in bytes} */
     public long footprint() {
-        return stateBytes() + Footprint.ENTRY_BYTES * entryCount();
+        return stateBytes() + EntryFootprint.ENTRY_BYTES * entryCount();
     }
 
-    /** {@return the {@link Footprint} of all control keys, in bytes} */
+    /** {@return the {@link EntryFootprint} of all control keys, in bytes} */
     public long controlFootprint() {
         return tables.size().controlFootprint();
     }

@@ -104,9 +104,9 @@ final class EntryTable {
 
     private void countControl(StoredEntry entry, int sign) {
         String key = entry.mutation.key();
-        if (Footprint.isControlKey(key)) {
+        if (EntryFootprint.isControlKey(key)) {
             countControl(sign * entry.footprint());
-            busAddressFootprint += Footprint.isBusAddress(key) ? sign * entry.footprint() : 0;
+            busAddressFootprint += EntryFootprint.isBusAddress(key) ? sign * entry.footprint() : 0;
         }
     }
 

@@ -29,7 +29,7 @@ public final class NodeState {
     private final NodeIdentity identity;
     private final EntryTable entries;
     private final int slot;
-    private @Nullable SkippedVersionTracker skipped;
+    private @Nullable CapacityLimitedDeltaApplier skipped;
     private NodeStateColumns numbers;
     private int row; // the row in the columns; equals the slot until the state is removed
 
@@ -219,10 +219,11 @@ public final class NodeState {
      * @param delta a delta about this member
      * @return the verdict and the changes
      */
-    public AppliedDelta applyWithin(NodeDelta delta, Capacity capacity, long nowNanos) {
-        SkippedVersionTracker tracker = skipped == null ? new SkippedVersionTracker(this, entries) : skipped;
-        AppliedDelta applied = tracker.apply(delta, capacity, nowNanos);
-        skipped = tracker.isEmpty() ? null : tracker;
+    public AppliedDelta applyWithin(NodeDelta delta, ReplicaGrowthLimit capacity, long nowNanos) {
+        CapacityLimitedDeltaApplier applier =
+                skipped == null ? new CapacityLimitedDeltaApplier(this, entries) : skipped;
+        AppliedDelta applied = applier.apply(delta, capacity, nowNanos);
+        skipped = applier.isEmpty() ? null : applier;
         return applied;
     }
 
@@ -245,11 +246,11 @@ public final class NodeState {
         for (KeyMutation mutation : delta.mutations()) {
             StoredEntry held = resets ? null : entries.find(mutation.key());
             if (resets ? !isCollected(mutation, delta.lastGcVersion()) : supersedes(mutation, held)) {
-                long bytes = Footprint.of(mutation);
+                long bytes = EntryFootprint.of(mutation);
                 Long earlier = replaced.put(mutation.key(), bytes);
                 long change = bytes - (earlier != null ? earlier : held == null ? 0 : held.footprint());
                 growth += change;
-                controlGrowth += Footprint.isControlKey(mutation.key()) ? change : 0;
+                controlGrowth += EntryFootprint.isControlKey(mutation.key()) ? change : 0;
             }
         }
         return growth - Math.min(0, controlGrowth);
@@ -457,17 +458,17 @@ public final class NodeState {
         return entries.bytes();
     }
 
-    /** {@return the {@link Footprint} of all entries, in bytes} */
+    /** {@return the {@link EntryFootprint} of all entries, in bytes} */
     public long footprint() {
-        return entries.bytes() + (long) Footprint.ENTRY_BYTES * entries.size();
+        return entries.bytes() + (long) EntryFootprint.ENTRY_BYTES * entries.size();
     }
 
-    /** {@return the {@link Footprint} of the control keys that are event bus addresses, in bytes} */
+    /** {@return the {@link EntryFootprint} of the control keys that are event bus addresses, in bytes} */
     public long busAddressFootprint() {
         return entries.busAddressFootprint();
     }
 
-    /** {@return the {@link Footprint} of the control keys, in bytes} */
+    /** {@return the {@link EntryFootprint} of the control keys, in bytes} */
     public long controlFootprint() {
         return entries.controlFootprint();
     }

@@ -33,7 +33,7 @@ final class StoredEntry {
     }
 
     long footprint() {
-        return (long) Footprint.ENTRY_BYTES + keyBytes() + valueBytes;
+        return (long) EntryFootprint.ENTRY_BYTES + keyBytes() + valueBytes;
     }
 
     long version() {

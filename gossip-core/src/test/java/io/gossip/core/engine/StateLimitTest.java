@@ -9,8 +9,8 @@ import io.gossip.core.engine.VirtualCluster.Node;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.internal.statelimit.StateSizeLimiter;
+import io.gossip.core.state.EntryFootprint;
 import io.gossip.core.state.EntryStatus;
-import io.gossip.core.state.Footprint;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
 import io.gossip.core.state.NodeSnapshot;
@@ -314,7 +314,7 @@ class StateLimitTest {
 
         long held = node.snapshot().members().stream()
                 .flatMap(member -> member.node().entries().stream())
-                .mapToLong(Footprint::of)
+                .mapToLong(EntryFootprint::of)
                 .sum();
         assertThat(held).isBetween(LIMIT, LIMIT + StateSizeLimiter.CONTROL_BYTES_PER_MEMBER);
     }

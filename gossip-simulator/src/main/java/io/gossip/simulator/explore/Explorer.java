@@ -70,10 +70,11 @@ public final class Explorer {
      * @param found the scenario that violated an invariant, or empty if none did
      * @param waivers the extent to which the scenarios waived invariants
      */
-    public record Outcome(long scenarios, double virtualSeconds, Optional<Found> found, WaiverShare waivers) {
+    public record Outcome(
+            long scenarios, double virtualSeconds, Optional<Found> found, ExplorationWaiverStatistics waivers) {
         /** Creates an outcome without waivers. */
         public Outcome(long scenarios, double virtualSeconds, Optional<Found> found) {
-            this(scenarios, virtualSeconds, found, WaiverShare.NONE);
+            this(scenarios, virtualSeconds, found, ExplorationWaiverStatistics.NONE);
         }
     }
 
@@ -87,7 +88,7 @@ public final class Explorer {
      */
     public Outcome explore(long firstRandomSeed, long count, BooleanSupplier shouldContinue) {
         double virtualSeconds = 0;
-        WaiverShare waivers = WaiverShare.NONE;
+        ExplorationWaiverStatistics waivers = ExplorationWaiverStatistics.NONE;
         for (long i = 0; i < count; i++) {
             if (!shouldContinue.getAsBoolean()) {
                 return new Outcome(i, virtualSeconds, Optional.empty(), waivers);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.simulator.study;
 
-import static io.gossip.simulator.study.ModelledCluster.SECOND;
+import static io.gossip.simulator.study.PartlyModelledCluster.SECOND;
 
 import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.EngineStats;
@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Measures one row of the scale study in a {@link ModelledCluster}. The engines join and stay idle, one of them writes,
+ * Measures one row of the scale study in a {@link PartlyModelledCluster}. The engines join and stay idle, one of them writes,
  * and then 1 % of the members crash.
  */
 final class ModelledScaleRun {
@@ -26,7 +26,7 @@ final class ModelledScaleRun {
     private static final int CRASH_ONE_IN = 100;
     private static final long POLL_NANOS = 1_000_000;
 
-    private final ModelledCluster cluster;
+    private final PartlyModelledCluster cluster;
     private final ModelledHeartbeatMatrix model;
     private final int members;
     private final int engines;
@@ -45,7 +45,7 @@ final class ModelledScaleRun {
         this.members = members;
         this.engines = engines;
         this.nodeIdBytes = nodeIdBytes;
-        this.cluster = new ModelledCluster(members, engines, nodeIdBytes, cpuNanos, this::observe);
+        this.cluster = new PartlyModelledCluster(members, engines, nodeIdBytes, cpuNanos, this::observe);
         this.model = cluster.model;
     }
 

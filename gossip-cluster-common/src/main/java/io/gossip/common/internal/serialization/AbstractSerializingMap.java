@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The base class of both kinds of shared map. It converts between the application's objects and their {@linkplain MapKeyValueSerializer
  * serialized forms}, so that a subclass only stores encoded entries. Keys are always in the text form.
  *
- * <p>A subclass passes {@link SerializedValueFormat#BINARY} or {@link SerializedValueFormat#TEXT} to the constructor and implements {@link
+ * <p>A subclass passes {@link MapValueCodec#BINARY} or {@link MapValueCodec#TEXT} to the constructor and implements {@link
  * #getEncoded}, {@link #putEncoded}, {@link #removeEncoded} and {@link #encodedEntries}, as well as {@code size}, {@code clear} and
  * the conditional operations of {@link AsyncMap}. These methods are called on the application's thread, and their futures should
  * complete on its context. Conditional operations are built from the protected helpers.
@@ -54,10 +54,10 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     /** The fixed cost of decoding one object, expressed in bytes. */
     private static final int BYTES_PER_OBJECT = 128;
 
-    private final SerializedValueFormat<E> format;
+    private final MapValueCodec<E> format;
 
     /** Creates a map whose values are stored in the given format. */
-    protected AbstractSerializingMap(SerializedValueFormat<E> format) {
+    protected AbstractSerializingMap(MapValueCodec<E> format) {
         this.format = format;
     }
 

@@ -192,7 +192,7 @@ class AbstractSerializingMapTest {
         private Future<Void> gate = Future.succeededFuture();
 
         LocalMap() {
-            super(SerializedValueFormat.BINARY);
+            super(MapValueCodec.BINARY);
         }
 
         @Override

@@ -4,7 +4,7 @@ package io.gossip.cluster.internal.lifecycle;
 import io.gossip.cluster.internal.eventbus.BusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.LocalConsumerSequenceTable;
 import io.gossip.cluster.internal.eventbus.StaleConnectionDetector;
-import io.gossip.cluster.internal.health.DegradedStateTracker;
+import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
 import io.gossip.cluster.internal.logging.MemberListFormatter;
 import io.gossip.cluster.internal.maps.MapLimits;
 import io.gossip.cluster.internal.maps.MapOperationExecutor;
@@ -24,7 +24,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.address.AddressSelectionContext;
+import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.vertx.core.Closeable;
@@ -67,7 +67,7 @@ public final class ClusterManagerNode {
     private final GossipNode node;
     private final BusMemberAndConsumerRegistry members;
     private final LocalConsumerSequenceTable consumers = new LocalConsumerSequenceTable();
-    private final DegradedStateTracker monitor = new DegradedStateTracker();
+    private final ClusterManagerHealthMonitor monitor = new ClusterManagerHealthMonitor();
     private final ControlKeyWriter controlKeys;
     private final StaleConnectionDetector staleConnections;
     private final MapReplicationRuntime maps;
@@ -126,14 +126,14 @@ public final class ClusterManagerNode {
     public static Future<ClusterManagerNode> start(
             Vertx vertx, GossipNodeOptions options, Consumer<BusMemberAndConsumerRegistry> onCreated) {
         EventBusAddressConfigurer.usePort(vertx, options.getBusPort());
-        AddressSelectionContext environment =
-                new AddressSelectionContext(true, EventBusAddressConfigurer.clusterHost(vertx));
+        ClusterManagerAddressHints addressHints =
+                new ClusterManagerAddressHints(true, EventBusAddressConfigurer.clusterHost(vertx));
         DedicatedEventLoop loop = new DedicatedEventLoop(vertx);
         // A node has a peer port only if some option asks for one.
         GossipNodeOptions withPeerPort = options.isLifeLine()
                 ? options
                 : new GossipNodeOptions(options).setMaxMapBytes(MapLimits.mapBytes(options));
-        return loop.start(() -> NodeInternals.startEmbedded(vertx, withPeerPort, environment)
+        return loop.start(() -> NodeInternals.startEmbedded(vertx, withPeerPort, addressHints)
                 .compose(node -> Future.succeededFuture()
                         .compose(started -> {
                             BusMemberAndConsumerRegistry members = new BusMemberAndConsumerRegistry(node.self());

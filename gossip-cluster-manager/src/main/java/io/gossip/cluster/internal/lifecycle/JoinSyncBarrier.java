@@ -3,11 +3,11 @@ package io.gossip.cluster.internal.lifecycle;
 
 import io.gossip.cluster.internal.eventbus.BusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.JoinAcknowledgement;
-import io.gossip.cluster.internal.health.DegradedStateTracker;
+import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
 import io.gossip.cluster.internal.logging.MemberListFormatter;
 import io.gossip.cluster.internal.maps.MapProblemReporter;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
-import io.gossip.cluster.internal.maps.replication.MemberReplicationRole;
+import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
@@ -70,7 +70,7 @@ final class JoinSyncBarrier {
     private final GossipNode node;
     private final BusMemberAndConsumerRegistry members;
     private final MapReplicationRuntime maps;
-    private final DegradedStateTracker monitor;
+    private final ClusterManagerHealthMonitor monitor;
     private final SameHostDiscovery local;
     private final Promise<Void> passed = Promise.promise();
     private final Set<NodeIdentity> ignoredBy = new HashSet<>();
@@ -88,7 +88,7 @@ final class JoinSyncBarrier {
             GossipNode node,
             BusMemberAndConsumerRegistry members,
             MapReplicationRuntime maps,
-            DegradedStateTracker monitor) {
+            ClusterManagerHealthMonitor monitor) {
         this.context = context;
         this.node = node;
         this.members = members;
@@ -232,11 +232,11 @@ final class JoinSyncBarrier {
                     + maps.store().limitBytes() + " bytes. Raise max-map-bytes, or the heap, of this member");
         }
         boolean hasFullCopy = maps.replica().hasFullCopy();
-        List<MemberReplicationRole> peers = maps.replica().status().unsynchronizedPeers().stream()
+        List<MemberReplicationInfo> peers = maps.replica().status().unsynchronizedPeers().stream()
                 .map(maps::member)
                 .filter(Objects::nonNull)
                 .toList();
-        for (MemberReplicationRole peer : peers) {
+        for (MemberReplicationInfo peer : peers) {
             String name = "member " + peer.identity().nodeId();
             if (maps.fallback().isServedBy(peer)) {
                 if (peer.hasOmittedEntries() && !hasFullCopy) {

@@ -5,7 +5,7 @@ import io.gossip.cluster.internal.consistent.ConsistentDataUnavailableErrors;
 import io.gossip.cluster.internal.maps.store.MapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.common.internal.serialization.AbstractSerializingMap;
-import io.gossip.common.internal.serialization.SerializedValueFormat;
+import io.gossip.common.internal.serialization.MapValueCodec;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -21,7 +21,7 @@ public final class EventuallyConsistentMap<K, V> extends AbstractSerializingMap<
     private final MapOperationExecutor operations;
 
     public EventuallyConsistentMap(String name, MapOperationExecutor operations) {
-        super(SerializedValueFormat.BINARY);
+        super(MapValueCodec.BINARY);
         this.name = name;
         this.operations = operations;
     }

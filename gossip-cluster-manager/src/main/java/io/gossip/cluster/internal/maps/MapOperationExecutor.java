@@ -2,7 +2,7 @@
 package io.gossip.cluster.internal.maps;
 
 import io.gossip.cluster.MapFullException;
-import io.gossip.cluster.internal.health.DegradedStateTracker;
+import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
 import io.gossip.cluster.internal.maps.fallback.FallbackBudgetExceededException;
 import io.gossip.cluster.internal.maps.replication.MapReplica;
 import io.gossip.cluster.internal.maps.replication.WriteOutcome;
@@ -49,7 +49,7 @@ public final class MapOperationExecutor {
     private final Context context;
     private final MapReplicationRuntime maps;
     private final StateVersionAckTracker fallbackWrites;
-    private final DegradedStateTracker monitor;
+    private final ClusterManagerHealthMonitor monitor;
     private final AtomicIntegerArray queuedWrites = new AtomicIntegerArray(EntryStore.BUCKETS);
 
     /** The operations that wait for this member to catch up after a pause, for a few seconds at most. */
@@ -63,7 +63,7 @@ public final class MapOperationExecutor {
             Context context,
             MapReplicationRuntime maps,
             StateVersionAckTracker fallbackWrites,
-            DegradedStateTracker monitor) {
+            ClusterManagerHealthMonitor monitor) {
         this.node = node;
         this.callbacks = NodeInternals.of(node).callbacks();
         this.context = context;

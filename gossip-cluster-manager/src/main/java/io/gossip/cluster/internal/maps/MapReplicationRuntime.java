@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps;
 
-import io.gossip.cluster.internal.health.DegradedStateTracker;
+import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
 import io.gossip.cluster.internal.logging.MemberListFormatter;
 import io.gossip.cluster.internal.maps.fallback.GossipKeyMapMirror;
 import io.gossip.cluster.internal.maps.replication.MapReplica;
-import io.gossip.cluster.internal.maps.replication.MemberReplicationRole;
+import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
 import io.gossip.cluster.internal.maps.replication.ReplicaClockAndNetwork;
 import io.gossip.cluster.internal.maps.store.EntryStore;
 import io.gossip.cluster.internal.propagation.ControlKeyWriter;
@@ -45,10 +45,10 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
     private final GossipNode node;
     private final Context context;
     private final ControlKeyWriter controlKeys;
-    private final DegradedStateTracker monitor;
+    private final ClusterManagerHealthMonitor monitor;
     private final Runnable onTick;
     private final long startNanos = System.nanoTime();
-    private final Map<NodeIdentity, MemberReplicationRole> others = new HashMap<>();
+    private final Map<NodeIdentity, MemberReplicationInfo> others = new HashMap<>();
     private final EntryStore store;
     private final MapReplica replica;
     private final GossipKeyMapMirror fallback;
@@ -69,7 +69,7 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
             GossipNode node,
             Context context,
             ControlKeyWriter controlKeys,
-            DegradedStateTracker monitor,
+            ClusterManagerHealthMonitor monitor,
             Runnable onTick) {
         this.node = node;
         this.context = context;
@@ -95,7 +95,7 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
         return NodeInternals.of(node)
                 .openStreams(connections)
                 .compose(port -> node.withState(access -> controlKeys.set(
-                        access, MemberReplicationRole.ENDPOINT_KEY, Optional.of(connections.open(port.orElse(null))))))
+                        access, MemberReplicationInfo.ENDPOINT_KEY, Optional.of(connections.open(port.orElse(null))))))
                 .mapEmpty();
     }
 
@@ -128,15 +128,15 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
     private void announce() {
         List<NodeIdentity> peers = replica.status().unreachablePeers();
         Optional<String> unreachable =
-                peers.isEmpty() ? Optional.empty() : Optional.of(MemberReplicationRole.unreachableValue(peers));
+                peers.isEmpty() ? Optional.empty() : Optional.of(MemberReplicationInfo.unreachableValue(peers));
         if (!unreachable.equals(announcedUnreachable)) {
             announcedUnreachable = unreachable;
-            controlKeys.setLater(MemberReplicationRole.UNREACHABLE_KEY, unreachable);
+            controlKeys.setLater(MemberReplicationInfo.UNREACHABLE_KEY, unreachable);
         }
         Optional<String> published = fallback.publishedValue();
         if (!published.equals(announcedPublished)) {
             announcedPublished = published;
-            controlKeys.setLater(MemberReplicationRole.PUBLISHED_KEY, published);
+            controlKeys.setLater(MemberReplicationInfo.PUBLISHED_KEY, published);
         }
     }
 
@@ -207,7 +207,7 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
         upToDateUntilMillis = replica.upToDateUntilMillis();
     }
 
-    private static boolean isOldRelease(MemberReplicationRole member) {
+    private static boolean isOldRelease(MemberReplicationInfo member) {
         return member.isPresent() && !member.replicates();
     }
 
@@ -254,12 +254,12 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
         return fallback;
     }
 
-    public Collection<MemberReplicationRole> others() {
+    public Collection<MemberReplicationInfo> others() {
         return others.values();
     }
 
     @Nullable
-    public MemberReplicationRole member(NodeIdentity identity) {
+    public MemberReplicationInfo member(NodeIdentity identity) {
         return others.get(identity);
     }
 

@@ -2,7 +2,7 @@
 package io.gossip.cluster.internal.maps;
 
 import io.gossip.cluster.internal.maps.replication.MapReplica;
-import io.gossip.cluster.internal.maps.replication.MemberReplicationRole;
+import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
 import io.gossip.cluster.internal.maps.replication.ReplicationCodec;
 import io.gossip.cluster.internal.maps.replication.ReplicationConnection;
 import io.gossip.cluster.internal.maps.replication.ReplicationMessage;
@@ -30,7 +30,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
 
     private final Context context;
     private final MapReplica replica;
-    private final Function<NodeIdentity, @Nullable MemberReplicationRole> members;
+    private final Function<NodeIdentity, @Nullable MemberReplicationInfo> members;
     private final @Nullable KeyPair keys;
     private final LongSupplier nowMillis;
     private final RateLimitedLog log;
@@ -40,7 +40,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
     ReplicationTransport(
             Context context,
             MapReplica replica,
-            Function<NodeIdentity, @Nullable MemberReplicationRole> members,
+            Function<NodeIdentity, @Nullable MemberReplicationInfo> members,
             @Nullable KeyPair keys,
             LongSupplier nowMillis,
             RateLimitedLog log) {
@@ -55,13 +55,13 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
     /** Starts to use the peer port, which is null if the node has none; {@return the endpoint to announce} */
     String open(@Nullable PeerStreamConnector port) {
         streams = port;
-        return MemberReplicationRole.endpointValue(
+        return MemberReplicationInfo.endpointValue(
                 port == null ? 0 : port.port(),
                 keys == null ? null : ReplicationConnectionAuthenticator.publicKeyText(keys));
     }
 
     void connect(NodeIdentity peer) {
-        MemberReplicationRole member = members.apply(peer);
+        MemberReplicationInfo member = members.apply(peer);
         if (streams != null && member != null && member.port() > 0) {
             streams.connect(peer, member.port());
         } else {
@@ -76,7 +76,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
 
     @Override
     public void opened(NodeIdentity peer, PeerPortMessageStream stream, boolean isOutgoing) {
-        MemberReplicationRole member = members.apply(peer);
+        MemberReplicationInfo member = members.apply(peer);
         if (member != null && member.isPresent() && member.replicates()) {
             new StreamConnection(peer, member.publicKey(), stream, isOutgoing).start();
             return;

@@ -15,8 +15,8 @@ public interface RaftMemberHost extends TimerScheduler {
     void publish(String text);
 
     /** {@return what is known about a member, which may be this one} */
-    default GossipedMemberInfo describe(String member) {
-        return new GossipedMemberInfo("", member, true, false);
+    default MemberLocationAndCapabilities describe(String member) {
+        return new MemberLocationAndCapabilities("", member, true, false);
     }
 
     /** {@return the last announcement of each member that is not live, but has neither left nor been restarted} */

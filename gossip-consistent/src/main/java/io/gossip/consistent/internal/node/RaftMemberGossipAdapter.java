@@ -2,7 +2,7 @@
 package io.gossip.consistent.internal.node;
 
 import io.gossip.common.internal.keys.RaftGroupAnnouncement;
-import io.gossip.consistent.internal.group.GossipedMemberInfo;
+import io.gossip.consistent.internal.group.MemberLocationAndCapabilities;
 import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.LocalRaftGroupView;
@@ -200,7 +200,7 @@ public final class RaftMemberGossipAdapter implements RaftMemberHost {
     }
 
     @Override
-    public GossipedMemberInfo describe(String name) {
+    public MemberLocationAndCapabilities describe(String name) {
         return membership.describe(name);
     }
 

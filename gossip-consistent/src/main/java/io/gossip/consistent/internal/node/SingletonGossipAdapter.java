@@ -5,7 +5,7 @@ import io.gossip.consistent.internal.singleton.SingletonScheduler;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.singleton.SingletonAnnouncement;
+import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -29,7 +29,7 @@ public final class SingletonGossipAdapter {
         if (!isObserving) {
             isObserving = true;
             node.observe(first -> refresh(), changes -> {
-                if (SingletonAnnouncement.areAffectedBy(changes)) {
+                if (SingletonCandidateAnnouncement.areAffectedBy(changes)) {
                     refresh();
                 }
             });
@@ -56,7 +56,7 @@ public final class SingletonGossipAdapter {
             isRefreshDue = true;
             environment.setTimer(50, () -> {
                 isRefreshDue = false;
-                node.withState(SingletonAnnouncement::readAll).onSuccess(scheduler::update);
+                node.withState(SingletonCandidateAnnouncement::readAll).onSuccess(scheduler::update);
             });
         }
     }

@@ -2,7 +2,7 @@
 package io.gossip.consistent.internal.recovery;
 
 import io.gossip.consistent.internal.client.RaftGroupClient;
-import io.gossip.consistent.internal.group.GossipedMemberInfo;
+import io.gossip.consistent.internal.group.MemberLocationAndCapabilities;
 import io.gossip.consistent.internal.group.PeerRaftRoleTable;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
 import io.gossip.consistent.internal.group.RaftMemberHost;
@@ -93,7 +93,7 @@ public final class QuorumRecoveryPolicy {
         if (member == null || peers.live().containsKey(member)) {
             return false;
         }
-        GossipedMemberInfo info = environment.describe(member);
+        MemberLocationAndCapabilities info = environment.describe(member);
         return info.wasRestarted() && info.supportsRaftV2();
     }
 

@@ -6,8 +6,8 @@ import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.singleton.SingletonAnnouncement;
-import io.gossip.transport.internal.singleton.SingletonAnnouncement.State;
+import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
+import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement.State;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -78,7 +78,7 @@ final class SingletonCandidate {
     private long backoffMillis;
 
     /** The successor that this member has yet to queue behind, or has queued behind. */
-    private @Nullable SingletonAnnouncement successor;
+    private @Nullable SingletonCandidateAnnouncement successor;
 
     private long successorSinceNanos;
     private boolean isBehindSuccessor;
@@ -123,7 +123,7 @@ final class SingletonCandidate {
         if (plan.holders().containsKey(name)) {
             return 0;
         }
-        SingletonAnnouncement preferred = plan.successor(name);
+        SingletonCandidateAnnouncement preferred = plan.successor(name);
         return preferred != null && preferred.member().equals(self) ? PREFERRED_DELAY_MILLIS : OTHERS_DELAY_MILLIS;
     }
 
@@ -140,7 +140,7 @@ final class SingletonCandidate {
         });
     }
 
-    private void keepBehind(@Nullable SingletonAnnouncement planned) {
+    private void keepBehind(@Nullable SingletonCandidateAnnouncement planned) {
         if (!Objects.equals(planned, successor)) {
             successor = planned;
             successorSinceNanos = environment.nanoTime();
@@ -267,13 +267,13 @@ final class SingletonCandidate {
         }
     }
 
-    private SingletonAnnouncement key() {
+    private SingletonCandidateAnnouncement key() {
         if (term != null) {
-            return new SingletonAnnouncement(
+            return new SingletonCandidateAnnouncement(
                     name, self, term.hasStarted ? State.RUNNING : State.STARTING, term.lock.token());
         }
         boolean isQueued = request != null && isLeaseSafe();
-        return new SingletonAnnouncement(
+        return new SingletonCandidateAnnouncement(
                 name, self, backoffMillis == 0 ? State.STANDBY : State.FAILED, isQueued ? requests : 0);
     }
 

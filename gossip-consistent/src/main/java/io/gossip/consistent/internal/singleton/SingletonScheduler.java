@@ -4,7 +4,7 @@ package io.gossip.consistent.internal.singleton;
 import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.singleton.SingletonAnnouncement;
+import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +92,7 @@ public final class SingletonScheduler {
     }
 
     /** Updates the plan from the announcements of all live members, including this one. */
-    public void update(List<SingletonAnnouncement> announcements) {
+    public void update(List<SingletonCandidateAnnouncement> announcements) {
         SingletonSuccessionPlan former = plan;
         plan = new SingletonSuccessionPlan(announcements);
         if (!plan.candidates().equals(former.candidates())) {

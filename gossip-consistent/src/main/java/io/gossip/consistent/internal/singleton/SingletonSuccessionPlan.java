@@ -2,8 +2,8 @@
 package io.gossip.consistent.internal.singleton;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.singleton.SingletonAnnouncement;
-import io.gossip.transport.internal.singleton.SingletonAnnouncement.State;
+import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
+import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement.State;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -25,14 +25,14 @@ final class SingletonSuccessionPlan {
                     NodeIdentity::generation, Long::compareUnsigned)
             .thenComparing(NodeIdentity::toString);
 
-    private final Map<String, List<SingletonAnnouncement>> keys;
+    private final Map<String, List<SingletonCandidateAnnouncement>> keys;
     private final Map<String, NodeIdentity> holders = new TreeMap<>();
     private final Map<NodeIdentity, Integer> loads = new HashMap<>();
-    private final Map<String, SingletonAnnouncement> successors = new HashMap<>();
+    private final Map<String, SingletonCandidateAnnouncement> successors = new HashMap<>();
 
-    SingletonSuccessionPlan(List<SingletonAnnouncement> announcements) {
-        keys = SingletonAnnouncement.byName(announcements);
-        keys.forEach((name, candidates) -> SingletonAnnouncement.holder(candidates)
+    SingletonSuccessionPlan(List<SingletonCandidateAnnouncement> announcements) {
+        keys = SingletonCandidateAnnouncement.byName(announcements);
+        keys.forEach((name, candidates) -> SingletonCandidateAnnouncement.holder(candidates)
                 .ifPresent(holder -> {
                     holders.put(name, holder.member());
                     loads.merge(holder.member(), 1, Integer::sum);
@@ -44,13 +44,14 @@ final class SingletonSuccessionPlan {
                 loadsByHolder.computeIfAbsent(Optional.ofNullable(holders.get(name)), added -> new HashMap<>(loads))));
     }
 
-    private void assign(String name, List<SingletonAnnouncement> candidates, Map<NodeIdentity, Integer> plannedLoads) {
+    private void assign(
+            String name, List<SingletonCandidateAnnouncement> candidates, Map<NodeIdentity, Integer> plannedLoads) {
         boolean isHeld = holders.containsKey(name);
         candidates.stream()
                 .filter(key -> !key.holdsLock() && (key.number() > 0 || !isHeld))
-                .min(Comparator.comparing((SingletonAnnouncement key) -> key.state() == State.FAILED)
+                .min(Comparator.comparing((SingletonCandidateAnnouncement key) -> key.state() == State.FAILED)
                         .thenComparingInt(key -> plannedLoads.getOrDefault(key.member(), 0))
-                        .thenComparing(SingletonAnnouncement::member, OLDEST_FIRST.reversed()))
+                        .thenComparing(SingletonCandidateAnnouncement::member, OLDEST_FIRST.reversed()))
                 .ifPresent(successor -> {
                     successors.put(name, successor);
                     plannedLoads.merge(successor.member(), 1, Integer::sum);
@@ -59,7 +60,7 @@ final class SingletonSuccessionPlan {
 
     /** {@return the announcement of the member that should be first in the queue, or null if no member waits} */
     @Nullable
-    SingletonAnnouncement successor(String name) {
+    SingletonCandidateAnnouncement successor(String name) {
         return successors.get(name);
     }
 
@@ -73,15 +74,15 @@ final class SingletonSuccessionPlan {
         return keys.values().stream()
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(
-                        SingletonAnnouncement::name,
-                        Collectors.mapping(SingletonAnnouncement::member, Collectors.toSet())));
+                        SingletonCandidateAnnouncement::name,
+                        Collectors.mapping(SingletonCandidateAnnouncement::member, Collectors.toSet())));
     }
 
     /** {@return the one singleton that should move next} Each such move lowers the sum of the squared loads, so the moves end. */
     Optional<String> nextMove() {
         return holders.entrySet().stream()
                 .filter(held -> {
-                    SingletonAnnouncement next = successors.get(held.getKey());
+                    SingletonCandidateAnnouncement next = successors.get(held.getKey());
                     return next != null
                             && next.state() == State.STANDBY
                             && load(held.getValue()) - load(next.member()) >= 2;

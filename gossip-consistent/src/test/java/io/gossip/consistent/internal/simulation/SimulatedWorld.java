@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.simulation;
 
-import io.gossip.consistent.internal.group.GossipedMemberInfo;
+import io.gossip.consistent.internal.group.MemberLocationAndCapabilities;
 import io.gossip.consistent.internal.group.RaftMemberHost;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.RaftGroupMember;
@@ -167,12 +167,13 @@ public final class SimulatedWorld {
         }
 
         @Override
-        public GossipedMemberInfo describe(String member) {
+        public MemberLocationAndCapabilities describe(String member) {
             Machine other = everStarted.get(member);
             if (other == null) {
-                return new GossipedMemberInfo("", "", false, false);
+                return new MemberLocationAndCapabilities("", "", false, false);
             }
-            return new GossipedMemberInfo(other.zone, other.host, other.supportsRaftV2, hasHeardSuccessorOf(other));
+            return new MemberLocationAndCapabilities(
+                    other.zone, other.host, other.supportsRaftV2, hasHeardSuccessorOf(other));
         }
 
         private boolean hasHeardSuccessorOf(Machine other) {

@@ -7,7 +7,7 @@ import io.gossip.consistent.internal.simulation.TestSettings;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.singleton.SingletonAnnouncement;
+import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +45,7 @@ final class SingletonCluster {
     final class Host {
         final Machine machine;
         final SingletonScheduler scheduler;
-        private final Map<String, SingletonAnnouncement> keys = new TreeMap<>();
+        private final Map<String, SingletonCandidateAnnouncement> keys = new TreeMap<>();
         long stopMillis = LIMITS.marginMillis();
         boolean failsToStart;
 
@@ -58,7 +58,8 @@ final class SingletonCluster {
             this.machine = machine;
             this.scheduler = new SingletonScheduler(identity, machine.member, machine, (name, value) -> {
                 keys.remove(name);
-                value.flatMap(text -> SingletonAnnouncement.read(identity, ReservedKeys.SINGLETONS + name, text))
+                value.flatMap(text ->
+                                SingletonCandidateAnnouncement.read(identity, ReservedKeys.SINGLETONS + name, text))
                         .ifPresent(key -> keys.put(name, key));
             });
         }

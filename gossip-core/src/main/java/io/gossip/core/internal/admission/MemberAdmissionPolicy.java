@@ -10,7 +10,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.SourceAddressTrustPolicy;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.membership.UnverifiedMemberLimiter;
@@ -33,7 +33,7 @@ public final class MemberAdmissionPolicy {
     /** The rate at which unverified members may replace each other. Each one causes two events for every observer. */
     private static final int EVICTIONS_PER_SECOND = 20;
 
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final UnverifiedMemberLimiter unverified;
     private final DeadNodeMemory deadNodes;
     private final HearsayTable candidates;
@@ -44,7 +44,7 @@ public final class MemberAdmissionPolicy {
     private boolean reportedLimit;
 
     public MemberAdmissionPolicy(
-            MemberRegistry members, EffectBuffer effects, EngineCounters counters, RandomGenerator random) {
+            MemberLifecycleRegistry members, EffectBuffer effects, EngineCounters counters, RandomGenerator random) {
 
         this.members = members;
         this.unverified = members.unverified;

@@ -8,7 +8,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.admission.SolicitedResponseFilter;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.SourceAddressTrustPolicy;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
 import io.gossip.core.reconcile.Delta;
@@ -49,7 +49,7 @@ public final class CatchUpDriver {
     public record Response(
             GossipAddress source, ProtocolVersion version, Delta delta, int bytes, boolean hadNewEntries) {}
 
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final OutgoingMessageEncoder outgoing;
     private final EffectBuffer effects;
     private final SolicitedResponseFilter solicited;
@@ -66,7 +66,7 @@ public final class CatchUpDriver {
     private long progress;
 
     public CatchUpDriver(
-            MemberRegistry members,
+            MemberLifecycleRegistry members,
             OutgoingMessageEncoder outgoing,
             EffectBuffer effects,
             SolicitedResponseFilter solicited) {

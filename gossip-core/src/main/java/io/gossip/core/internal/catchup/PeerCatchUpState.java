@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.catchup;
 
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
@@ -24,7 +24,7 @@ final class PeerCatchUpState {
         long requested;
     }
 
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final ProtocolVersion version;
     private final RoundTripEstimator roundTrip;
 
@@ -46,7 +46,7 @@ final class PeerCatchUpState {
     /** The time from the first request to the last response, if that request was repeated. */
     private long ambiguousSampleNanos = NO_SAMPLE;
 
-    PeerCatchUpState(MemberRegistry members, ProtocolVersion version, long handshakeNanos) {
+    PeerCatchUpState(MemberLifecycleRegistry members, ProtocolVersion version, long handshakeNanos) {
         this.members = members;
         this.version = version;
         this.roundTrip = new RoundTripEstimator(handshakeNanos);

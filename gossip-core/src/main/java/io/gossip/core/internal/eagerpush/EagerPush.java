@@ -5,7 +5,7 @@ import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.effects.EffectBuffer;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.negotiation.ProtocolNegotiator;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
@@ -89,7 +89,7 @@ public final class EagerPush {
         }
     }
 
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final OutgoingMessageEncoder outgoing;
     private final ProtocolNegotiator versions;
     private final EffectBuffer effects;
@@ -106,7 +106,7 @@ public final class EagerPush {
     private long ringVersion = -1;
 
     public EagerPush(
-            MemberRegistry members,
+            MemberLifecycleRegistry members,
             OutgoingMessageEncoder outgoing,
             ProtocolNegotiator versions,
             EffectBuffer effects,

@@ -2,7 +2,7 @@
 package io.gossip.core.internal.memberliveness;
 
 import io.gossip.core.detection.PhiAccrualDetector;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 
 /** Reports heartbeat arrivals to the detector, and decides which of them yield a valid inter-arrival time. */
 public final class HeartbeatArrivalRecorder {
@@ -14,7 +14,7 @@ public final class HeartbeatArrivalRecorder {
      * Records an arrival at a time on the detector's clock. With quick start, the first arrival is enough for a sample:
      * it counts as if there had been another one interval earlier.
      */
-    public static void heard(MemberRegistry members, int slot, long listenedNanos) {
+    public static void heard(MemberLifecycleRegistry members, int slot, long listenedNanos) {
         if (members.startsQuickly() && members.detector.silenceNanos(slot, listenedNanos) < 0) {
             long intervalNanos = members.config().gossipInterval().toNanos();
             members.detector.signOutOfRhythm(slot, listenedNanos - intervalNanos);
@@ -26,7 +26,7 @@ public final class HeartbeatArrivalRecorder {
      * Records arrivals for the first {@code count} slots, and overwrites the array. With quick start, none may be a
      * first arrival.
      */
-    static void heard(MemberRegistry members, int[] slots, int count, long listenedNanos) {
+    static void heard(MemberLifecycleRegistry members, int[] slots, int count, long listenedNanos) {
         PhiAccrualDetector detector = members.detector;
         boolean isWaking = members.hearing().isWaking();
         long shortestEarlyNanos = members.hearing().shortestEarlyGapNanos();

@@ -5,7 +5,7 @@ import io.gossip.core.engine.Effect;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.membership.IdentitySuccessionRule;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Evaluates every member at the end of a round: whether it is live, retired, or due for removal. */
 public final class MemberLivenessEvaluator {
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final EffectBuffer effects;
     private final List<TrackedMember> expired = new ArrayList<>();
     private final SuspectProbeSelector suspects;
     private boolean superseded;
 
-    public MemberLivenessEvaluator(MemberRegistry members, EffectBuffer effects) {
+    public MemberLivenessEvaluator(MemberLifecycleRegistry members, EffectBuffer effects) {
         this.members = members;
         this.effects = effects;
         this.suspects = new SuspectProbeSelector(members.detector);

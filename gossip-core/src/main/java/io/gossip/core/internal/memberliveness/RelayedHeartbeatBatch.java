@@ -2,8 +2,8 @@
 package io.gossip.core.internal.memberliveness;
 
 import io.gossip.core.internal.heartbeat.HeartbeatValidator;
-import io.gossip.core.internal.membership.HeartbeatTable;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.AcceptedAndRelayedHeartbeats;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.slots.SlotArraySizing;
 import io.gossip.core.state.ClusterState;
 
@@ -48,7 +48,7 @@ public final class RelayedHeartbeatBatch {
     }
 
     /** Applies all heartbeats of the batch. */
-    public void apply(MemberRegistry members, long listenedNanos, long nowNanos, Validator validator) {
+    public void apply(MemberLifecycleRegistry members, long listenedNanos, long nowNanos, Validator validator) {
         if (members.config().authenticated()) {
             HeartbeatArrivalRecorder.heard(
                     members, slots, acceptAuthenticated(members.cluster, validator), listenedNanos);
@@ -65,7 +65,7 @@ public final class RelayedHeartbeatBatch {
     }
 
     /** Accepts the small increases, moves them to the front, and returns their number. */
-    private int tryAcceptSmallRise(HeartbeatTable known, long nowNanos) {
+    private int tryAcceptSmallRise(AcceptedAndRelayedHeartbeats known, long nowNanos) {
         int risen = 0;
         for (int i = 0; i < size; i++) {
             if (known.tryAcceptSmallRise(slots[i], heartbeats[i], nowNanos)) {
@@ -75,7 +75,7 @@ public final class RelayedHeartbeatBatch {
         return risen;
     }
 
-    private void relay(HeartbeatTable known, int count, long nowNanos) {
+    private void relay(AcceptedAndRelayedHeartbeats known, int count, long nowNanos) {
         for (int i = 0; i < count; i++) {
             known.relay(slots[i], heartbeats[i], nowNanos);
         }

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * copy is never relayed. Its owner is shown version 0, because it would treat the versions as a confirmation.
  */
 public final class EvictedMemberStateTracker {
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final Map<GossipAddress, List<TrackedMember>> byAddress = new HashMap<>();
 
-    EvictedMemberStateTracker(MemberRegistry members) {
+    EvictedMemberStateTracker(MemberLifecycleRegistry members) {
         this.members = members;
     }
 

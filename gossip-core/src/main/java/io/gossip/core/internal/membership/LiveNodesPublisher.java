@@ -14,12 +14,12 @@ import java.util.function.Predicate;
  * predicate only filters what is published.
  */
 public final class LiveNodesPublisher {
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final EffectBuffer effects;
     private Map<NodeState, Long> published = Map.of();
     private boolean watched;
 
-    public LiveNodesPublisher(MemberRegistry members, EffectBuffer effects) {
+    public LiveNodesPublisher(MemberLifecycleRegistry members, EffectBuffer effects) {
         this.members = members;
         this.effects = effects;
     }

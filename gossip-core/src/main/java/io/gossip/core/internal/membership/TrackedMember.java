@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The engine's record of another member: its lifecycle state, how it became known, and whether it may be relayed.
  *
- * <p>Lifecycle transitions are package-private. {@link MemberRegistry} performs them, because each one must also update the
+ * <p>Lifecycle transitions are package-private. {@link MemberLifecycleRegistry} performs them, because each one must also update the
  * index and emit an event. The public mutators record per-member progress of a single feature, and affect nothing else.
  */
 public final class TrackedMember {

@@ -4,7 +4,7 @@ package io.gossip.core.internal.negotiation;
 import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.wire.ProtocolVersion;
@@ -40,7 +40,7 @@ public final class ProtocolNegotiator {
     /** During these first rounds, most members that announce nothing are those whose keys have not arrived yet. */
     private static final int JOINING_ROUNDS = 10;
 
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
 
     /** The member at each address, which is the live one if there is one. */
     private MembersByAddress byAddress = new MembersByAddress(List.of(), this::decisive);
@@ -58,7 +58,7 @@ public final class ProtocolNegotiator {
     private ProtocolVersion readByAll = ProtocolVersion.V2;
     private long round;
 
-    public ProtocolNegotiator(MemberRegistry members) {
+    public ProtocolNegotiator(MemberLifecycleRegistry members) {
         this.members = members;
     }
 

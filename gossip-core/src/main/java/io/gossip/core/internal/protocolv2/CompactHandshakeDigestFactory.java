@@ -6,7 +6,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.reconcile.Buckets;
 import io.gossip.core.reconcile.Digest;
@@ -35,7 +35,7 @@ public final class CompactHandshakeDigestFactory {
     /** More rounds than a joining member needs to become live. */
     private static final int LONG_DEAD_ROUNDS = 10;
 
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final EffectBuffer effects;
     private final EngineCounters counters;
     private final RandomGenerator random;
@@ -52,7 +52,7 @@ public final class CompactHandshakeDigestFactory {
 
     /** Creates an instance for one engine, confined to its thread. */
     public CompactHandshakeDigestFactory(
-            MemberRegistry members, EffectBuffer effects, EngineCounters counters, RandomGenerator random) {
+            MemberLifecycleRegistry members, EffectBuffer effects, EngineCounters counters, RandomGenerator random) {
         this.members = members;
         this.effects = effects;
         this.counters = counters;

@@ -3,7 +3,7 @@ package io.gossip.core.internal.protocolv2;
 
 import io.gossip.core.identity.Fingerprints;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.reconcile.Bucket;
 import io.gossip.core.reconcile.HashRange;
@@ -22,7 +22,7 @@ final class HashOrderedMembers {
     /** The marker for the slot of the local node. */
     static final int SELF = -1;
 
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final NodeStates nodes;
     private final long[] fingerprints;
     private final int[] slots;
@@ -38,7 +38,7 @@ final class HashOrderedMembers {
 
     private final List<HashRange> ranges = new ArrayList<>();
 
-    HashOrderedMembers(MemberRegistry members) {
+    HashOrderedMembers(MemberLifecycleRegistry members) {
         this.members = members;
         this.nodes = NodeStates.copyOf(byPlace(members.index.inDigest()));
         this.fingerprints = new long[nodes.size()];

@@ -8,7 +8,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.eagerpush.EagerPush;
 import io.gossip.core.internal.effects.EffectBuffer;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.negotiation.ProtocolNegotiator;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
@@ -56,7 +56,7 @@ public final class WriteReceiptTracker {
 
     private record Wait(long id, long version, long untilNanos, Set<Peer> open) {}
 
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final OutgoingMessageEncoder outgoing;
     private final ProtocolNegotiator versions;
     private final EagerPush push;
@@ -71,7 +71,7 @@ public final class WriteReceiptTracker {
     private final List<Wait> waits = new ArrayList<>();
 
     public WriteReceiptTracker(
-            MemberRegistry members,
+            MemberLifecycleRegistry members,
             OutgoingMessageEncoder outgoing,
             ProtocolNegotiator versions,
             EagerPush push,

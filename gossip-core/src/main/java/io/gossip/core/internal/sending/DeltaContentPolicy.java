@@ -4,20 +4,20 @@ package io.gossip.core.internal.sending;
 import io.gossip.core.engine.Profile;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.reconcile.DeltaPolicy;
 import io.gossip.core.state.NodeState;
 
 /** Decides which members a delta may contain, and which keys it must omit. */
 public final class DeltaContentPolicy implements DeltaPolicy {
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final EngineCounters counters;
     private final boolean protectsRustPeers;
     private GossipAddress target;
     private boolean mentionedOnly;
 
-    public DeltaContentPolicy(MemberRegistry members, EngineCounters counters) {
+    public DeltaContentPolicy(MemberLifecycleRegistry members, EngineCounters counters) {
         this.members = members;
         this.counters = counters;
         this.target = members.self.identity().gossipAddress();

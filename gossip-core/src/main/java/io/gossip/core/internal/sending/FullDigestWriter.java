@@ -6,7 +6,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.state.NodeStates;
@@ -52,7 +52,7 @@ final class FullDigestWriter {
 
     private static final NodeStates NONE = NodeStates.copyOf(List.of());
 
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final EffectBuffer effects;
     private final EngineCounters counters;
     private final PartialDigestSelector selection;
@@ -72,7 +72,7 @@ final class FullDigestWriter {
     private boolean wasPart;
 
     FullDigestWriter(
-            MemberRegistry members,
+            MemberLifecycleRegistry members,
             EffectBuffer effects,
             EngineCounters counters,
             RandomGenerator random,

@@ -7,7 +7,7 @@ import io.gossip.core.identity.Utf8;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.protocolv2.CompactHandshakeDigestFactory;
 import io.gossip.core.internal.protocolv2.ResolvedCompactDigest;
@@ -46,7 +46,7 @@ public final class OutgoingMessageEncoder {
     /** The number of full-size deltas that a peer fetches per round during catch-up. */
     private static final int STREAMING_DELTAS = 64;
 
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final EngineCounters counters;
     private final RandomGenerator random;
     private final DatagramWriter writer;
@@ -60,7 +60,7 @@ public final class OutgoingMessageEncoder {
 
     /** Creates an encoder. {@code describeKey} formats a key for a warning. */
     public OutgoingMessageEncoder(
-            MemberRegistry members,
+            MemberLifecycleRegistry members,
             EffectBuffer effects,
             EngineCounters counters,
             RandomGenerator random,
@@ -271,7 +271,7 @@ public final class OutgoingMessageEncoder {
      */
     public byte @Nullable [] readAhead(ProtocolVersion version, TrackedMember peer) {
         writer.begin(version, MessageType.SYN_ACK);
-        if (!ReadAheadDigestWriter.write(writer, version, members, peer, random)) {
+        if (!ControlKeyRequestDigestWriter.write(writer, version, members, peer, random)) {
             return null;
         }
         ByteBudget budget = writer.beginDelta(members.config().maxDatagramBytes() - writer.length());

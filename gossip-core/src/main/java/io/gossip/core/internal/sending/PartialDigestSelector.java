@@ -3,7 +3,7 @@ package io.gossip.core.internal.sending;
 
 import io.gossip.core.identity.Fingerprints;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.state.NodeStates;
 import java.util.Arrays;
@@ -45,13 +45,13 @@ final class PartialDigestSelector {
     /** One in this many places is filled at random. */
     private static final int DRAWN_SHARE = 16;
 
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final RandomGenerator random;
     private long[] ranks = new long[0];
     private int size;
     private int selfAt;
 
-    PartialDigestSelector(MemberRegistry members, RandomGenerator random) {
+    PartialDigestSelector(MemberLifecycleRegistry members, RandomGenerator random) {
         this.members = members;
         this.random = random;
     }

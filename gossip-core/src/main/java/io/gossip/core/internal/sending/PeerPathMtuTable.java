@@ -7,7 +7,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.NodeDigest;
@@ -32,7 +32,7 @@ final class PeerPathMtuTable {
     private static final int MAX_PATHS = 1_024;
     private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final EffectBuffer effects;
     private final EngineCounters counters;
     private final UnaryOperator<String> describeKey;
@@ -41,7 +41,10 @@ final class PeerPathMtuTable {
     private final Map<GossipAddress, PeerPathMtuState> paths = new LinkedHashMap<>();
 
     PeerPathMtuTable(
-            MemberRegistry members, EffectBuffer effects, EngineCounters counters, UnaryOperator<String> describeKey) {
+            MemberLifecycleRegistry members,
+            EffectBuffer effects,
+            EngineCounters counters,
+            UnaryOperator<String> describeKey) {
         this.members = members;
         this.effects = effects;
         this.counters = counters;

@@ -3,7 +3,7 @@ package io.gossip.core.internal.signedstate;
 
 import io.gossip.core.engine.Input;
 import io.gossip.core.internal.effects.EffectBuffer;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * before it, because under steady writes no copy would ever end with a signature.
  */
 public final class LocalStateSigner {
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final EffectBuffer effects;
     private final @Nullable KeyPair key;
     private final Consumer<KeyChange> written;
@@ -34,7 +34,7 @@ public final class LocalStateSigner {
 
     /** Creates a signer. {@code written} is notified of each change that it makes. */
     public LocalStateSigner(
-            MemberRegistry members, EffectBuffer effects, @Nullable KeyPair key, Consumer<KeyChange> written) {
+            MemberLifecycleRegistry members, EffectBuffer effects, @Nullable KeyPair key, Consumer<KeyChange> written) {
         this.members = members;
         this.effects = effects;
         this.key = key;

@@ -5,7 +5,7 @@ import io.gossip.core.engine.Effect;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.state.VersionedValue;
@@ -31,12 +31,12 @@ public final class SignatureVerificationScheduler {
      */
     private static final int ROUNDS_BEFORE_WARNING = 10;
 
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final EffectBuffer effects;
     private final Map<NodeIdentity, MemberStateSignatureVerifier> verifiers = new LinkedHashMap<>();
     private final Set<MemberStateSignatureVerifier> due = new LinkedHashSet<>();
 
-    public SignatureVerificationScheduler(MemberRegistry members, EffectBuffer effects) {
+    public SignatureVerificationScheduler(MemberLifecycleRegistry members, EffectBuffer effects) {
         this.members = members;
         this.effects = effects;
         if (members.config().signatures().areRequired()) {

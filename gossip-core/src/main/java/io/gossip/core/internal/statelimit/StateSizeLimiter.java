@@ -7,16 +7,16 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.signedstate.SignatureVerificationScheduler;
 import io.gossip.core.state.AppliedDelta;
-import io.gossip.core.state.Capacity;
+import io.gossip.core.state.EntryFootprint;
 import io.gossip.core.state.EntryStatus;
-import io.gossip.core.state.Footprint;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
 import io.gossip.core.state.NodeState;
+import io.gossip.core.state.ReplicaGrowthLimit;
 import io.gossip.core.state.VersionedValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  * <li>The copies of members that are not live are evicted whole: unverified ones first, then the longest dead.
  * <li>Control keys may use a reserve beyond the limit, which is bounded per member and in total.
- * <li>A local write is rejected. A delta of a live member is stored as far as it fits, and {@link ReadAheadRequester}
+ * <li>A local write is rejected. A delta of a live member is stored as far as it fits, and {@link ControlKeyReadAheadRequester}
  * fetches the control keys and deletions that are queued behind the rest.
  * </ol>
  *
@@ -56,7 +56,7 @@ public final class StateSizeLimiter {
     /** A rescan delays new control keys until it has caught up, so it must have time to finish. */
     private static final int RESCAN_PAUSE_ROUNDS = 30;
 
-    private final MemberRegistry members;
+    private final MemberLifecycleRegistry members;
     private final SignatureVerificationScheduler verification;
     private final EffectBuffer effects;
     private final EngineCounters counters;
@@ -64,7 +64,7 @@ public final class StateSizeLimiter {
     private boolean reportedCap;
 
     public StateSizeLimiter(
-            MemberRegistry members,
+            MemberLifecycleRegistry members,
             SignatureVerificationScheduler verification,
             EffectBuffer effects,
             EngineCounters counters) {
@@ -77,11 +77,11 @@ public final class StateSizeLimiter {
     /** Makes capacity for a local write. Returns null on success, and otherwise why the write must be rejected. */
     public @Nullable String admitWrite(String key, String value, long nowNanos) {
         VersionedValue held = members.self.get(key);
-        long growth = Footprint.of(key, value) - (held == null ? 0 : Footprint.of(key, held.value()));
+        long growth = EntryFootprint.of(key, value) - (held == null ? 0 : EntryFootprint.of(key, held.value()));
         if (makeCapacity(growth, null, nowNanos)) {
             return null;
         }
-        boolean isControl = Footprint.isControlKey(key);
+        boolean isControl = EntryFootprint.isControlKey(key);
         if (isControl && fitsReserve(members.self, key, growth)) {
             return null;
         }
@@ -131,11 +131,11 @@ public final class StateSizeLimiter {
         return true;
     }
 
-    private Capacity capacityOf(TrackedMember member, long nowNanos) {
-        return new Capacity() {
+    private ReplicaGrowthLimit capacityOf(TrackedMember member, long nowNanos) {
+        return new ReplicaGrowthLimit() {
             @Override
             public boolean admits(String key, long growthBytes) {
-                return Footprint.isControlKey(key)
+                return EntryFootprint.isControlKey(key)
                         ? fitsReserve(member.node, key, growthBytes) || makeCapacity(growthBytes, member, nowNanos)
                         : fits(growthBytes);
             }
@@ -161,7 +161,7 @@ public final class StateSizeLimiter {
         long used = Math.min(members.cluster.controlFootprint(), members.cluster.footprint() - limit());
         long total = Math.max(MIN_TOTAL_RESERVE_BYTES, limit() / 4);
         long addresses = node.busAddressFootprint();
-        return Footprint.isBusAddress(key)
+        return EntryFootprint.isBusAddress(key)
                 ? addresses + growth <= CONTROL_BYTES_PER_MEMBER - FIXED_CONTROL_BYTES
                         && used + growth <= total - total / 8
                 : node.controlFootprint() - addresses + growth <= FIXED_CONTROL_BYTES && used + growth <= total;

@@ -12,7 +12,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +23,7 @@ class HeartbeatArrivalRecorderTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final int FANOUT = 3;
 
-    private MemberRegistry members = registry(DetectorRule.SELF_DOUBTING);
+    private MemberLifecycleRegistry members = registry(DetectorRule.SELF_DOUBTING);
     private int member;
     private long nowNanos = 5 * SECOND;
 
@@ -76,13 +76,13 @@ class HeartbeatArrivalRecorderTest {
         return members.hearing();
     }
 
-    private static MemberRegistry registry(DetectorRule rule) {
+    private static MemberLifecycleRegistry registry(DetectorRule rule) {
         GossipConfig config = GossipConfig.builder(identity("self"), "c")
                 .gossipInterval(Duration.ofNanos(SECOND))
                 .fanout(FANOUT)
                 .detector(DetectorSettings.DEFAULT.with(rule))
                 .build();
-        return new MemberRegistry(config, new EffectBuffer(new EngineCounters()));
+        return new MemberLifecycleRegistry(config, new EffectBuffer(new EngineCounters()));
     }
 
     private double phi(long atNanos) {

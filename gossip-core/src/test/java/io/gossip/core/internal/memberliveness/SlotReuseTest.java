@@ -8,7 +8,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class SlotReuseTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    private final MemberRegistry members = new MemberRegistry(
+    private final MemberLifecycleRegistry members = new MemberLifecycleRegistry(
             GossipConfig.builder(identity("self", 1), "c").build(), new EffectBuffer(new EngineCounters()));
 
     @Test

@@ -8,7 +8,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.membership.MemberRegistry;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.state.NodeStates;
 import java.time.Duration;
@@ -30,7 +30,8 @@ class PartialDigestSelectorTest {
     private final GossipConfig config = GossipConfig.builder(identity(0), "test")
             .deadNodeGrace(Duration.ofHours(1))
             .build();
-    private final MemberRegistry members = new MemberRegistry(config, new EffectBuffer(new EngineCounters()));
+    private final MemberLifecycleRegistry members =
+            new MemberLifecycleRegistry(config, new EffectBuffer(new EngineCounters()));
     private final PartialDigestSelector selection = new PartialDigestSelector(members, random);
 
     @Test

@@ -16,7 +16,7 @@ import io.gossip.transport.Subscription;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.singleton.SingletonAnnouncement;
+import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.CancellableVertxTimers;
 import io.gossip.transport.store.StoreHealth;
@@ -115,7 +115,7 @@ public final class NodeMeters {
             TimerHandle timer = CancellableVertxTimers.setPeriodic(vertx, PERIOD_MILLIS, tick -> {
                 node.withState(sampler).onSuccess(latest -> meters.sample = latest);
                 node.group().ifPresent(part -> part.status().onSuccess(meters::updateGroupStatus));
-                node.withState(SingletonAnnouncement::readAll).onSuccess(meters.singletonMeters::update);
+                node.withState(SingletonCandidateAnnouncement::readAll).onSuccess(meters.singletonMeters::update);
                 meters.sampleClusterManager();
             });
             return () -> {

@@ -3,7 +3,7 @@ package io.gossip.eventbus.internal.metrics;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.group.SingletonStatus;
-import io.gossip.transport.internal.singleton.SingletonAnnouncement;
+import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -41,15 +41,15 @@ final class SingletonMeters {
         this.self = self;
     }
 
-    void update(List<SingletonAnnouncement> announcements) {
+    void update(List<SingletonCandidateAnnouncement> announcements) {
         if (isClosed) {
             return;
         }
         runningHere = announcements.stream()
-                .filter(key -> key.member().equals(self) && key.state() == SingletonAnnouncement.State.RUNNING)
-                .map(SingletonAnnouncement::name)
+                .filter(key -> key.member().equals(self) && key.state() == SingletonCandidateAnnouncement.State.RUNNING)
+                .map(SingletonCandidateAnnouncement::name)
                 .collect(Collectors.toSet());
-        statuses = SingletonAnnouncement.statuses(announcements).stream()
+        statuses = SingletonCandidateAnnouncement.statuses(announcements).stream()
                 .limit(MAX_SINGLETONS)
                 .collect(Collectors.toMap(SingletonStatus::name, status -> status));
         for (String name : List.copyOf(meters.keySet())) {

@@ -37,7 +37,7 @@ import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.singleton.SingletonAnnouncement;
+import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -130,7 +130,7 @@ public final class LocalGossipService implements GossipService {
 
     @Override
     public Future<List<SingletonStatus>> singletons() {
-        return call(access -> SingletonAnnouncement.statuses(SingletonAnnouncement.readAll(access)));
+        return call(access -> SingletonCandidateAnnouncement.statuses(SingletonCandidateAnnouncement.readAll(access)));
     }
 
     @Override

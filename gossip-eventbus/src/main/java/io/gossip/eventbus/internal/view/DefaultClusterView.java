@@ -45,7 +45,7 @@ public final class DefaultClusterView implements ClusterView {
     private final PendingAwaitTracker conditions;
     private final Promise<ClusterView> first = Promise.promise();
     private @Nullable MessageConsumer<SnapshotUpdate> updates;
-    private @Nullable ExternalPublisherFollower externalFollower;
+    private @Nullable FallbackPublicationSubscriber fallbackSubscriber;
     private volatile @Nullable SnapshotUpdate latest;
     private volatile boolean catchUpScheduled;
     private boolean closed;
@@ -98,7 +98,7 @@ public final class DefaultClusterView implements ClusterView {
     private void begin() {
         catchUp();
         if (latest == null && !closed) {
-            externalFollower = new ExternalPublisherFollower(vertx, addresses, this::onUpdate);
+            fallbackSubscriber = new FallbackPublicationSubscriber(vertx, addresses, this::onUpdate);
         }
     }
 
@@ -223,8 +223,8 @@ public final class DefaultClusterView implements ClusterView {
 
     private void end() {
         closed = true;
-        if (externalFollower != null) {
-            externalFollower.close();
+        if (fallbackSubscriber != null) {
+            fallbackSubscriber.close();
         }
         conditions.close();
         first.tryFail(new IllegalStateException(

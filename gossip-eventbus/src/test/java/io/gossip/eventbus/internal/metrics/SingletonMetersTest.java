@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.singleton.SingletonAnnouncement;
-import io.gossip.transport.internal.singleton.SingletonAnnouncement.State;
+import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
+import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement.State;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -24,8 +24,8 @@ class SingletonMetersTest {
         MeterRegistry registry = new SimpleMeterRegistry();
         new SingletonMeters(registry, Tags.empty(), SELF)
                 .update(List.of(
-                        new SingletonAnnouncement("job", SELF, own, 1),
-                        new SingletonAnnouncement("job", other, State.RUNNING, 2)));
+                        new SingletonCandidateAnnouncement("job", SELF, own, 1),
+                        new SingletonCandidateAnnouncement("job", other, State.RUNNING, 2)));
         return registry.get("gossip.singleton.running").gauge().value();
     }
 

@@ -4,7 +4,7 @@ package io.gossip.transport.internal.node;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupPart;
-import io.gossip.transport.internal.address.AddressSelectionContext;
+import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.PeerStreamConnector;
 import io.gossip.transport.internal.vertx.CallbackThreadDispatcher;
@@ -32,7 +32,8 @@ public abstract class NodeInternals {
     public interface Provider {
         NodeInternals of(GossipNode node);
 
-        Future<GossipNode> startEmbedded(Vertx vertx, GossipNodeOptions options, AddressSelectionContext environment);
+        Future<GossipNode> startEmbedded(
+                Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressHints);
 
         long maxStateBytes(GossipNodeOptions options);
     }
@@ -55,8 +56,8 @@ public abstract class NodeInternals {
 
     /** Starts a node over UDP, without initial keys, in an environment that affects the choice of its address. */
     public static Future<GossipNode> startEmbedded(
-            Vertx vertx, GossipNodeOptions options, AddressSelectionContext environment) {
-        return initializedProvider().startEmbedded(vertx, options, environment);
+            Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressHints) {
+        return initializedProvider().startEmbedded(vertx, options, addressHints);
     }
 
     /** Returns the limit of the gossip state that a node with these options has in this JVM. */

@@ -28,10 +28,10 @@ final class DatagramCipher {
 
     private final byte[] purpose;
     private final Random128 self;
-    private final Cipher scratchCipher = SessionCipher.newCipher();
+    private final Cipher scratchCipher = SessionKeyAndCipher.newCipher();
     private final Deque<PeerEncryptionSession> cachedSessions = new ArrayDeque<>();
     private List<SharedSecret> secrets;
-    private SessionCipher encryptor;
+    private SessionKeyAndCipher encryptor;
     private long counter;
 
     /** Creates a cipher. {@code self} is the random id of this session, and the first secret encrypts. */
@@ -39,13 +39,13 @@ final class DatagramCipher {
         this.purpose = (PURPOSE + clusterId).getBytes(StandardCharsets.UTF_8);
         this.self = self;
         this.secrets = List.copyOf(secrets);
-        this.encryptor = keyed(secrets.get(0), self, SessionCipher.newCipher());
+        this.encryptor = keyed(secrets.get(0), self, SessionKeyAndCipher.newCipher());
     }
 
     /** Switches to other secrets. The counter is not reset, because an earlier secret may be used again. */
     void rotateKeys(List<SharedSecret> newSecrets) {
         secrets = List.copyOf(newSecrets);
-        encryptor = keyed(secrets.get(0), self, SessionCipher.newCipher());
+        encryptor = keyed(secrets.get(0), self, SessionKeyAndCipher.newCipher());
         cachedSessions.forEach(cached -> cached.cipher = null);
         cachedSessions.clear();
     }
@@ -85,7 +85,7 @@ final class DatagramCipher {
      *     because a forged or replayed datagram can name any session
      */
     byte @Nullable [] decrypt(EncryptionHeader header, byte[] encrypted, @Nullable PeerEncryptionSession sender) {
-        SessionCipher kept = sender == null ? null : sender.cipher;
+        SessionKeyAndCipher kept = sender == null ? null : sender.cipher;
         if (kept != null && kept.secret() == header.secret()) {
             return decryptWith(
                     kept, header, encrypted); // a key rotation clears the cache, so this secret is still valid
@@ -94,7 +94,7 @@ final class DatagramCipher {
         if (secret == null) {
             return null;
         }
-        SessionCipher decryptor = keyed(secret, header.session(), scratchCipher);
+        SessionKeyAndCipher decryptor = keyed(secret, header.session(), scratchCipher);
         byte[] content = decryptWith(decryptor, header, encrypted);
         if (sender != null && content != null) {
             cache(sender, decryptor.sharedOnThread());
@@ -102,7 +102,8 @@ final class DatagramCipher {
         return content;
     }
 
-    private static byte @Nullable [] decryptWith(SessionCipher decryptor, EncryptionHeader header, byte[] encrypted) {
+    private static byte @Nullable [] decryptWith(
+            SessionKeyAndCipher decryptor, EncryptionHeader header, byte[] encrypted) {
         try {
             Cipher cipher = decryptor.cipher();
             cipher.init(Cipher.DECRYPT_MODE, decryptor.key(), header.nonce());
@@ -115,7 +116,7 @@ final class DatagramCipher {
         }
     }
 
-    private void cache(PeerEncryptionSession sender, SessionCipher cipher) {
+    private void cache(PeerEncryptionSession sender, SessionKeyAndCipher cipher) {
         if (sender.cipher == null) {
             cachedSessions.addLast(sender);
         }
@@ -125,7 +126,8 @@ final class DatagramCipher {
         }
     }
 
-    private SessionCipher keyed(SharedSecret secret, Random128 session, Cipher cipher) {
-        return new SessionCipher(secret.number(), cipher, new SecretKeySpec(secret.key(session.bytes(), purpose), AES));
+    private SessionKeyAndCipher keyed(SharedSecret secret, Random128 session, Cipher cipher) {
+        return new SessionKeyAndCipher(
+                secret.number(), cipher, new SecretKeySpec(secret.key(session.bytes(), purpose), AES));
     }
 }

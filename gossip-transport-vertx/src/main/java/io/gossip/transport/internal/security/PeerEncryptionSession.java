@@ -18,7 +18,7 @@ final class PeerEncryptionSession {
 
     /** The cached cipher for its datagrams; null if it has not been created or was evicted. */
     @Nullable
-    SessionCipher cipher;
+    SessionKeyAndCipher cipher;
 
     /** Creates a session from the counter and the source of the response that verified it. */
     PeerEncryptionSession(Random128 session, long counter, GossipAddress source) {

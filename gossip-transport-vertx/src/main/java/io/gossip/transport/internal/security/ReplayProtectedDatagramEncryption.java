@@ -50,7 +50,7 @@ public final class ReplayProtectedDatagramEncryption {
     private final DatagramCipher cipher;
     private final Random128 self;
     private final PeerEncryptionSessionTable sessions;
-    private final ChallengePendingMessageQueue unverified = new ChallengePendingMessageQueue(MAX_UNVERIFIED_BYTES);
+    private final UnverifiedSenderDatagramQueue unverified = new UnverifiedSenderDatagramQueue(MAX_UNVERIFIED_BYTES);
     private final List<GossipAddress> lastTargets = new ArrayList<>();
     private byte @Nullable [] lastMessage;
     private byte[] lastEncrypted = {};
@@ -147,7 +147,7 @@ public final class ReplayProtectedDatagramEncryption {
             deliver(sender, header.counter(), content, source, sink);
         } else if (header.kind() == MESSAGE) {
             unverified.add(
-                    new ChallengePendingMessageQueue.Message(header.session(), header.counter(), content, source));
+                    new UnverifiedSenderDatagramQueue.Message(header.session(), header.counter(), content, source));
             sink.send(greeting(sessions.challengeFor(header.session(), source), Random128.NONE), source);
         } else if (header.kind() == GREETING && content.length == 2 * Random128.BYTES) {
             handleGreeting(header, sender, ByteBuffer.wrap(content), source, sink);
@@ -185,7 +185,7 @@ public final class ReplayProtectedDatagramEncryption {
             sink.send(greeting(isVerifiedSource ? Random128.NONE : expected, challenge), source);
         }
         if (verified != null) {
-            for (ChallengePendingMessageQueue.Message message : unverified.take(header.session(), source)) {
+            for (UnverifiedSenderDatagramQueue.Message message : unverified.take(header.session(), source)) {
                 deliver(verified, message.counter(), message.content(), source, sink);
             }
         }

@@ -20,7 +20,7 @@ import java.util.concurrent.RejectedExecutionException;
  */
 final class SecretFileWatcher {
     /** The new content of the file, with the credentials that were derived from it on a worker thread. */
-    private record Rotation(SecretFile content, TlsCredentials credentials) {}
+    private record Rotation(SecretFile content, SecretDerivedTlsCredentials credentials) {}
 
     private final NodeEventLoopContext context;
     private final SharedSecretManager keyring;

@@ -36,7 +36,7 @@ public final class SharedSecretManager {
     private final SecretFileWatcher watcher;
     private final ReplayProtectedDatagramEncryption encryption;
     private final EncryptedTransport transport;
-    private final SharedSecretTls tls;
+    private final MutualTlsConnectionSecurity tls;
     private final Logger logger;
     private SecretFile content;
     private PlainDatagrams plain;
@@ -58,7 +58,8 @@ public final class SharedSecretManager {
         this.plain = plain;
         this.encryption = new ReplayProtectedDatagramEncryption(clusterId, content.secrets(), new SecureRandom());
         this.transport = new EncryptedTransport(delegate, encryption, plain, logger);
-        this.tls = new SharedSecretTls(new TlsCredentials(clusterId, content.secrets()), logger);
+        this.tls =
+                new MutualTlsConnectionSecurity(new SecretDerivedTlsCredentials(clusterId, content.secrets()), logger);
         this.logger = logger;
         this.watcher = new SecretFileWatcher(context, this, file, watch, logger, pollMillis);
         applyPlaintextPolicy();
@@ -128,12 +129,12 @@ public final class SharedSecretManager {
     }
 
     /** Derives the TLS credentials for other secrets. This takes milliseconds, so it is called on a worker thread. */
-    TlsCredentials credentialsFor(List<SharedSecret> secrets) {
+    SecretDerivedTlsCredentials credentialsFor(List<SharedSecret> secrets) {
         return tls.credentials().with(secrets);
     }
 
     /** Switches to the secrets of a changed file, and closes the connections of peers that have only removed ones. */
-    void rotateKeys(SecretFile changed, TlsCredentials credentials) {
+    void rotateKeys(SecretFile changed, SecretDerivedTlsCredentials credentials) {
         List<SharedSecret> previous = content.secrets();
         content = changed;
         if (changed.secrets().equals(previous)) {

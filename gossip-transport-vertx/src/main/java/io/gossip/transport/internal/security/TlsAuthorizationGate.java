@@ -38,13 +38,13 @@ final class TlsAuthorizationGate extends ChannelInboundHandlerAdapter {
         CLOSED
     }
 
-    private final SharedSecretTls tls;
+    private final MutualTlsConnectionSecurity tls;
     private final Channel channel;
     private final boolean isOutgoing;
     private State state = State.UNDECIDED;
     private @Nullable X509Certificate peer;
 
-    TlsAuthorizationGate(SharedSecretTls tls, Channel channel, boolean isOutgoing) {
+    TlsAuthorizationGate(MutualTlsConnectionSecurity tls, Channel channel, boolean isOutgoing) {
         this.tls = tls;
         this.channel = channel;
         this.isOutgoing = isOutgoing;

@@ -12,8 +12,8 @@
  * ({@code PeerEncryptionSessionTable}), and then rejects replays with a {@code ReplayWindow}. All tables that a sender can fill are
  * bounded. There is no forward secrecy: a leaked secret decrypts recorded datagrams.
  *
- * <p><b>TCP.</b> {@code SharedSecretTls} gives every connection mutual TLS 1.3. Each secret defines an Ed25519
- * {@code SecretDerivedCertificateAuthority}, with which a member certifies its own key ({@code TlsCredentials}). A {@code TlsAuthorizationGate}
+ * <p><b>TCP.</b> {@code MutualTlsConnectionSecurity} gives every connection mutual TLS 1.3. Each secret defines an Ed25519
+ * {@code SecretDerivedCertificateAuthority}, with which a member certifies its own key ({@code SecretDerivedTlsCredentials}). A {@code TlsAuthorizationGate}
  * in each pipeline passes data only while the peer is authorized.
  *
  * <p><b>Key rotation.</b> {@code SecretFileWatcher} polls the secret file, and {@code SharedSecretManager} applies a change

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.security.MutualTlsConnectionSecurity;
+import io.gossip.transport.internal.security.SecretDerivedTlsCredentials;
 import io.gossip.transport.internal.security.SharedSecret;
-import io.gossip.transport.internal.security.SharedSecretTls;
-import io.gossip.transport.internal.security.TlsCredentials;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.buffer.ByteBufUtil;
 import io.vertx.core.Future;
@@ -284,8 +284,9 @@ class PeerPortConnectionManagerTest {
             super(true, WithTls::tls);
         }
 
-        static SharedSecretTls tls() {
-            return new SharedSecretTls(new TlsCredentials("cluster", SECRETS), System.getLogger("tls"));
+        static MutualTlsConnectionSecurity tls() {
+            return new MutualTlsConnectionSecurity(
+                    new SecretDerivedTlsCredentials("cluster", SECRETS), System.getLogger("tls"));
         }
     }
 
@@ -297,7 +298,7 @@ class PeerPortConnectionManagerTest {
         DuringTlsRollout() {
             super(false, () -> {
                 boolean sendsPlaintext = MEMBERS.incrementAndGet() % 2 == 0;
-                SharedSecretTls tls = WithTls.tls();
+                MutualTlsConnectionSecurity tls = WithTls.tls();
                 tls.setPlaintextPolicy(true, sendsPlaintext);
                 return tls;
             });

@@ -356,13 +356,13 @@ class ReplayProtectedDatagramEncryptionTest {
 
     @Test
     void boundsUnverifiedMessages() {
-        ChallengePendingMessageQueue held = new ChallengePendingMessageQueue(10_000);
+        UnverifiedSenderDatagramQueue held = new UnverifiedSenderDatagramQueue(10_000);
         GossipAddress source = GossipAddress.parse("10.0.0.1:1");
         RandomGenerator sessions = new Random(1);
         Random128 last = Random128.NONE;
         for (int i = 0; i < 1_000; i++) {
             last = Random128.of(sessions);
-            held.add(new ChallengePendingMessageQueue.Message(last, 1, new byte[900], source));
+            held.add(new UnverifiedSenderDatagramQueue.Message(last, 1, new byte[900], source));
         }
         assertThat(held.take(last, source)).hasSize(1);
         assertThat(held.size()).isLessThan(10);

@@ -20,7 +20,7 @@ final class ChunkedBodyWriter {
     private final HttpServerResponse response;
     private final SharedResponseChunks body;
     private final LongSupplier nanoTime;
-    private final ResponseByteBackpressure queue;
+    private final PerResponseWriteThrottle throttle;
     private final long startNanos;
     private Iterator<Buffer> remaining;
     private long progressNanos;
@@ -31,7 +31,7 @@ final class ChunkedBodyWriter {
      *
      * @param request the request, whose response headers are already set
      * @param body the body to write
-     * @param scheduler resumes writing after a pause; see {@link ResponseByteBackpressure}
+     * @param scheduler resumes writing after a pause; see {@link PerResponseWriteThrottle}
      */
     ChunkedBodyWriter(
             HttpServerRequest request, SharedResponseChunks body, LongSupplier nanoTime, Consumer<Runnable> scheduler) {
@@ -39,7 +39,7 @@ final class ChunkedBodyWriter {
         this.response = request.response();
         this.body = body;
         this.nanoTime = nanoTime;
-        queue = new ResponseByteBackpressure(scheduler, response, this::write);
+        throttle = new PerResponseWriteThrottle(scheduler, response, this::write);
         startNanos = nanoTime.getAsLong();
         progressNanos = startNanos;
         remaining = body.buffers().iterator();
@@ -68,8 +68,8 @@ final class ChunkedBodyWriter {
         if (isFinished()) {
             return;
         }
-        while (remaining.hasNext() && queue.isWritable()) {
-            queue.write(remaining.next());
+        while (remaining.hasNext() && throttle.isWritable()) {
+            throttle.write(remaining.next());
             progressNanos = nanoTime.getAsLong();
         }
         if (!remaining.hasNext()) {

@@ -43,7 +43,7 @@ public final class SlowClientEvictingBodySender {
      * Creates a manager without writers.
      *
      * @param maxBytes the memory limit for all documents; the newest document may exceed it
-     * @param scheduler resumes writing after a pause; see {@link ResponseByteBackpressure}
+     * @param scheduler resumes writing after a pause; see {@link PerResponseWriteThrottle}
      */
     SlowClientEvictingBodySender(long maxBytes, LongSupplier nanoTime, Consumer<Runnable> scheduler) {
         this.maxBytes = maxBytes;

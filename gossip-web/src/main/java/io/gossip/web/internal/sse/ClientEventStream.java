@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.sse;
 
-import io.gossip.web.internal.rendering.ResponseByteBackpressure;
+import io.gossip.web.internal.rendering.PerResponseWriteThrottle;
 import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -25,7 +25,7 @@ final class ClientEventStream {
             "the client is too slow: its next event is no longer buffered; reconnect, and read faster or raise event-log-bytes";
 
     private final HttpServerResponse response;
-    private final ResponseByteBackpressure queue;
+    private final PerResponseWriteThrottle throttle;
     private final SharedEventRingBuffer log;
     private final LongConsumer requestFrames;
     private final Consumer<ClientEventStream> onEnd;
@@ -52,7 +52,7 @@ final class ClientEventStream {
             LongConsumer requestFrames,
             Consumer<ClientEventStream> onEnd) {
         this.response = response;
-        queue = new ResponseByteBackpressure(vertx, response, this::write);
+        throttle = new PerResponseWriteThrottle(vertx, response, this::write);
         this.log = log;
         this.next = after + 1;
         this.requestFrames = requestFrames;
@@ -78,15 +78,15 @@ final class ClientEventStream {
 
     /** Writes the available events until the queue is full. */
     void write() {
-        while (!ended && queue.isWritable() && (remaining.hasNext() || hasNext())) {
-            queue.write(remaining.next());
+        while (!ended && throttle.isWritable() && (remaining.hasNext() || hasNext())) {
+            throttle.write(remaining.next());
         }
     }
 
     /** Writes a comment to keep the connection alive. */
     void sendKeepAlive() {
-        if (!ended && !remaining.hasNext() && queue.isWritable()) {
-            queue.write(KEEP_ALIVE);
+        if (!ended && !remaining.hasNext() && throttle.isWritable()) {
+            throttle.write(KEEP_ALIVE);
         }
     }
 

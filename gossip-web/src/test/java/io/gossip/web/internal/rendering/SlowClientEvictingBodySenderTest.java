@@ -34,7 +34,7 @@ class SlowClientEvictingBodySenderTest {
     private static final int CHUNKS = 4_000; // 62.5 MiB, more than any socket buffer
 
     /** Two chunks of this size fill a write queue. */
-    private static final int HALF = ResponseByteBackpressure.MAX_QUEUED_BYTES / 2;
+    private static final int HALF = PerResponseWriteThrottle.MAX_QUEUED_BYTES / 2;
 
     private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 5);
     private final Deque<Runnable> pauses = new ArrayDeque<>();

@@ -2,7 +2,7 @@
 package io.gossip.cluster.internal.maps.fallback;
 
 import io.gossip.cluster.internal.maps.replication.MapReplica;
-import io.gossip.cluster.internal.maps.replication.MemberReplicationRole;
+import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
 import io.gossip.cluster.internal.maps.replication.ReplicaClockAndNetwork;
 import io.gossip.cluster.internal.maps.store.EntryStore;
 import io.gossip.cluster.internal.maps.store.MapKey;
@@ -36,8 +36,8 @@ public final class GossipKeyMapMirror {
     /** Writing a gossip key costs about as much as visiting this many entries. */
     private static final int VISITS_PER_WRITE = 10;
 
-    private final MemberReplicationRole self;
-    private final Collection<MemberReplicationRole> others;
+    private final MemberReplicationInfo self;
+    private final Collection<MemberReplicationInfo> others;
     private final EntryStore store;
     private final MapReplica replica;
     private final ReplicaClockAndNetwork clock;
@@ -62,12 +62,12 @@ public final class GossipKeyMapMirror {
      */
     public GossipKeyMapMirror(
             NodeIdentity identity,
-            Collection<MemberReplicationRole> others,
+            Collection<MemberReplicationInfo> others,
             EntryStore store,
             MapReplica replica,
             ReplicaClockAndNetwork clock,
             LongSupplier budgetBytes) {
-        this.self = new MemberReplicationRole(identity, clock.nowMillis());
+        this.self = new MemberReplicationInfo(identity, clock.nowMillis());
         this.self.setLive(true, clock.nowMillis());
         this.others = others;
         this.store = store;
@@ -79,7 +79,7 @@ public final class GossipKeyMapMirror {
     }
 
     /** Applies a change of any gossip key of another member. */
-    public void keyChanged(MemberReplicationRole publisher, String gossipKey, @Nullable String value) {
+    public void keyChanged(MemberReplicationInfo publisher, String gossipKey, @Nullable String value) {
         MapKey key = MapEntryGossipKey.parseKey(gossipKey);
         if (key != null) {
             entries.changed(publisher, key, value);
@@ -95,12 +95,12 @@ public final class GossipKeyMapMirror {
     }
 
     /** Imports all entries that a member publishes. */
-    public void importAll(MemberReplicationRole publisher) {
+    public void importAll(MemberReplicationInfo publisher) {
         entries.importAll(publisher);
     }
 
     /** Forgets which entries a member publishes; the imported ones stay in the store. */
-    public void forget(MemberReplicationRole publisher) {
+    public void forget(MemberReplicationInfo publisher) {
         entries.forget(publisher);
     }
 
@@ -109,7 +109,7 @@ public final class GossipKeyMapMirror {
         List<NodeIdentity> unreachable = replica.status().unreachablePeers();
         Set<NodeIdentity> nowPresent = new HashSet<>(Set.of(self.identity()));
         Set<NodeIdentity> nowReaders = new HashSet<>();
-        for (MemberReplicationRole member : others) {
+        for (MemberReplicationInfo member : others) {
             if (member.isPresent()) {
                 nowPresent.add(member.identity());
                 if (!member.replicates()
@@ -132,7 +132,7 @@ public final class GossipKeyMapMirror {
         readers = nowReaders;
         present = nowPresent;
         if (entries.retryRejectedImports()) {
-            others.stream().filter(MemberReplicationRole::isPresent).forEach(entries::importAll);
+            others.stream().filter(MemberReplicationInfo::isPresent).forEach(entries::importAll);
         }
     }
 
@@ -151,7 +151,7 @@ public final class GossipKeyMapMirror {
     }
 
     /** {@return whether this member has the share of the entries that an unreachable member could publish} */
-    public boolean isServedBy(MemberReplicationRole member) {
+    public boolean isServedBy(MemberReplicationInfo member) {
         return readers.contains(member.identity()) && member.hasPublishedFor(self.identity(), present);
     }
 
@@ -170,11 +170,11 @@ public final class GossipKeyMapMirror {
         return entries.hasRejectedImport();
     }
 
-    /** {@return the value for {@link MemberReplicationRole#PUBLISHED_KEY}} */
+    /** {@return the value for {@link MemberReplicationInfo#PUBLISHED_KEY}} */
     public Optional<String> publishedValue() {
         return servedReaders.isEmpty()
                 ? Optional.empty()
-                : Optional.of(MemberReplicationRole.publishedValue(omitted, servedView, servedReaders));
+                : Optional.of(MemberReplicationInfo.publishedValue(omitted, servedView, servedReaders));
     }
 
     /**
@@ -229,7 +229,7 @@ public final class GossipKeyMapMirror {
 
     /** {@return the peers that are in sync with this member and serve one of its readers too} */
     private List<NodeIdentity> publishingPeers() {
-        Set<MemberReplicationRole> served = others.stream()
+        Set<MemberReplicationInfo> served = others.stream()
                 .filter(member -> readers.contains(member.identity()))
                 .collect(Collectors.toSet());
         return replica.status().synchronizedPeers().stream()

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.fallback;
 
-import io.gossip.cluster.internal.maps.replication.MemberReplicationRole;
+import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
 import io.gossip.cluster.internal.maps.store.EntryStore;
 import io.gossip.cluster.internal.maps.store.MapKey;
 import io.gossip.core.identity.Utf8;
@@ -18,10 +18,10 @@ final class PublishedEntryIndex {
     /** The overhead that the gossip state counts for an entry, plus the fixed part of its key. */
     private static final int OVERHEAD_BYTES = 128 + 16;
 
-    record Copy(MemberReplicationRole publisher, MapEntryGossipKey entry) {}
+    record Copy(MemberReplicationInfo publisher, MapEntryGossipKey entry) {}
 
     private final Map<Integer, Map<MapKey, List<Copy>>> buckets = new HashMap<>();
-    private final Map<MemberReplicationRole, Long> bytesByPublisher = new HashMap<>();
+    private final Map<MemberReplicationInfo, Long> bytesByPublisher = new HashMap<>();
 
     static long bytesOf(MapKey key, MapEntryGossipKey entry) {
         return (long) OVERHEAD_BYTES + Utf8.length(key.map()) + Utf8.length(key.key()) + Utf8.length(entry.text());
@@ -33,7 +33,7 @@ final class PublishedEntryIndex {
     }
 
     @Nullable
-    MapEntryGossipKey of(MapKey key, MemberReplicationRole publisher) {
+    MapEntryGossipKey of(MapKey key, MemberReplicationInfo publisher) {
         for (Copy copy : of(key)) {
             if (copy.publisher().equals(publisher)) {
                 return copy.entry();
@@ -48,7 +48,7 @@ final class PublishedEntryIndex {
     }
 
     /** Sets what a member publishes for a key; null for nothing. */
-    void set(MapKey key, MemberReplicationRole publisher, @Nullable MapEntryGossipKey entry) {
+    void set(MapKey key, MemberReplicationInfo publisher, @Nullable MapEntryGossipKey entry) {
         List<Copy> copies = new ArrayList<>();
         long change = 0;
         for (Copy copy : of(key)) {
@@ -74,12 +74,12 @@ final class PublishedEntryIndex {
         }
     }
 
-    boolean isPublisher(MemberReplicationRole member) {
+    boolean isPublisher(MemberReplicationInfo member) {
         return bytesByPublisher.containsKey(member);
     }
 
     /** Visits what a member publishes. The action may modify this index. */
-    void forEach(MemberReplicationRole publisher, BiConsumer<MapKey, MapEntryGossipKey> action) {
+    void forEach(MemberReplicationInfo publisher, BiConsumer<MapKey, MapEntryGossipKey> action) {
         for (int bucket = 0; bucket < EntryStore.BUCKETS && isPublisher(publisher); bucket++) {
             for (MapKey key : keys(bucket)) {
                 MapEntryGossipKey entry = of(key, publisher);
@@ -93,7 +93,7 @@ final class PublishedEntryIndex {
     /** {@return the size of what live members publish; the gossip state evicts the rest when it needs the capacity} */
     long liveBytes() {
         long bytes = 0;
-        for (Map.Entry<MemberReplicationRole, Long> publisher : bytesByPublisher.entrySet()) {
+        for (Map.Entry<MemberReplicationInfo, Long> publisher : bytesByPublisher.entrySet()) {
             bytes += publisher.getKey().isLive() ? publisher.getValue() : 0;
         }
         return bytes;

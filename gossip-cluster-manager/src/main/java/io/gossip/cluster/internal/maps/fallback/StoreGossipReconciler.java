@@ -3,7 +3,7 @@ package io.gossip.cluster.internal.maps.fallback;
 
 import io.gossip.cluster.internal.maps.fallback.PublishedEntryIndex.Copy;
 import io.gossip.cluster.internal.maps.replication.MapReplica;
-import io.gossip.cluster.internal.maps.replication.MemberReplicationRole;
+import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
 import io.gossip.cluster.internal.maps.replication.ReplicaClockAndNetwork;
 import io.gossip.cluster.internal.maps.store.EntryStore;
 import io.gossip.cluster.internal.maps.store.MapKey;
@@ -41,7 +41,7 @@ final class StoreGossipReconciler {
         OMITTED
     }
 
-    private final MemberReplicationRole self;
+    private final MemberReplicationInfo self;
     private final EntryStore store;
     private final MapReplica replica;
     private final ReplicaClockAndNetwork clock;
@@ -53,7 +53,7 @@ final class StoreGossipReconciler {
     private boolean hasRejectedImport;
 
     StoreGossipReconciler(
-            MemberReplicationRole self,
+            MemberReplicationInfo self,
             EntryStore store,
             MapReplica replica,
             ReplicaClockAndNetwork clock,
@@ -65,7 +65,7 @@ final class StoreGossipReconciler {
         this.budgetBytes = budgetBytes;
     }
 
-    void changed(MemberReplicationRole publisher, MapKey key, @Nullable String text) {
+    void changed(MemberReplicationInfo publisher, MapKey key, @Nullable String text) {
         MapEntryGossipKey entry = text == null ? null : MapEntryGossipKey.parse(text);
         copies.set(key, publisher, entry);
         if (entry != null && publisher.wasLive()) {
@@ -76,11 +76,11 @@ final class StoreGossipReconciler {
         }
     }
 
-    void importAll(MemberReplicationRole publisher) {
+    void importAll(MemberReplicationInfo publisher) {
         copies.forEach(publisher, this::importEntry);
     }
 
-    void forget(MemberReplicationRole publisher) {
+    void forget(MemberReplicationInfo publisher) {
         copies.forEach(publisher, (key, entry) -> copies.set(key, publisher, null));
     }
 
@@ -134,7 +134,7 @@ final class StoreGossipReconciler {
             return false;
         }
         for (Copy copy : copies.of(key)) {
-            MemberReplicationRole other = copy.publisher();
+            MemberReplicationInfo other = copy.publisher();
             boolean hasPriority = !other.replicates() || other.identity().compareTo(self.identity()) < 0;
             if (!other.equals(self)
                     && other.isLive()
@@ -256,7 +256,7 @@ final class StoreGossipReconciler {
         long settledMillis = replica.hasFullCopy() ? TAKEOVER_MILLIS : SETTLED_MILLIS;
         MapEntryGossipKey latest = null;
         for (Copy copy : copies.of(key)) {
-            MemberReplicationRole publisher = copy.publisher();
+            MemberReplicationInfo publisher = copy.publisher();
             MapEntryGossipKey value = copy.entry();
             boolean isStale = tombstone != null
                     ? value.timestamp() < tombstone.timestamp()
@@ -280,14 +280,14 @@ final class StoreGossipReconciler {
         if (isPublished(current)) {
             return false;
         }
-        List<MemberReplicationRole> justGone = current.stream()
+        List<MemberReplicationInfo> justGone = current.stream()
                 .map(Copy::publisher)
                 .filter(publisher -> publisher.wasLive() && sinceChange(publisher) < TAKEOVER_MILLIS)
                 .toList();
         return justGone.isEmpty() ? selector.isOwner(key) : justGone.stream().anyMatch(selector::isSuccessorOf);
     }
 
-    private long sinceChange(MemberReplicationRole member) {
+    private long sinceChange(MemberReplicationInfo member) {
         return clock.nowMillis() - member.changedAtMillis();
     }
 }

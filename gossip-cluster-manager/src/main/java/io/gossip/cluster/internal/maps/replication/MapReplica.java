@@ -48,7 +48,7 @@ public final class MapReplica {
     private final NodeIdentity self;
     private final EntryStore store;
     private final ReplicaClockAndNetwork environment;
-    private final Map<NodeIdentity, PeerReplicaState> peers = new LinkedHashMap<>();
+    private final Map<NodeIdentity, PeerAckAndBackoffState> peers = new LinkedHashMap<>();
     private final UnacknowledgedWriteQueue pending = new UnacknowledgedWriteQueue(peers.values());
     private final ReplicationProgressView status =
             new ReplicationProgressView(peers.values(), pending, this::runningMillis);
@@ -122,7 +122,7 @@ public final class MapReplica {
         }
         lastWriteSequence = entry.sequence();
         store.seen().advance(writeOrigin, lastWriteSequence);
-        for (PeerReplicaState peer : peers.values()) {
+        for (PeerAckAndBackoffState peer : peers.values()) {
             ConnectionProtocolState link = peer.link();
             if (link != null) {
                 link.queue().addWrite(entry);
@@ -148,8 +148,8 @@ public final class MapReplica {
     /** Sets the other members that are live and speak this protocol. */
     public void setLivePeers(Set<NodeIdentity> live) {
         long now = runningMillis();
-        live.forEach(identity -> peers.computeIfAbsent(identity, absent -> new PeerReplicaState(identity, now)));
-        for (PeerReplicaState peer : List.copyOf(peers.values())) {
+        live.forEach(identity -> peers.computeIfAbsent(identity, absent -> new PeerAckAndBackoffState(identity, now)));
+        for (PeerAckAndBackoffState peer : List.copyOf(peers.values())) {
             peer.setLive(live.contains(peer.identity()));
             maintainConnection(peer, now);
         }
@@ -158,13 +158,13 @@ public final class MapReplica {
 
     /** Ends the connection to a member that is no longer trusted or has left. */
     public void disconnect(NodeIdentity identity) {
-        PeerReplicaState peer = peers.get(identity);
+        PeerAckAndBackoffState peer = peers.get(identity);
         if (peer != null) {
             dropLink(peer);
         }
     }
 
-    private void maintainConnection(PeerReplicaState peer, long now) {
+    private void maintainConnection(PeerAckAndBackoffState peer, long now) {
         if (peer.isLive()) {
             if (peer.beginConnect(now)) {
                 environment.connect(peer.identity());
@@ -179,7 +179,7 @@ public final class MapReplica {
     /** Takes a connection that this member or the peer opened. It is closed if it is not needed. */
     public void connected(NodeIdentity identity, ReplicationConnection connection, boolean isOutgoing) {
         long now = runningMillis();
-        PeerReplicaState peer = peers.get(identity);
+        PeerAckAndBackoffState peer = peers.get(identity);
         if (peer != null && isOutgoing) {
             peer.endConnect(now);
         }
@@ -197,7 +197,7 @@ public final class MapReplica {
     }
 
     /** When both ends connect at once, both keep the connection that the smaller identity opened. */
-    private boolean replaces(PeerReplicaState peer, boolean isOutgoing, long now) {
+    private boolean replaces(PeerAckAndBackoffState peer, boolean isOutgoing, long now) {
         ConnectionProtocolState current = peer.link();
         return current == null
                 || current.isOutgoing() == isOutgoing
@@ -206,27 +206,27 @@ public final class MapReplica {
     }
 
     public void connectFailed(NodeIdentity identity) {
-        PeerReplicaState peer = peers.get(identity);
+        PeerAckAndBackoffState peer = peers.get(identity);
         if (peer != null) {
             peer.endConnect(runningMillis());
         }
     }
 
     public void closed(NodeIdentity identity, ReplicationConnection connection) {
-        PeerReplicaState peer = peers.get(identity);
+        PeerAckAndBackoffState peer = peers.get(identity);
         ConnectionProtocolState link = peer == null ? null : peer.link();
         if (peer != null && link != null && link.connection().equals(connection)) {
             dropLink(peer);
         }
     }
 
-    private void dropLink(PeerReplicaState peer) {
+    private void dropLink(PeerAckAndBackoffState peer) {
         closeLink(peer);
         maintainConnection(peer, runningMillis());
         scheduleFlush();
     }
 
-    private void closeLink(PeerReplicaState peer) {
+    private void closeLink(PeerAckAndBackoffState peer) {
         ConnectionProtocolState link = peer.link();
         if (link != null) {
             peer.detach(runningMillis());
@@ -240,7 +240,7 @@ public final class MapReplica {
      * @throws IllegalArgumentException if it violates the protocol; the caller must then close the connection
      */
     public void received(NodeIdentity identity, ReplicationConnection connection, ReplicationMessage message) {
-        PeerReplicaState peer = peers.get(identity);
+        PeerAckAndBackoffState peer = peers.get(identity);
         ConnectionProtocolState link = peer == null ? null : peer.link();
         if (peer == null || link == null || !link.connection().equals(connection)) {
             return;
@@ -276,7 +276,7 @@ public final class MapReplica {
     /** Sends what has accumulated, and completes the writes that are acknowledged. */
     public void flush() {
         isFlushScheduled = false;
-        for (PeerReplicaState peer : peers.values()) {
+        for (PeerAckAndBackoffState peer : peers.values()) {
             ConnectionProtocolState link = peer.link();
             if (link != null) {
                 link.flush();
@@ -298,7 +298,7 @@ public final class MapReplica {
         checkResync(now);
         store.sweep(lastTickMillis, SWEPT_ENTRIES_PER_TICK);
         pending.enforceDeadlines(now, peer -> environment.peerTimedOut(peer.identity()));
-        for (PeerReplicaState peer : List.copyOf(peers.values())) {
+        for (PeerAckAndBackoffState peer : List.copyOf(peers.values())) {
             ConnectionProtocolState link = peer.link();
             if (link != null && !peer.isAwaited() && link.queue().backlogBytes() > maxBacklogBytes(link)) {
                 closeLink(peer);
@@ -370,7 +370,7 @@ public final class MapReplica {
 
     private long peerLimitBytes() {
         long limit = Long.MAX_VALUE;
-        for (PeerReplicaState peer : peers.values()) {
+        for (PeerAckAndBackoffState peer : peers.values()) {
             ConnectionProtocolState link = peer.link();
             limit = link == null ? limit : Math.min(limit, link.peerLimitBytes());
         }

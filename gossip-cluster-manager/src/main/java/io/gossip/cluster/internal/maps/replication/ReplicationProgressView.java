@@ -22,12 +22,12 @@ public final class ReplicationProgressView {
     /** The time after which a peer that neither connects nor sends what it offered counts as lagging. */
     private static final long SILENT_PEER_MILLIS = 2_000;
 
-    private final Collection<PeerReplicaState> peers;
+    private final Collection<PeerAckAndBackoffState> peers;
     private final UnacknowledgedWriteQueue pending;
     private final LongSupplier runningMillis;
 
     ReplicationProgressView(
-            Collection<PeerReplicaState> peers, UnacknowledgedWriteQueue pending, LongSupplier runningMillis) {
+            Collection<PeerAckAndBackoffState> peers, UnacknowledgedWriteQueue pending, LongSupplier runningMillis) {
         this.peers = peers;
         this.pending = pending;
         this.runningMillis = runningMillis;
@@ -75,7 +75,7 @@ public final class ReplicationProgressView {
     /** {@return how far each connected peer's wall clock is ahead of this member's; negative if it is behind} */
     public Map<NodeIdentity, Long> clockSkewMillis() {
         Map<NodeIdentity, Long> skews = new LinkedHashMap<>();
-        for (PeerReplicaState peer : peers) {
+        for (PeerAckAndBackoffState peer : peers) {
             ConnectionProtocolState link = peer.link();
             if (link != null) {
                 skews.put(peer.identity(), link.clockSkewMillis());
@@ -100,7 +100,7 @@ public final class ReplicationProgressView {
     /** {@return the links of all connected peers} */
     List<ConnectionProtocolState> links() {
         List<ConnectionProtocolState> links = new ArrayList<>(peers.size());
-        for (PeerReplicaState peer : peers) {
+        for (PeerAckAndBackoffState peer : peers) {
             ConnectionProtocolState link = peer.link();
             if (link != null) {
                 links.add(link);
@@ -109,11 +109,14 @@ public final class ReplicationProgressView {
         return links;
     }
 
-    private List<NodeIdentity> select(Predicate<PeerReplicaState> condition) {
-        return peers.stream().filter(condition).map(PeerReplicaState::identity).toList();
+    private List<NodeIdentity> select(Predicate<PeerAckAndBackoffState> condition) {
+        return peers.stream()
+                .filter(condition)
+                .map(PeerAckAndBackoffState::identity)
+                .toList();
     }
 
-    private static boolean linkIs(PeerReplicaState peer, Predicate<ConnectionProtocolState> condition) {
+    private static boolean linkIs(PeerAckAndBackoffState peer, Predicate<ConnectionProtocolState> condition) {
         ConnectionProtocolState link = peer.link();
         return link != null && condition.test(link);
     }

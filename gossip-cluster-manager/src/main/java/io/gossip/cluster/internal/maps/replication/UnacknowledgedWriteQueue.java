@@ -28,20 +28,20 @@ final class UnacknowledgedWriteQueue {
     private record Write(
             long sequence, long bytes, long writtenAtMillis, boolean needsCopy, Consumer<WriteOutcome> callback) {}
 
-    private final Collection<PeerReplicaState> peers;
+    private final Collection<PeerAckAndBackoffState> peers;
     private final Queue<Write> writes = new ArrayDeque<>();
     private long bytes;
     private long completedSequence;
     private long rejectedSequence;
 
     /** {@code peers} is a live view. */
-    UnacknowledgedWriteQueue(Collection<PeerReplicaState> peers) {
+    UnacknowledgedWriteQueue(Collection<PeerAckAndBackoffState> peers) {
         this.peers = peers;
     }
 
     void add(VersionedMapEntry entry, long nowMillis, Consumer<WriteOutcome> callback) {
         boolean needsCopy = false;
-        for (PeerReplicaState peer : peers) {
+        for (PeerAckAndBackoffState peer : peers) {
             needsCopy |= peer.isAwaited();
         }
         writes.add(new Write(entry.sequence(), entry.bytes(), nowMillis, needsCopy, callback));
@@ -67,8 +67,8 @@ final class UnacknowledgedWriteQueue {
     }
 
     /** Stops waiting for the peers that have missed a deadline, and reports each of them. */
-    void enforceDeadlines(long nowMillis, Consumer<PeerReplicaState> timedOut) {
-        for (PeerReplicaState peer : peers) {
+    void enforceDeadlines(long nowMillis, Consumer<PeerAckAndBackoffState> timedOut) {
+        for (PeerAckAndBackoffState peer : peers) {
             Write oldest = peer.isAwaited() ? oldestUnconfirmed(peer) : null;
             if (oldest != null
                     && (peer.stalledForMillis(oldest.writtenAtMillis(), nowMillis) >= STALL_MILLIS
@@ -79,7 +79,7 @@ final class UnacknowledgedWriteQueue {
         }
     }
 
-    private @Nullable Write oldestUnconfirmed(PeerReplicaState peer) {
+    private @Nullable Write oldestUnconfirmed(PeerAckAndBackoffState peer) {
         for (Write write : writes) {
             if (write.sequence() > peer.confirmedSequence()) {
                 return write;
@@ -91,7 +91,7 @@ final class UnacknowledgedWriteQueue {
     /** Completes the writes that have nothing left to wait for. */
     void complete(long nowMillis) {
         long confirmedByAll = Long.MAX_VALUE;
-        for (PeerReplicaState peer : peers) {
+        for (PeerAckAndBackoffState peer : peers) {
             confirmedByAll = peer.isAwaited() ? Math.min(confirmedByAll, peer.confirmedSequence()) : confirmedByAll;
         }
         for (Write write = writes.peek(); write != null && write.sequence() <= confirmedByAll; write = writes.peek()) {
@@ -107,7 +107,7 @@ final class UnacknowledgedWriteQueue {
     /** {@return whether no peer has the write, although one that was expected to take it is still a member} */
     private boolean lacksCopy(Write write) {
         boolean isExpected = false;
-        for (PeerReplicaState peer : peers) {
+        for (PeerAckAndBackoffState peer : peers) {
             if (peer.hasWrite(write.sequence())) {
                 return false;
             }

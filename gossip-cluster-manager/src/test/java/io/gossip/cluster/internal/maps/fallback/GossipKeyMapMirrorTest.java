@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.gossip.cluster.internal.maps.replication.MapReplica;
-import io.gossip.cluster.internal.maps.replication.MemberReplicationRole;
+import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
 import io.gossip.cluster.internal.maps.replication.ReplicaClockAndNetwork;
 import io.gossip.cluster.internal.maps.replication.ReplicationProgressView;
 import io.gossip.cluster.internal.maps.store.EntryStore;
@@ -36,7 +36,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
     private static final String GOSSIP_KEY = "gossip:map/1/m/skey";
 
     private final Map<String, String> published = new HashMap<>();
-    private final List<MemberReplicationRole> others = new ArrayList<>();
+    private final List<MemberReplicationInfo> others = new ArrayList<>();
     private final EntryStore store = new EntryStore(1 << 20);
     private long now;
     private final MapReplica replica = new MapReplica(SELF, store, this, new SplittableRandom(1));
@@ -47,15 +47,15 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
         return new NodeIdentity(nodeId, generation, GossipAddress.of(new byte[] {127, 0, 0, 1}, port));
     }
 
-    private MemberReplicationRole listed(NodeIdentity identity) {
-        MemberReplicationRole member = new MemberReplicationRole(identity, now);
+    private MemberReplicationInfo listed(NodeIdentity identity) {
+        MemberReplicationInfo member = new MemberReplicationInfo(identity, now);
         member.keyChanged(EventBusReservedKeys.NODE, "{}");
         others.add(member);
         return member;
     }
 
-    private MemberReplicationRole old(String nodeId) {
-        MemberReplicationRole member = listed(identity(nodeId, 1, nodeId.charAt(0)));
+    private MemberReplicationInfo old(String nodeId) {
+        MemberReplicationInfo member = listed(identity(nodeId, 1, nodeId.charAt(0)));
         member.setLive(true, now);
         return member;
     }
@@ -88,7 +88,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
 
     @Test
     void importsTheLatestWriteOfAnyMember() {
-        MemberReplicationRole a = old("a");
+        MemberReplicationInfo a = old("a");
         fallback.keyChanged(old("c"), GOSSIP_KEY, "2  =slater");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =searlier");
         assertThat(value()).isEqualTo("later");
@@ -99,7 +99,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
 
     @Test
     void convertsTheExpiryInBothDirections() {
-        MemberReplicationRole a = old("a");
+        MemberReplicationInfo a = old("a");
         String text = "1 " + Long.toString(wallMillis() + 5_000, 36) + " =svalue";
         fallback.keyChanged(a, GOSSIP_KEY, text);
         old("A");
@@ -115,7 +115,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
 
     @Test
     void keepsAnEntryWhoseCopyIsDeleted() {
-        MemberReplicationRole a = old("a");
+        MemberReplicationInfo a = old("a");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =svalue");
         fallback.keyChanged(a, GOSSIP_KEY, null);
 
@@ -133,7 +133,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
     @Test
     void publishesTheStoreForAnOldMemberAndDeletesItAfterwards() {
         VersionedMapEntry entry = write(KEY, "value");
-        MemberReplicationRole a = old("a");
+        MemberReplicationInfo a = old("a");
         fallback.review();
         assertThat(fallback.isBackfilling()).isTrue();
 
@@ -151,28 +151,28 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
     @Test
     void servesAnUnreachableMemberOnlyAfterItHasReportedTheSame() {
         write(KEY, "value");
-        MemberReplicationRole a = old("a");
-        a.keyChanged(MemberReplicationRole.ENDPOINT_KEY, MemberReplicationRole.endpointValue(7_280, null));
+        MemberReplicationInfo a = old("a");
+        a.keyChanged(MemberReplicationInfo.ENDPOINT_KEY, MemberReplicationInfo.endpointValue(7_280, null));
         replica.setLivePeers(Set.of(a.identity()));
         run(2 * ReplicationProgressView.UNREACHABLE_MILLIS);
         assertThat(published).isEmpty();
 
-        a.keyChanged(MemberReplicationRole.UNREACHABLE_KEY, MemberReplicationRole.unreachableValue(List.of(SELF)));
+        a.keyChanged(MemberReplicationInfo.UNREACHABLE_KEY, MemberReplicationInfo.unreachableValue(List.of(SELF)));
         run(100);
 
         assertThat(published).containsOnlyKeys(GOSSIP_KEY);
         List<NodeIdentity> view = List.of(SELF, a.identity());
         assertThat(fallback.publishedValue())
-                .contains(MemberReplicationRole.publishedValue(0, view, List.of(a.identity())));
+                .contains(MemberReplicationInfo.publishedValue(0, view, List.of(a.identity())));
 
         List<NodeIdentity> withDeadMember = List.of(SELF, a.identity(), identity("dead", 1, 1));
         a.keyChanged(
-                MemberReplicationRole.PUBLISHED_KEY,
-                MemberReplicationRole.publishedValue(0, withDeadMember, List.of(SELF)));
+                MemberReplicationInfo.PUBLISHED_KEY,
+                MemberReplicationInfo.publishedValue(0, withDeadMember, List.of(SELF)));
         assertThat(fallback.isServedBy(a))
                 .as("it left a share to a member that is gone")
                 .isFalse();
-        a.keyChanged(MemberReplicationRole.PUBLISHED_KEY, MemberReplicationRole.publishedValue(0, view, List.of(SELF)));
+        a.keyChanged(MemberReplicationInfo.PUBLISHED_KEY, MemberReplicationInfo.publishedValue(0, view, List.of(SELF)));
         assertThat(fallback.isServedBy(a)).isTrue();
     }
 
@@ -196,7 +196,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
     @ParameterizedTest
     @CsvSource({"a, c, true", "c, d, false", "d, a, false", "d, c, true"})
     void takesOverOnlyFromItsPredecessor(String gone, String staying, boolean takesOver) {
-        MemberReplicationRole writer = old(gone);
+        MemberReplicationInfo writer = old(gone);
         old(staying);
         fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
         run(1_000);
@@ -210,7 +210,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
 
     @Test
     void doesNotChooseTheRestartedWriterAsItsSuccessor() {
-        MemberReplicationRole writer = old("a");
+        MemberReplicationInfo writer = old("a");
         listed(identity("a", 2, 9)).setLive(true, now);
         fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
         writer.setLive(false, now);
@@ -222,7 +222,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
 
     @Test
     void takesOverWhenTheSuccessorDoesNot() {
-        MemberReplicationRole writer = old("c");
+        MemberReplicationInfo writer = old("c");
         old("d");
         fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
         writer.setLive(false, now);
@@ -234,7 +234,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
 
     @Test
     void dropsItsCopyWhenAnotherMemberPublishesTheSameOrALaterWrite() {
-        MemberReplicationRole a = old("a");
+        MemberReplicationInfo a = old("a");
         run(100);
         VersionedMapEntry entry = write(KEY, "value");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =searlier");
@@ -248,7 +248,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
 
     @Test
     void hidesADeadMembersValueThatWasRemovedLongAgoFromARolledBackMember() {
-        MemberReplicationRole a = old("a");
+        MemberReplicationInfo a = old("a");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =ssession");
         a.setLive(false, now);
         run(100);
@@ -256,7 +256,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
         run(2 * EntryStore.TOMBSTONE_MILLIS);
         assertThat(store.get(KEY)).isNull();
 
-        MemberReplicationRole rolledBack = old("c");
+        MemberReplicationInfo rolledBack = old("c");
         run(100);
         fallback.keyChanged(rolledBack, GOSSIP_KEY, "1  =ssession");
 
@@ -295,7 +295,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "1 2", "1  ", "!  =svalue", "1 ! =svalue", "1  =b!"})
     void ignoresMalformedEntries(String text) {
-        MemberReplicationRole a = old("a");
+        MemberReplicationInfo a = old("a");
         fallback.keyChanged(a, GOSSIP_KEY, text);
         fallback.keyChanged(a, "gossip:map/" + text, "1  =svalue");
 

@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.replication;
+
+import io.gossip.core.identity.NodeIdentity;
+import org.jspecify.annotations.Nullable;
+
+/** The state of another replica that outlasts a connection: whether writes wait for it, and when to connect again. */
+final class PeerAckAndBackoffState {
+    private static final long FIRST_RETRY_MILLIS = 50;
+    private static final long MAX_RETRY_MILLIS = 1_000;
+
+    private final NodeIdentity identity;
+    private @Nullable ConnectionProtocolState link;
+    private boolean isLive = true;
+    private boolean isConnecting;
+    private long retryMillis = FIRST_RETRY_MILLIS;
+    private long nextConnectMillis;
+    private long disconnectedAtMillis;
+
+    private boolean isAwaited;
+    private boolean wasAwaited;
+    private long confirmedSequence;
+    private long progressMillis;
+
+    PeerAckAndBackoffState(NodeIdentity identity, long nowMillis) {
+        this.identity = identity;
+        this.nextConnectMillis = nowMillis;
+        this.disconnectedAtMillis = nowMillis;
+    }
+
+    NodeIdentity identity() {
+        return identity;
+    }
+
+    @Nullable
+    ConnectionProtocolState link() {
+        return link;
+    }
+
+    boolean isLive() {
+        return isLive;
+    }
+
+    void setLive(boolean live) {
+        isLive = live;
+    }
+
+    /** {@return whether it is time to connect; if so, the caller must do it} */
+    boolean beginConnect(long nowMillis) {
+        if (link != null || isConnecting || nowMillis < nextConnectMillis) {
+            return false;
+        }
+        isConnecting = true;
+        return true;
+    }
+
+    void endConnect(long nowMillis) {
+        isConnecting = false;
+        nextConnectMillis = nowMillis + retryMillis;
+        retryMillis = Math.min(MAX_RETRY_MILLIS, 2 * retryMillis);
+    }
+
+    void attach(ConnectionProtocolState opened) {
+        link = opened;
+    }
+
+    void detach(long nowMillis) {
+        // A connection that the peer closed at once does not count as having reached it.
+        if (link != null && link.hasReceivedHello()) {
+            disconnectedAtMillis = nowMillis;
+            retryMillis = FIRST_RETRY_MILLIS;
+        }
+        link = null;
+    }
+
+    /** {@return for how long there has been no connection; 0 if there is one} */
+    long disconnectedForMillis(long nowMillis) {
+        return link != null && link.hasReceivedHello() ? 0 : nowMillis - disconnectedAtMillis;
+    }
+
+    /** {@return whether writes wait for this peer} */
+    boolean isAwaited() {
+        return isAwaited;
+    }
+
+    /** {@return whether writes have ever waited for this peer} */
+    boolean wasAwaited() {
+        return wasAwaited;
+    }
+
+    /** {@return the sequence up to which the peer has all writes of this member} */
+    long confirmedSequence() {
+        return confirmedSequence;
+    }
+
+    boolean hasWrite(long sequence) {
+        return sequence <= confirmedSequence || (link != null && link.hasDelivered(sequence));
+    }
+
+    /** Records an acknowledgement, or the end of the peer's synchronization. */
+    void madeProgress(ConnectionProtocolState current, boolean hasJustSynced, long nowMillis) {
+        if (current.isPeerSynced()) {
+            confirmedSequence = current.queue().ackedSequence();
+            progressMillis = nowMillis;
+            isAwaited |= hasJustSynced || current.queue().backlogBytes() == 0;
+            wasAwaited |= isAwaited;
+        }
+    }
+
+    /** {@return for how long the peer has acknowledged nothing, while a write made at the given time waited} */
+    long stalledForMillis(long writtenAtMillis, long nowMillis) {
+        return nowMillis - Math.max(writtenAtMillis, progressMillis);
+    }
+
+    void stopAwaiting() {
+        isAwaited = false;
+    }
+}

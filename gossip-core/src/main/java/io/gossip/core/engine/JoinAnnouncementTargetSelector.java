@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
+import io.gossip.core.internal.membership.TrackedMember;
+import io.gossip.core.internal.negotiation.ProtocolNegotiator;
+import io.gossip.core.wire.ProtocolVersion;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Selects the members that a joining node contacts in addition to its round targets. It contacts each member of a
+ * running cluster once, because each would otherwise have to learn of it through gossip. Members that start together
+ * meet in the ordinary rounds.
+ */
+final class JoinAnnouncementTargetSelector {
+    /**
+     * The heartbeat above which a member is considered older than this node. The fast first rounds bring a member to
+     * about a hundred. The members of a cluster that takes seconds to start therefore do not all contact each other,
+     * which would cause a message storm at the busiest time.
+     */
+    private static final int MAX_STARTUP_HEARTBEAT = 130;
+
+    private static final int MAX_PER_ROUND = 50;
+
+    /** The number of other new members that still counts as few: this many, or one member in this many. */
+    private static final int FEW_NEW_MEMBERS = 10;
+
+    private final MemberLifecycleRegistry members;
+    private final ProtocolNegotiator versions;
+    private List<GossipAddress> last = List.of();
+
+    JoinAnnouncementTargetSelector(MemberLifecycleRegistry members, ProtocolNegotiator versions) {
+        this.members = members;
+        this.versions = versions;
+    }
+
+    /**
+     * Returns the addresses to contact in addition to those in {@code written}. {@code isNew} is true in the first
+     * rounds.
+     */
+    List<GossipAddress> due(boolean isNew, List<GossipAddress> written) {
+        if (!isNew && last.isEmpty()) {
+            return last;
+        }
+        List<GossipAddress> due = new ArrayList<>(last);
+        // A V2 SYN lists no identities, so its receiver may not have seen this node's heartbeat rise yet.
+        due.removeIf(address -> versions.towards(address) != ProtocolVersion.V2);
+        last = isNew && isOneOfFewNewMembers() ? next() : List.of();
+        due.addAll(last);
+        due.removeAll(written);
+        return due;
+    }
+
+    private List<GossipAddress> next() {
+        List<GossipAddress> next = new ArrayList<>();
+        for (TrackedMember member : members.inOrder()) {
+            GossipAddress address = member.identity().gossipAddress();
+            if (next.size() < MAX_PER_ROUND
+                    && !member.wasContactedOnJoin()
+                    && !member.isUnlisted()
+                    && members.isPeerAddress(address)) {
+                member.markContactedOnJoin();
+                next.add(address);
+            }
+        }
+        return next;
+    }
+
+    /**
+     * Each contact raises a heartbeat. If hundreds joined at once, all would soon look old, and each would contact
+     * every other.
+     */
+    private boolean isOneOfFewNewMembers() {
+        List<TrackedMember> all = members.inOrder();
+        long young = all.stream().filter(member -> !isOlder(member)).count();
+        return young < all.size() && young <= Math.max(FEW_NEW_MEMBERS, all.size() / FEW_NEW_MEMBERS);
+    }
+
+    private boolean isOlder(TrackedMember member) {
+        return Long.compareUnsigned(members.heartbeats.accepted(member.slot()), MAX_STARTUP_HEARTBEAT) > 0;
+    }
+}

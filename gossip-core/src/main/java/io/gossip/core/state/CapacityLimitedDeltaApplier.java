@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the versions that a replica has seen but has not stored completely, because of the state limit.
+ *
+ * <p>The max version of the replica stays below the first skipped entry, so it still means "everything up to here is
+ * stored". A second position, the scanned version, keeps advancing. Between the two, the replica accepts control keys
+ * and all entries that do not make it larger.
+ *
+ * <p>Invariant: the replica holds no value that its owner deleted, or replaced with an expiring one, at or below the
+ * scanned version. The last GC version may therefore rise to the scanned version without a reset, which would drop the
+ * control keys.
+ */
+final class CapacityLimitedDeltaApplier {
+    private final NodeState node;
+    private final EntryTable entries;
+    private long scannedVersion;
+
+    /** The highest version seen. It is above the scanned version during a rescan. */
+    private long endVersion;
+
+    /**
+     * The version of the latest deletion that left no entry here. A sender below it may still offer the deleted key.
+     */
+    private long skippedDeletionVersion;
+
+    private boolean lacksControlKeys;
+
+    CapacityLimitedDeltaApplier(NodeState node, EntryTable entries) {
+        this.node = node;
+        this.entries = entries;
+    }
+
+    long scannedVersion() {
+        return max(scannedVersion, node.maxVersion());
+    }
+
+    boolean lacksControlKeys() {
+        return lacksControlKeys;
+    }
+
+    boolean isEmpty() {
+        return !isAbove(endVersion, node.maxVersion());
+    }
+
+    void rescan() {
+        scannedVersion = 0;
+        skippedDeletionVersion = 0;
+        lacksControlKeys = false;
+    }
+
+    AppliedDelta apply(NodeDelta delta, ReplicaGrowthLimit capacity, long nowNanos) {
+        DeltaVerdict verdict = DeltaVerdict.of(delta, node.lastGcVersion(), scannedVersion());
+        boolean reset = verdict == DeltaVerdict.APPLY_AFTER_RESET;
+        if (reset) {
+            node.reset(delta.lastGcVersion());
+            rescan();
+            endVersion = 0;
+        } else if (verdict != DeltaVerdict.APPLY && verdict != DeltaVerdict.REJECT_ALREADY_KNOWN) {
+            return AppliedDelta.rejected(verdict);
+        }
+        boolean avoidsReset = isAbove(delta.lastGcVersion(), max(node.lastGcVersion(), node.maxVersion()));
+        if (avoidsReset) {
+            node.lastGcVersion(delta.lastGcVersion());
+        }
+        boolean inOrder = node.judge(delta) == DeltaVerdict.APPLY;
+        if (verdict == DeltaVerdict.REJECT_ALREADY_KNOWN && !inOrder && !avoidsReset) {
+            return AppliedDelta.rejected(verdict);
+        }
+        return AppliedDelta.accepted(reset, store(delta, inOrder, capacity, nowNanos));
+    }
+
+    private List<KeyChange> store(NodeDelta delta, boolean inOrder, ReplicaGrowthLimit capacity, long nowNanos) {
+        List<KeyChange> changes = new ArrayList<>();
+        boolean complete = inOrder;
+        long completeVersion = node.maxVersion();
+        for (KeyMutation mutation : delta.mutations()) {
+            StoredEntry held = entries.find(mutation.key());
+            boolean isUnseen = isAbove(mutation.version(), scannedVersion);
+            if (node.supersedes(mutation, held) && (complete || isUnseen)) {
+                long growth = EntryFootprint.of(mutation) - (held == null ? 0 : held.footprint());
+                boolean mayGrow = complete || EntryFootprint.isControlKey(mutation.key());
+                boolean fits = growth <= 0 || (mayGrow && capacity.admits(mutation.key(), growth));
+                if (fits && (held != null || mayAddKeyOf(delta, capacity))) {
+                    changes.add(node.store(held, mutation, nowNanos));
+                } else {
+                    complete = false;
+                    skip(mutation, held, changes);
+                }
+            }
+            if (complete) {
+                completeVersion = max(completeVersion, mutation.version());
+            }
+        }
+        if (inOrder) {
+            node.maxVersion(complete ? max(completeVersion, delta.maxVersion()) : completeVersion);
+        }
+        scannedVersion = max(scannedVersion, delta.maxVersion());
+        endVersion = max(endVersion, scannedVersion);
+        changes.sort((a, b) -> Long.compareUnsigned(a.version(), b.version()));
+        return changes;
+    }
+
+    /**
+     * Returns whether the delta may add a new key. If the delta ends before a skipped deletion, the key may be the
+     * deleted one, so a rescan must read that deletion again.
+     */
+    private boolean mayAddKeyOf(NodeDelta delta, ReplicaGrowthLimit capacity) {
+        if (!isAbove(skippedDeletionVersion, delta.maxVersion())) {
+            return true;
+        }
+        boolean rescans = capacity.tryRescan();
+        if (rescans) {
+            rescan();
+        }
+        return rescans;
+    }
+
+    private void skip(KeyMutation mutation, @Nullable StoredEntry held, List<KeyChange> changes) {
+        if (mutation.status() != EntryStatus.TOMBSTONE && EntryFootprint.isControlKey(mutation.key())) {
+            lacksControlKeys = true;
+        }
+        if (mutation.status() != EntryStatus.SET) {
+            skippedDeletionVersion = max(skippedDeletionVersion, mutation.version());
+            if (held != null) {
+                changes.add(node.drop(held)); // the new entry expires, and no tombstone will follow
+            }
+        }
+    }
+
+    private static long max(long left, long right) {
+        return isAbove(left, right) ? left : right;
+    }
+
+    private static boolean isAbove(long left, long right) {
+        return Long.compareUnsigned(left, right) > 0;
+    }
+}

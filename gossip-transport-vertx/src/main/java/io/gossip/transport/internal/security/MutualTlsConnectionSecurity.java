@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.security;
+
+import io.gossip.config.internal.text.ErrorText;
+import io.gossip.transport.internal.logging.RateLimitedLog;
+import io.gossip.transport.tls.ConnectionSecurity;
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Mutual TLS 1.3 for all connections of one member, based on its current secrets.
+ *
+ * <p>A connection may outlive the secret that authenticated it. Closing it at a key rotation would lose data in flight,
+ * and keeping it would keep a removed member connected. So members announce the {@linkplain SecretDerivedTlsCredentials#serials()
+ * serial numbers} that each of their secrets assigns to their key. A connection stays open if the peer's key has the
+ * serial number of a current secret.
+ *
+ * <p><b>Threads:</b> thread-safe.
+ */
+public final class MutualTlsConnectionSecurity implements ConnectionSecurity {
+    private static final long LOG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final int HANDSHAKE_THREADS = 2;
+    private static final int MAX_WAITING_HANDSHAKES = 4_096;
+    private static final long IDLE_SECONDS = 10;
+
+    /**
+     * A separate pool, because any client can start a handshake, which takes milliseconds and must not delay gossip or
+     * the application's workers.
+     */
+    private static final Executor HANDSHAKES = handshakes();
+
+    private final Set<TlsAuthorizationGate> gates = ConcurrentHashMap.newKeySet();
+    private final RateLimitedLog log;
+    private volatile SecretDerivedTlsCredentials credentials;
+    private volatile boolean acceptsPlaintext;
+    private volatile boolean sendsPlaintext;
+
+    /** Creates an instance that initially rejects plaintext connections. */
+    public MutualTlsConnectionSecurity(SecretDerivedTlsCredentials credentials, Logger logger) {
+        this.credentials = credentials;
+        this.log = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
+    }
+
+    private static Executor handshakes() {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                HANDSHAKE_THREADS,
+                HANDSHAKE_THREADS,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(MAX_WAITING_HANDSHAKES),
+                new DefaultThreadFactory("gossip-tls", true));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    @Override
+    public void outgoing(Channel channel) {
+        guard(channel, true);
+    }
+
+    @Override
+    public void incoming(Channel channel) {
+        guard(channel, false);
+    }
+
+    private void guard(Channel channel, boolean isOutgoing) {
+        TlsAuthorizationGate gate = new TlsAuthorizationGate(this, channel, isOutgoing);
+        gates.add(gate);
+        channel.closeFuture().addListener(closed -> gates.remove(gate));
+        channel.pipeline().addFirst(gate);
+    }
+
+    /**
+     * Sets whether plaintext connections are accepted, and whether new outgoing ones use plaintext. Closes plaintext
+     * connections that are no longer accepted.
+     */
+    public void setPlaintextPolicy(boolean accepts, boolean sends) {
+        sendsPlaintext = sends;
+        acceptsPlaintext = accepts;
+        gates.forEach(TlsAuthorizationGate::recheckPlaintext);
+    }
+
+    /** {@return the credentials for new connections} */
+    public SecretDerivedTlsCredentials credentials() {
+        return credentials;
+    }
+
+    /** Switches new connections to other credentials. */
+    public void rotateKeys(SecretDerivedTlsCredentials newCredentials) {
+        credentials = newCredentials;
+    }
+
+    /**
+     * Closes the connections of peers that have none of the current secrets. {@code serials} holds the serial numbers
+     * that all members have announced.
+     */
+    public void closeUntrusted(Set<String> serials) {
+        gates.forEach(gate -> gate.recheckPeer(serials));
+    }
+
+    boolean acceptsPlaintext() {
+        return acceptsPlaintext;
+    }
+
+    boolean sendsPlaintext() {
+        return sendsPlaintext;
+    }
+
+    SslHandler handler(boolean isClient) {
+        return new SslHandler(credentials.engine(isClient), HANDSHAKES);
+    }
+
+    synchronized void logRejection(Channel channel, String reason) {
+        log.log(
+                Level.WARNING,
+                this,
+                () -> ErrorText.oneLine("rejected the connection with " + channel.remoteAddress() + ": " + reason));
+    }
+}

@@ -1,0 +1,306 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web;
+
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.GossipService;
+import io.gossip.eventbus.NodeStatus;
+import io.gossip.transport.group.GroupStatus;
+import io.gossip.web.internal.api.ChitchatReadRoutes;
+import io.gossip.web.internal.api.ChitchatWriteRoutes;
+import io.gossip.web.internal.api.ConfigReloadResource;
+import io.gossip.web.internal.api.EventBusConsumersResource;
+import io.gossip.web.internal.api.KeyResources;
+import io.gossip.web.internal.api.LeaveResource;
+import io.gossip.web.internal.api.MapStatusResource;
+import io.gossip.web.internal.api.MemberRemovalResource;
+import io.gossip.web.internal.api.MemberResources;
+import io.gossip.web.internal.api.NodeDiagnosticsResource;
+import io.gossip.web.internal.api.RaftGroupResources;
+import io.gossip.web.internal.api.RendezvousOwnersResource;
+import io.gossip.web.internal.api.SingletonsResource;
+import io.gossip.web.internal.cluster.CachedNodeQuery;
+import io.gossip.web.internal.cluster.ConditionalReadHandler;
+import io.gossip.web.internal.cluster.HeartbeatSnapshot;
+import io.gossip.web.internal.cluster.LongPollRegistry;
+import io.gossip.web.internal.cluster.SnapshotListener;
+import io.gossip.web.internal.cluster.SnapshotTracker;
+import io.gossip.web.internal.cluster.WritePreconditionHandler;
+import io.gossip.web.internal.compare.PeerViewDiffResource;
+import io.gossip.web.internal.dashboard.DashboardPage;
+import io.gossip.web.internal.monitoring.HealthResources;
+import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
+import io.gossip.web.internal.monitoring.HttpMeters;
+import io.gossip.web.internal.monitoring.PrometheusMetricsResource;
+import io.gossip.web.internal.openapi.OpenApiResources;
+import io.gossip.web.internal.openapi.OpenApiSecurityCustomizer;
+import io.gossip.web.internal.openapi.WriteSchemaConstraints;
+import io.gossip.web.internal.rendering.EntityTagCondition;
+import io.gossip.web.internal.rendering.SlowClientEvictingBodySender;
+import io.gossip.web.internal.routing.AccessLevel;
+import io.gossip.web.internal.routing.DateHeaderSetter;
+import io.gossip.web.internal.routing.HttpProblemException;
+import io.gossip.web.internal.routing.HttpResource;
+import io.gossip.web.internal.routing.ResourceRouter;
+import io.gossip.web.internal.security.FileDescriptorBudget;
+import io.gossip.web.internal.security.HostHeaderCheck;
+import io.gossip.web.internal.security.HttpConnectionLimiter;
+import io.gossip.web.internal.sse.EventStreamBroadcaster;
+import io.gossip.web.internal.sse.EventStreamResource;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxException;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assembles the HTTP resources of one node with their access policy, caches and timers.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+final class WebApiRuntime implements SnapshotListener {
+    private static final long KEEP_ALIVE_MILLIS = 15_000; // proxies may close connections after 30 idle seconds
+    private static final long NODE_CHECK_MILLIS = 1_000;
+    private static final Duration STATUS_MAX_AGE = Duration.ofMillis(100); // documented in docs/reference/http-api.md
+    private static final String STOPPING =
+            "the web interface is stopping; retry after its restart, or use another member";
+
+    private final Vertx vertx;
+    private final IntSupplier port;
+    private final CachedNodeQuery<HeartbeatSnapshot> heartbeats;
+    private final SnapshotTracker cluster;
+    private final LongPollRegistry longPolls;
+    private final SlowClientEvictingBodySender writers;
+    private final EventStreamBroadcaster streams;
+    private final ChitchatReadRoutes state;
+    private final MemberResources members;
+    private final HealthResources health;
+    private final HttpAddressAdvertiser announcement;
+    private final @Nullable HttpMeters meters;
+    private final ResourceRouter resources =
+            new ResourceRouter((context, required) -> accessPolicy().check(context, required));
+    private RequestAccessPolicy accessPolicy; // replaced as a whole on reconfiguration
+    private WriteSchemaConstraints constraints;
+
+    /**
+     * Creates the resources for a node.
+     *
+     * @param port supplies the bound port; called only once a node is running
+     * @param integration the settings that the embedding application provides
+     */
+    WebApiRuntime(Vertx vertx, GossipWebOptions options, IntSupplier port, Integration integration) {
+        this.vertx = vertx;
+        this.port = port;
+        accessPolicy = new RequestAccessPolicy(options);
+        constraints = integration.constraints();
+        GossipService service = GossipService.create(vertx, options.getAddressPrefix());
+        CachedNodeQuery<NodeStatus> statuses = new CachedNodeQuery<>(service::status, STATUS_MAX_AGE, System::nanoTime);
+        Duration interval = Duration.ofMillis(options.getGossipIntervalMillis());
+        heartbeats =
+                new CachedNodeQuery<>(() -> service.snapshot().map(HeartbeatSnapshot::new), interval, System::nanoTime);
+        longPolls = new LongPollRegistry(vertx, FileDescriptorBudget.longConnections(options.getMaxHeldAnswers()));
+        writers = new SlowClientEvictingBodySender(vertx);
+        streams = new EventStreamBroadcaster(
+                vertx, FileDescriptorBudget.longConnections(options.getMaxEventStreams()), options.getEventLogBytes());
+        cluster = new SnapshotTracker(vertx, options.getAddressPrefix(), service, interval, System::nanoTime)
+                .addListener(longPolls)
+                .addListener(streams)
+                .addListener(this);
+        WebSecurityOptions security = options.getSecurity();
+        announcement =
+                new HttpAddressAdvertiser(service, options.getHost(), options.getAdvertiseAddress(), security.isTls());
+        MeterRegistry registry = integration.registry();
+        meters = registry == null ? null : new HttpMeters(registry, streams::size);
+
+        ConditionalReadHandler reads = new ConditionalReadHandler(cluster, longPolls, writers);
+        WritePreconditionHandler writes = new WritePreconditionHandler(cluster, service);
+        state = new ChitchatReadRoutes(vertx, cluster, reads, heartbeats);
+        members = new MemberResources(vertx, cluster, reads);
+        health = new HealthResources(
+                statuses,
+                interval,
+                System::nanoTime,
+                security.isHealthNeedsToken() ? AccessLevel.READ : AccessLevel.ANYONE);
+        state.addTo(resources);
+        new ChitchatWriteRoutes(writes, options.isSetKeyByGet()).addTo(resources);
+        members.addTo(resources, new MemberRemovalResource(cluster, service));
+        new KeyResources(vertx, reads, writes).addTo(resources);
+        new RendezvousOwnersResource(reads).addTo(resources);
+        new NodeDiagnosticsResource(vertx, statuses, constraints.maxDatagramBytes(), System::currentTimeMillis)
+                .addTo(resources);
+        new EventBusConsumersResource(new CachedNodeQuery<>(service::bus, STATUS_MAX_AGE, System::nanoTime))
+                .addTo(resources);
+        new MapStatusResource(new CachedNodeQuery<>(service::clusterManagerStatus, STATUS_MAX_AGE, System::nanoTime))
+                .addTo(resources);
+        new LeaveResource(service, integration.afterLeave()).addTo(resources);
+        new ConfigReloadResource(integration.reloader()).addTo(resources);
+        new EventStreamResource(cluster, streams).addTo(resources);
+        new PeerViewDiffResource(vertx, cluster, options.isCompareMembers()).addTo(resources);
+        new DashboardPage().addTo(resources);
+        health.addTo(resources);
+        CachedNodeQuery<Optional<GroupStatus>> groups =
+                new CachedNodeQuery<>(service::group, STATUS_MAX_AGE, System::nanoTime);
+        health.addGroupTo(resources, groups);
+        new RaftGroupResources(service, cluster, groups).addTo(resources);
+        new SingletonsResource(new CachedNodeQuery<>(service::singletons, STATUS_MAX_AGE, System::nanoTime))
+                .addTo(resources);
+        new PrometheusMetricsResource(vertx, registry).addTo(resources);
+        updateOpenApi();
+    }
+
+    /**
+     * The settings that the embedding application provides in addition to the options.
+     *
+     * @param constraints the node's constraints on writes
+     * @param registry the meter registry, or null for no meters
+     * @param reloader reloads the configuration; null if reloading is not supported
+     * @param afterLeave runs after the member has left
+     */
+    record Integration(
+            WriteSchemaConstraints constraints,
+            @Nullable MeterRegistry registry,
+            @Nullable Supplier<Future<JsonObject>> reloader,
+            Runnable afterLeave) {}
+
+    /** Creates the request router, which reports every request to {@code connections}. */
+    Router router(HttpConnectionLimiter connections) {
+        Router router = Router.router(vertx);
+        router.route().handler(DateHeaderSetter::handle);
+        router.route().handler(connections::handle);
+        router.route().handler(this::count);
+        router.route().handler(HostHeaderCheck::requireSingleHost);
+        router.route().failureHandler(WebApiRuntime::sendFailure);
+        router.errorHandler(
+                404,
+                context -> new HttpProblemException(404, "no resource at this path; see /docs for the available routes")
+                        .respond(context));
+        router.errorHandler(400, WebApiRuntime::sendFailure);
+        router.errorHandler(500, WebApiRuntime::sendFailure);
+        router.route().handler(context -> accessPolicy.cors(context));
+        resources.addTo(router);
+        return router;
+    }
+
+    private static void sendFailure(RoutingContext context) {
+        boolean lacksHost =
+                context.failure() instanceof VertxException && context.request().authority() == null;
+        HttpProblemException problem = lacksHost
+                ? new HttpProblemException(400, HostHeaderCheck.INVALID_HOST)
+                : HttpProblemException.of(context.failure(), context.statusCode());
+        EntityTagCondition.withWeakTagHint(context, problem).respond(context);
+    }
+
+    /** Arranges for a request to be counted when its response ends, and calls the next handler. */
+    private void count(RoutingContext context) {
+        context.addEndHandler(ended -> {
+            if (context.response().headWritten()) { // false if the client disconnected before the response
+                count(
+                        context.request(),
+                        HttpResource.pattern(context),
+                        context.response().getStatusCode());
+            }
+        });
+        context.next();
+    }
+
+    /** Counts a response. Requests that the HTTP decoder rejected have no route. */
+    void count(HttpServerRequest request, Optional<String> route, int status) {
+        if (meters != null) {
+            meters.countResponse(request.method(), route, status);
+        }
+    }
+
+    /** Applies the options that can change at runtime. */
+    void reconfigure(GossipWebOptions wanted) {
+        accessPolicy = new RequestAccessPolicy(wanted);
+        updateOpenApi();
+        longPolls.limit(FileDescriptorBudget.longConnections(wanted.getMaxHeldAnswers()));
+        streams.limit(FileDescriptorBudget.longConnections(wanted.getMaxEventStreams()));
+        Duration interval = Duration.ofMillis(wanted.getGossipIntervalMillis());
+        cluster.interval(interval);
+        heartbeats.setMaxAge(interval);
+        health.interval(interval);
+    }
+
+    /**
+     * Updates the OpenAPI document after the node was reconfigured, and refreshes the settings that are not published.
+     */
+    void constraints(WriteSchemaConstraints current) {
+        constraints = current;
+        updateOpenApi();
+        cluster.invalidateSettings();
+        checkNode();
+    }
+
+    private void updateOpenApi() {
+        OpenApiResources.addTo(resources, constraints, new OpenApiSecurityCustomizer(accessPolicy.needsTokens()));
+    }
+
+    private RequestAccessPolicy accessPolicy() {
+        return accessPolicy;
+    }
+
+    /** Ends all event streams, so that their clients reconnect under the current access policy. */
+    void endStreams(String reason) {
+        streams.onNodeLost(reason);
+    }
+
+    /** Starts the timers and tracks the node. Completes after the first attempt to find the node. */
+    Future<Void> start() {
+        vertx.setPeriodic(KEEP_ALIVE_MILLIS, timer -> streams.keepAlive());
+        vertx.setPeriodic(SlowClientEvictingBodySender.CHECK_MILLIS, timer -> writers.check());
+        vertx.setPeriodic(NODE_CHECK_MILLIS, timer -> checkNode());
+        return cluster.start().compose(following -> announcement.completion());
+    }
+
+    @Override
+    public void onSnapshot(ClusterPicture picture) {
+        announcement.announce(picture.self(), port.getAsInt());
+        if (meters != null) {
+            meters.register(picture.clusterId());
+        }
+    }
+
+    /** Withdraws the advertised HTTP address, ends long polls and streams, and stops tracking the node. */
+    Future<Void> close() {
+        if (meters != null) {
+            meters.close();
+        }
+        // Unsubscribing while the node publishes the withdrawal would make Vert.x warn about a discarded message.
+        return announcement.withdraw().eventually(() -> {
+            streams.close(STOPPING);
+            Future<Void> closed = cluster.close(STOPPING);
+            longPolls.completeChanged();
+            return closed;
+        });
+    }
+
+    /** Returns the number of member fragments rendered so far. */
+    long fragmentsRendered() {
+        return state.fragmentsRendered() + members.fragmentsRendered();
+    }
+
+    /** Returns the number of open event streams. */
+    int openStreams() {
+        return streams.size();
+    }
+
+    /** Returns the number of pending long polls. */
+    int pendingLongPolls() {
+        return longPolls.size();
+    }
+
+    // Waiting clients cause no queries, so this periodic check detects that the node has stopped.
+    private void checkNode() {
+        if (streams.size() + longPolls.size() > 0) {
+            cluster.refreshSettings();
+        }
+    }
+}
