@@ -369,7 +369,7 @@ abstract class AbstractPeerConnectionManager implements ReconnectingLink.Listene
                 received(connection, ack);
             }
         } else {
-            throw new AssertionError("unhandled frame: " + frame);
+            throw new AssertionError("unhandled frame: " + frame + ". This is a bug; please report it");
         }
     }
 

@@ -360,7 +360,9 @@ final class NodeStarter {
             logger.log(
                     Level.WARNING,
                     "This member advertises " + advertised + " but listens on the loopback, at " + report.listen()
-                            + ". Unless a proxy forwards to it, set gossip-addr (GOSSIP_GOSSIP_ADDR)");
+                            + ". Unless a proxy forwards to it, set gossip-addr (GOSSIP_GOSSIP_ADDR) to an"
+                            + " address that other machines can reach, such as 0.0.0.0:"
+                            + report.listen().port());
         }
     }
 
@@ -386,7 +388,8 @@ final class NodeStarter {
         persisted.owner().filter(owner -> !owner.equals(self)).ifPresent(owner -> {
             throw new IllegalArgumentException("the store belongs to node '" + owner.nodeId() + "' of cluster '"
                     + owner.clusterId() + "', but this is node '" + self.nodeId() + "' of cluster '"
-                    + self.clusterId() + "': use another data directory, or empty this one");
+                    + self.clusterId() + "'. To keep the stored keys, set node-id and cluster-id to the stored values."
+                    + " Otherwise, use another data directory, or empty this one");
         });
     }
 

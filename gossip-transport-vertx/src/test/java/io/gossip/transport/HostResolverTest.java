@@ -47,7 +47,7 @@ class HostResolverTest {
                         .cause())
                 .isInstanceOf(UnknownHostException.class)
                 .hasMessage("six has only IPv6 addresses, which cannot be reached from 127.0.0.1:1;"
-                        + " change listenAddress (GOSSIP_GOSSIP_ADDR) or the host name");
+                        + " use a host name with an IPv4 address, or set listenAddress (GOSSIP_GOSSIP_ADDR) to [::]:1");
     }
 
     @Test

@@ -42,7 +42,9 @@ final class PemTrustContextFactory {
             return trusting(certificates);
         } catch (IOException unreadable) {
             throw new CommandException(
-                    source + ": cannot read " + file + ": " + FailureMessageFormatter.reason(unreadable), unreadable);
+                    source + ": cannot read " + file + ": " + FailureMessageFormatter.reason(unreadable)
+                            + ". Check the path and the file's permissions",
+                    unreadable);
         } catch (GeneralSecurityException malformed) {
             throw new CommandException(
                     source + ": " + file + " is not a PEM certificate file: " + malformed.getMessage() + ". " + ADVICE);

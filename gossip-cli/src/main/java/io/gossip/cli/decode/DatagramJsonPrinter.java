@@ -32,7 +32,9 @@ final class DatagramJsonPrinter {
         try {
             streams.line(new ObjectMapper().writer(printer).writeValueAsString(json));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot serialize the decoded datagram as JSON", e);
+            throw new IllegalStateException(
+                    "cannot serialize the decoded datagram as JSON. This is a bug; please report it with the datagram",
+                    e);
         }
         return 0;
     }

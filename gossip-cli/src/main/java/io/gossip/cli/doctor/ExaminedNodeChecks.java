@@ -87,7 +87,8 @@ final class ExaminedNodeChecks {
                 case OTHER_CLUSTER ->
                     diagnosis.problem(
                             "a member of another cluster responds at the advertised address " + own,
-                            "set --advertise-addr to this member's own address");
+                            "set --advertise-addr to the address at which other members reach this member's"
+                                    + " --gossip-addr");
                 case REFUSED ->
                     diagnosis.problem(
                             "nothing is listening at the advertised address " + own + " (UDP)",

@@ -108,7 +108,8 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
                             Level.WARNING,
                             "Removed an entry of a shared map as requested,"
                                     + " but returned null because its value is unreadable."
-                                    + " Act only if you need other values of this type. Cause: "
+                                    + " Other values of its type may be unreadable too; if you need them,"
+                                    + " fix this cause: "
                                     + failure.getMessage());
                     return null;
                 }));

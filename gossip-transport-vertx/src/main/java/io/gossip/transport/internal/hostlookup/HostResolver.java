@@ -22,7 +22,8 @@ public interface HostResolver {
             return reachable.isEmpty()
                     ? Future.failedFuture(new UnknownHostException(host + " has only "
                             + (local.isIpv6() ? "IPv4" : "IPv6") + " addresses, which cannot be reached from " + local
-                            + "; change listenAddress (GOSSIP_GOSSIP_ADDR) or the host name"))
+                            + "; use a host name with an " + (local.isIpv6() ? "IPv6" : "IPv4")
+                            + " address, or set listenAddress (GOSSIP_GOSSIP_ADDR) to [::]:" + local.port()))
                     : Future.succeededFuture(reachable);
         });
     }
