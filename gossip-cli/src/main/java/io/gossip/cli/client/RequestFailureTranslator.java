@@ -68,7 +68,8 @@ final class RequestFailureTranslator {
                 new CommandException(
                         tokenSent
                                 ? "401: the member at " + url
-                                        + " rejected the token. Check --token-file or GOSSIP_TOKEN against the member's token files"
+                                        + " rejected the token. Pass one that the member is configured with, in --token-file,"
+                                        + " --token, GOSSIP_TOKEN or GOSSIP_TOKEN_FILE"
                                 : "401: the member at " + url
                                         + " requires a bearer token. Pass it with --token-file, GOSSIP_TOKEN_FILE or GOSSIP_TOKEN");
             case 503 ->

@@ -135,8 +135,9 @@ final class StudyOptions {
                     return new Event.Deaf(Double.parseDouble(text.substring("deaf:".length())) / 100);
                 }
             } catch (IllegalArgumentException e) {
+                String reason = text.startsWith("deaf:") ? "the percentage must be a plain number" : e.getMessage();
                 throw new TypeConversionException(
-                        "'" + text + "': " + e.getMessage() + ". Use a value such as pause:10s or deaf:90");
+                        "'" + text + "': " + reason + ". Use a value such as pause:10s or deaf:90");
             }
             throw new TypeConversionException("expected crash, pause:DURATION or deaf:PERCENT, got '" + text + "'");
         }

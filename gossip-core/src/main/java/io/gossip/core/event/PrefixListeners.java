@@ -68,7 +68,8 @@ public final class PrefixListeners {
     public Registration subscribe(String prefix, KeyListener listener) {
         if (!Utf8.isWellFormed(prefix)) {
             throw new IllegalArgumentException(
-                    "the key prefix of a subscription must be valid Unicode text, but contains an unpaired surrogate");
+                    "the key prefix of a subscription must be valid Unicode text, but contains an unpaired surrogate;"
+                            + " do not cut the prefix in the middle of a character");
         }
         Subscription subscription = new Subscription(prefix, listener);
         byPrefix.computeIfAbsent(prefix, p -> new ArrayList<>()).add(subscription);

@@ -142,7 +142,7 @@ public final class DatagramWriter {
             throw new IllegalArgumentException("a cluster id of " + bytes + " bytes does not fit into the "
                     + remaining() + " bytes left in the datagram; write a smaller digest, or shorten the cluster id");
         }
-        length = DeltaOpWriter.string(clusterId, bytes, scratch.buffer, length);
+        length = DeltaOpWriter.string("cluster id", clusterId, bytes, scratch.buffer, length);
     }
 
     /**

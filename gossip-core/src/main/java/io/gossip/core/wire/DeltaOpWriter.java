@@ -74,8 +74,8 @@ final class DeltaOpWriter {
     void keyValue(KeyMutation mutation, int keyBytes, int valueBytes) {
         ensureCapacity((long) WireConstantsAndAccessors.KEY_VALUE_OP_FIXED_BYTES + keyBytes + valueBytes);
         bytes[length++] = WireConstantsAndAccessors.KEY_VALUE_OP;
-        length = string(mutation.key(), keyBytes, bytes, length);
-        length = string(mutation.value(), valueBytes, bytes, length);
+        length = string("key", mutation.key(), keyBytes, bytes, length);
+        length = string("value", mutation.value(), valueBytes, bytes, length);
         u64(mutation.version());
         bytes[length++] = code(mutation.status());
     }
@@ -113,15 +113,16 @@ final class DeltaOpWriter {
     /**
      * Writes a string field: a length of two bytes, followed by UTF-8.
      *
+     * @param field the name of the field, for error messages
      * @param utf8Bytes the {@link Utf8#length} of the text
      * @return the end of the field
      * @throws IllegalArgumentException if the text is longer than 65,535 bytes or contains an unpaired surrogate
      */
     @SuppressWarnings("deprecation") // getBytes drops the high byte of each char: exact for ASCII, and saves a copy
-    static int string(String text, int utf8Bytes, byte[] target, int at) {
+    static int string(String field, String text, int utf8Bytes, byte[] target, int at) {
         if (utf8Bytes > WireConstantsAndAccessors.MAX_STRING_BYTES) {
             throw new IllegalArgumentException(
-                    "a key, value or cluster id must be at most 65535 bytes of UTF-8, was " + utf8Bytes);
+                    "a " + field + " must be at most 65535 bytes of UTF-8, was " + utf8Bytes + "; shorten it");
         }
         WireConstantsAndAccessors.putU16(target, at, utf8Bytes);
         int from = at + Short.BYTES;
@@ -131,7 +132,8 @@ final class DeltaOpWriter {
             System.arraycopy(text.getBytes(StandardCharsets.UTF_8), 0, target, from, utf8Bytes);
         } else {
             throw new IllegalArgumentException(
-                    "a key, value or cluster id must be valid Unicode text, but contains an unpaired surrogate");
+                    "a " + field + " must be valid Unicode text, but contains an unpaired surrogate;"
+                            + " remove it, and encode binary data as Base64");
         }
         return from + utf8Bytes;
     }

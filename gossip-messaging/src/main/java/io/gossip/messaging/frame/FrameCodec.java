@@ -101,7 +101,7 @@ public final class FrameCodec {
             writeByte(bytes, ALIVE);
         } else if (frame instanceof Goodbye goodbye) {
             writeByte(bytes, GOODBYE);
-            writeText(bytes, goodbye.reason(), MAX_TEXT_BYTES);
+            writeText(bytes, "goodbye reason", goodbye.reason(), MAX_TEXT_BYTES);
         } else {
             throw new AssertionError("unhandled frame: " + frame);
         }
@@ -150,7 +150,7 @@ public final class FrameCodec {
         bytes.appendInt(MAGIC);
         writeByte(bytes, VERSION);
         writeByte(bytes, hello.role().code());
-        writeText(bytes, hello.clusterId(), MAX_TEXT_BYTES);
+        writeText(bytes, "cluster id", hello.clusterId(), MAX_TEXT_BYTES);
         writePeer(bytes, hello.peer());
     }
 
@@ -180,8 +180,8 @@ public final class FrameCodec {
     private static void write(Ack ack, Buffer bytes) {
         int count = ack.sequences().length;
         if (count > MAX_ACKED) {
-            throw new IllegalArgumentException(
-                    "An acknowledgement can hold at most " + MAX_ACKED + " sequence numbers, but has " + count);
+            throw new IllegalArgumentException("An acknowledgement can hold at most " + MAX_ACKED
+                    + " sequence numbers, but has " + count + ". Split it over several frames");
         }
         writeByte(bytes, ACK);
         writeByte(bytes, ack.hops());
@@ -201,17 +201,18 @@ public final class FrameCodec {
     }
 
     private static void writePeer(Buffer bytes, PeerId peer) {
-        writeText(bytes, peer.nodeId(), MAX_NODE_ID_BYTES);
+        writeText(bytes, "node id", peer.nodeId(), MAX_NODE_ID_BYTES);
         bytes.appendLong(peer.generation());
         bytes.appendLong(peer.run());
     }
 
-    private static void writeText(Buffer bytes, String text, int maxBytes) {
+    private static void writeText(Buffer bytes, String field, String text, int maxBytes) {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
         if (utf8.length > maxBytes || !Utf8.isWellFormed(text)) {
-            throw new IllegalArgumentException(
-                    "A node id, cluster id or goodbye reason in a frame must have no unpaired surrogate and at most "
-                            + maxBytes + " bytes of UTF-8, but has " + utf8.length + " bytes");
+            String problem = utf8.length > maxBytes
+                    ? "has " + utf8.length + " bytes of UTF-8. Shorten it to at most " + maxBytes + " bytes"
+                    : "contains an unpaired surrogate, which UTF-8 cannot encode. Remove that character";
+            throw new IllegalArgumentException("Cannot encode a frame, because its " + field + " " + problem);
         }
         bytes.appendUnsignedShort(utf8.length).appendBytes(utf8);
     }

@@ -52,8 +52,10 @@ final class EagerPushLimitChecker {
         if (isTooSoon || targets > config.fanout() + 1 || pushes[number] > updates[number]) {
             log.report(
                     LawBook.PACED_PUSHES,
-                    "%s pushes to %d members, %d ns after its previous push; this is push number %d after %d updates"
-                            .formatted(config.self(), targets, sinceNanos, pushes[number], updates[number]));
+                    config.self() + " pushes to " + targets + " members (at most " + (config.fanout() + 1)
+                            + " allowed), " + sinceNanos + " ns after its previous push (at least "
+                            + config.pushPause().toNanos() + " required); this is push number " + pushes[number]
+                            + " after " + updates[number] + " updates (at most one push per update)");
         }
         pushedAtNanos[number] = localNanos;
     }

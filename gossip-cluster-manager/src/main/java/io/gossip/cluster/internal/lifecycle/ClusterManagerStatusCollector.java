@@ -59,7 +59,8 @@ record ClusterManagerStatusCollector(
             problems.add(new Problem(
                     Kind.UNCONFIRMED_REGISTRATIONS,
                     "Event bus consumers of this member may be unknown to " + MemberListFormatter.of(unconfirmed)
-                            + ". If this lasts, run 'gossip doctor' and check max-state-bytes there"));
+                            + ". If this lasts, check that UDP gossip passes to and from them ('gossip doctor'),"
+                            + " then that they have not reached max-state-bytes"));
         }
 
         EntryStore store = maps.store();

@@ -40,7 +40,8 @@ final class UnreachableGroupBootstrapGuard {
             hasWarned = true;
             environment.warn("Bootstrapping the Raft group with a majority of expectedMembers after waiting "
                     + timeoutMillis / 1_000 + " s, although " + ignored
-                    + ". If a group is running behind a network partition, there will be two, so check the network."
+                    + ". If a group is running behind a network partition, there will be two: repair the network,"
+                    + " then check 'gossip group status' on both sides."
                     + " Remove seed nodes that no longer exist to avoid this wait");
         }
     }

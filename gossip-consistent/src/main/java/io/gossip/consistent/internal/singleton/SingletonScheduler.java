@@ -62,7 +62,8 @@ public final class SingletonScheduler {
     public void add(String name, SingletonStopTimeouts limits, LongFunction<SingletonInstance> launcher) {
         if (isClosed) {
             throw new IllegalStateException("Cannot deploy the singleton '" + name
-                    + "', because this member has left the Raft group. Deploy it with the data of a running node");
+                    + "', because this member has left the Raft group. No action is needed during shutdown;"
+                    + " otherwise, create the ClusterSingleton with the ConsistentData of a running node");
         }
         if (candidates.containsKey(name)) {
             throw new IllegalStateException("The singleton '" + name

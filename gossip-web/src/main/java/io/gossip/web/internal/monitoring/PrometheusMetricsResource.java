@@ -37,7 +37,8 @@ public final class PrometheusMetricsResource {
         Supplier<String> scrape = text.orElseThrow(() -> new HttpProblemException(
                 404,
                 "metrics are disabled: this node was started without a Prometheus registry;"
-                        + " pass one to GossipWebVerticle.meterRegistry"));
+                        + " pass a PrometheusMeterRegistry to GossipServer.start, or to meterRegistry of both"
+                        + " GossipVerticle and GossipWebVerticle"));
         shared(scrape)
                 .onComplete(
                         body -> context.response()
