@@ -270,7 +270,7 @@ public final class MessageNode {
                                 Level.WARNING,
                                 () -> left
                                         + " messages were still unacknowledged when the node closed, and may be lost."
-                                        + " Raise closeTimeout to wait longer.");
+                                        + " To wait longer, raise the timeout with MessagingOptions.setCloseTimeout.");
                     }
                 })
                 .eventually(deployment::close)

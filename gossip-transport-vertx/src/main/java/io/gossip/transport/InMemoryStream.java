@@ -128,6 +128,6 @@ final class InMemoryStream implements ByteStream {
     }
 
     private InMemoryStream peer() {
-        return Objects.requireNonNull(peer, "not joined");
+        return Objects.requireNonNull(peer, "the in-memory stream has no other end; please report this bug");
     }
 }

@@ -23,7 +23,8 @@ public record AccessToken(String token, TokenRole role) {
     public AccessToken {
         if (token.length() < MIN_LENGTH || !FORMAT.matcher(token).matches()) {
             throw new IllegalArgumentException("a token must have at least " + MIN_LENGTH
-                    + " characters, and may contain only letters, digits, -._~+/ and a trailing =");
+                    + " characters, and may contain only letters, digits, -._~+/ and a trailing =; this one "
+                    + (token.length() < MIN_LENGTH ? "is too short" : "contains another character"));
         }
     }
 

@@ -101,7 +101,7 @@ public final class DigestImage {
                 MessageReader.addEntry(in, none, entries);
             }
         } catch (MalformedDatagramException e) {
-            throw new AssertionError("an image is well-formed", e);
+            throw new AssertionError("the local digest could not be decoded; please report this bug", e);
         }
         return entries.build();
     }

@@ -43,12 +43,13 @@ final class DeserializationFilter implements ObjectInputFilter {
     public Status checkInput(FilterInfo info) {
         Class<?> type = info.serialClass();
         if (info.depth() > MAX_DEPTH) {
-            return reject("objects are nested more than " + MAX_DEPTH + " levels deep");
+            return reject("objects are nested more than " + MAX_DEPTH + " levels deep, which no setting allows");
         }
         if (info.arrayLength() > 0) {
             elementsLeft -= info.arrayLength();
             if (elementsLeft < 0 || info.arrayLength() * primitiveElementBytes(type) > streamBytes) {
-                return reject("its arrays are too long for a stream of " + streamBytes + " bytes");
+                return reject("its arrays are too long for a stream of " + streamBytes
+                        + " bytes, which no setting allows; the data may be corrupt");
             }
         }
         Status status = jvmFilter == null ? Status.UNDECIDED : jvmFilter.checkInput(info);

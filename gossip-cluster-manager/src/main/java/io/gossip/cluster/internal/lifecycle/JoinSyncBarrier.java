@@ -220,8 +220,8 @@ final class JoinSyncBarrier {
             throw failure("the event bus registrations of " + MemberListFormatter.of(missing)
                     + " did not arrive, and nothing"
                     + " changed for " + STALL_TIMEOUT_MILLIS / 1_000 + " s. Run 'gossip doctor' to check whether large"
-                    + " datagrams get through (max-datagram), and check there that max-state-bytes is not reached and that this"
-                    + " member's signer is trusted");
+                    + " datagrams get through (max-datagram). Also check that those members have not reached"
+                    + " max-state-bytes and, if they verify signatures, list this member's key as a trusted-signer");
         }
         return missing.isEmpty();
     }

@@ -51,7 +51,8 @@ public final class EventBusAddressConfigurer {
         } catch (ReflectiveOperationException | InaccessibleObjectException inaccessible) {
             throw new IllegalStateException(
                     "Cannot apply bus-port, because the options of the event bus are not accessible."
-                            + " Use EventBusOptions.setPort instead or, on the module path, add "
+                            + " Remove bus-port and call EventBusOptions.setPort instead."
+                            + " To keep bus-port on the module path, start the JVM with "
                             + EventBusPrivateFieldAccessor.ADD_OPENS,
                     inaccessible);
         }

@@ -64,7 +64,8 @@ public final class ByteSizeFormat {
         String hint = AMBIGUOUS_UNIT.matcher(text).matches()
                 ? ": the unit is ambiguous; write kB, MB or GB (powers of 1000), or KiB, MiB or GiB (powers of 1024)"
                 : "";
-        throw new IllegalArgumentException("expected " + EXPECTED + ", got '" + text + "'" + hint);
+        String rangeHint = matcher.matches() ? ": the size must be a whole number of bytes, below 8 EiB" : "";
+        throw new IllegalArgumentException("expected " + EXPECTED + ", got '" + text + "'" + hint + rangeHint);
     }
 
     /** {@return a size in the largest binary unit that represents it exactly} */

@@ -27,7 +27,7 @@ final class Hkdf {
             mac.init(new SecretKeySpec(key, HMAC));
             return mac;
         } catch (GeneralSecurityException e) {
-            throw new AssertionError("every JVM has " + HMAC, e);
+            throw new AssertionError("this JVM does not provide " + HMAC + "; check its security providers", e);
         }
     }
 }

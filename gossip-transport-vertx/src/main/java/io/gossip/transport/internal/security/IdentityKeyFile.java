@@ -79,7 +79,8 @@ public record IdentityKeyFile(KeyPair key, Optional<String> warning) {
 
     private static String describeInvalidContent(String text) {
         if (text.contains("BEGIN ENCRYPTED")) {
-            return "has a password: remove it with 'openssl pkey'";
+            return "has a password, which is not supported. Write an unencrypted copy with"
+                    + " 'openssl pkey -in FILE -out NEW_FILE', and use that";
         }
         if (text.contains("BEGIN PRIVATE KEY")) {
             return "looks truncated: it has no END PRIVATE KEY line. Copy the complete key file again";
