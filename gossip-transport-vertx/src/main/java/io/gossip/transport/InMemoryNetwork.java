@@ -175,7 +175,10 @@ public final class InMemoryNetwork {
             GossipAddress address = listenAddress.port() == 0 ? withFreePort(listenAddress) : listenAddress;
             if (address == null || address.isWildcard() || sockets.containsKey(address)) {
                 return Future.failedFuture(new BindException("cannot listen on " + listenAddress
-                        + " in the in-memory network: the address is already in use, or is a wildcard."
+                        + " in the in-memory network: "
+                        + (listenAddress.isWildcard()
+                                ? "wildcard addresses are not supported."
+                                : "address already in use.")
                         + " Give each member its own listenAddress with a specific IP address"));
             }
             InMemorySocket socket = new InMemorySocket(vertx, context, address);

@@ -71,7 +71,9 @@ final class HexParser {
             }
         }
         if (high >= 0) {
-            throw new NotHexException(text.length(), "an odd number of hexadecimal digits");
+            throw new NotHexException(
+                    text.length(),
+                    "an odd number of hexadecimal digits (" + (2 * bytes.size() + 1) + "), so one byte is incomplete");
         }
         return bytes.toByteArray();
     }

@@ -90,7 +90,8 @@ final class LeaveMapHandoverBarrier {
                     if (late.size() == readers.size()) {
                         poll();
                     } else if (maps.fallback().omitted() > 0) {
-                        fail(maps.fallback().omitted() + " of them do not fit the gossip fallback. "
+                        fail(maps.fallback().omitted()
+                                + " entries are not handed over, because they exceed the size limits of the gossip fallback. "
                                 + MapProblemReporter.fallbackReason(maps));
                     } else {
                         passed.complete();

@@ -48,7 +48,9 @@ final class PropertiesFileParser {
             content.markIncomplete();
         }
         if (!parsed.isEmpty() && losesBackslash(logical)) {
-            content.error(line, "a single backslash starts an escape sequence; write \\\\ or / instead");
+            content.error(
+                    line,
+                    "a single backslash starts an escape sequence; write \\\\ for a backslash, or use / in a path");
             content.markIncomplete();
         }
         parsed.stringPropertyNames().forEach(name -> set(name, parsed.getProperty(name), line, content));

@@ -183,8 +183,7 @@ public final class ReconfigurableMember {
             if (failure instanceof NotStoredException) {
                 LOGGER.log(
                         System.Logger.Level.WARNING,
-                        "A restart may undo the keys of the new configuration."
-                                + " Check the disk of the data directory: "
+                        "Cannot write the keys of the new configuration to the data directory: "
                                 + failure.getMessage());
                 return Future.succeededFuture();
             }

@@ -163,7 +163,8 @@ public final class GroupCommitStoreWriter {
     }
 
     private Future<Void> rejectWrite() {
-        String reason = "the store cannot keep up, and its backlog is full (" + limits.waitingBytes() + " bytes)";
+        long limitBytes = (overdueSinceNanos == null ? BURST_FACTOR : 1) * limits.waitingBytes();
+        String reason = "the store cannot keep up, and its backlog is full (limit: " + limitBytes + " bytes)";
         rateLimitedLog.log(
                 Level.ERROR,
                 "full",

@@ -51,10 +51,11 @@ public final class ChitchatWriteRoutes {
         String key = parameters
                 .get("key")
                 .filter(given -> !given.isEmpty())
-                .orElseThrow(() -> new HttpProblemException(400, "parameter 'key' is missing or empty"));
+                .orElseThrow(() -> new HttpProblemException(400, "parameter 'key' is missing or empty; pass key=NAME"));
         String value = parameters
                 .get("value")
-                .orElseThrow(() -> new HttpProblemException(400, "parameter 'value' is missing; it may be empty"));
+                .orElseThrow(() -> new HttpProblemException(
+                        400, "parameter 'value' is missing; pass value=TEXT, or value= for an empty value"));
         writes.on(context)
                 .set(key, value)
                 .map(reply -> writes.addEntityTag(context, reply))

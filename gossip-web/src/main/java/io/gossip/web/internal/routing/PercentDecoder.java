@@ -41,7 +41,9 @@ final class PercentDecoder {
                 bytes[length++] = escaped(encoded, i, where);
                 i += 2;
             } else if (c > 0xff) {
-                throw new HttpProblemException(400, where + " contains a character that must be percent-encoded");
+                throw new HttpProblemException(
+                        400,
+                        where + " contains a non-ASCII character at index " + i + "; percent-encode its UTF-8 bytes");
             } else {
                 bytes[length++] = (byte) (c == '+' && plusIsSpace ? ' ' : c);
             }

@@ -72,8 +72,8 @@ public final class CsrfGuard {
                 && !(hosts.allowsHostOf(request) && origins.stream().allMatch(page -> hosts.contains(page.host())))) {
             throw new HttpProblemException(
                     403,
-                    "writes from a browser must use an IP address, localhost or an allowed name: allow the name in the"
-                            + " URL or in Host with --allowed-host NAME (allowedHosts)");
+                    "writes from a browser must use an IP address, localhost or an allowed name; pass the host name"
+                            + " of the page, and that in the Host header if it differs, to --allowed-host NAME (allowedHosts)");
         }
     }
 
