@@ -54,7 +54,9 @@ final class SimulateCommandTest {
 
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.out()).contains("violated: no-false-deaths");
-        assertThat(run.err()).isEqualTo("replay: gossip simulate " + file + " --random-seed 7\n");
+        assertThat(run.err())
+                .startsWith("replay: gossip simulate " + file + " --random-seed 7\n")
+                .contains("report it as a bug");
     }
 
     @Test

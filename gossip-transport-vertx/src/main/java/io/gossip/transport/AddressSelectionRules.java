@@ -165,8 +165,8 @@ final class AddressSelectionRules {
         }
         if (!remote.isEmpty()
                 && remote.stream().noneMatch(seed -> seed.addresses().isEmpty())) {
-            throw new NoRouteToHostException(
-                    "This machine has no route to any seed (" + names(remote) + "); check the seeds and the network");
+            throw new NoRouteToHostException("This machine has no route to any seed (" + names(remote)
+                    + "); correct the seed addresses (seedNodes, GOSSIP_SEED), or add a route to their network");
         }
         return withoutSeed(remote, usable, port);
     }

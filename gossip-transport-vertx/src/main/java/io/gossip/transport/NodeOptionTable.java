@@ -511,9 +511,11 @@ public final class NodeOptionTable {
 
     private static void checkClusterId(String name, String value) {
         OptionException.unless(
-                Utf8.isWellFormed(value) && Utf8.length(value) <= MAX_ID_BYTES,
-                name,
-                "must be well-formed text of at most 1024 bytes of UTF-8");
+                Utf8.isWellFormed(value), name, "must be well-formed Unicode text, but has an unpaired surrogate");
+        if (Utf8.length(value) > MAX_ID_BYTES) {
+            throw new OptionException(
+                    name, "must be at most 1024 bytes of UTF-8, was " + Utf8.length(value) + " bytes");
+        }
     }
 
     private static void checkZone(String name, String value) {

@@ -155,7 +155,9 @@ public final class ConnectionOptions {
         } catch (IOException unreadable) {
             throw new CommandException(
                     CredentialRedactor.ofFile(
-                            file, source + ": cannot read " + file + ": " + FailureMessageFormatter.reason(unreadable)),
+                            file,
+                            source + ": cannot read " + file + ": " + FailureMessageFormatter.reason(unreadable)
+                                    + ". Specify a readable file whose first line is the token"),
                     unreadable);
         }
     }

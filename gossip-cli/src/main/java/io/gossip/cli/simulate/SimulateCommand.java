@@ -172,6 +172,9 @@ public final class SimulateCommand implements Callable<Integer> {
                     + (nodeDefaults ? " --node-defaults" : "");
             streams.err()
                     .println("replay: gossip simulate " + file + " --random-seed " + chosen.randomSeed() + options);
+            streams.err()
+                    .println("If the scenario's faults do not explain the violation, please report it as a bug,"
+                            + " with the scenario and the replay command.");
         }
         return result.passed() ? 0 : INVARIANT_VIOLATED;
     }
@@ -206,7 +209,8 @@ public final class SimulateCommand implements Callable<Integer> {
         }
         Integer engines = study.realEngines;
         if (engines != null && (engines < 1 || members.stream().anyMatch(n -> engines > n - 2))) {
-            throw usageError("--real-engines must be at least 1 and at most --members minus 2, got " + engines);
+            throw usageError("--real-engines must be at least 1 and at most --members minus 2, got " + engines
+                    + " with --members " + members);
         }
         if (engines != null && study.protocol != null && study.protocol != ProtocolVersion.V2) {
             throw usageError("--real-engines requires protocol v2; use --protocol v2 or omit --protocol");
@@ -270,6 +274,8 @@ public final class SimulateCommand implements Callable<Integer> {
         streams.out().println("smallest scenario, breaks: " + found.smallestViolation());
         streams.out().print(found.smallest());
         streams.err().println("replay: " + found.replayCommand());
+        streams.err()
+                .println("This is a bug in the library or the simulator. Please report it with the replay command.");
         RunResult result = Simulation.run(found.smallest());
         write(json, JsonReport.of(result) + "\n");
         write(html, HtmlReport.of(result));

@@ -86,7 +86,7 @@ public final class ConfigReloadResource {
         if (failure instanceof NotStoredException) {
             LOGGER.log(
                     System.Logger.Level.WARNING,
-                    "Configuration reloaded. Check the disk of the data directory: " + reason);
+                    "Configuration reloaded, but its keys could not be written to the data directory: " + reason);
             return new HttpProblemException(503, reason);
         }
         LOGGER.log(

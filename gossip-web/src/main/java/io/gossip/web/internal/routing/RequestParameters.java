@@ -116,7 +116,10 @@ public final class RequestParameters {
             if (text.matches("[1-9][0-9]{0,8}") && Integer.parseInt(text) <= max) {
                 return Integer.valueOf(text);
             }
-            throw new HttpProblemException(400, "parameter 'limit' must be between 1 and " + max);
+            throw new HttpProblemException(
+                    400,
+                    "parameter 'limit' must be a whole number between 1 and " + max + ", was '" + abbreviate(text)
+                            + "'");
         });
     }
 
@@ -130,7 +133,9 @@ public final class RequestParameters {
         String value = get(name).orElse(allowed.get(0));
         if (!allowed.contains(value)) {
             throw new HttpProblemException(
-                    400, "parameter '" + name + "' must be one of " + String.join(", ", allowed));
+                    400,
+                    "parameter '" + name + "' must be one of " + String.join(", ", allowed) + ", was '"
+                            + abbreviate(value) + "'");
         }
         return value;
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.security;
 
+import io.gossip.core.identity.Utf8;
 import io.gossip.transport.HostPort;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
 import io.gossip.web.internal.routing.AccessLevel;
@@ -51,7 +52,9 @@ public final class HostHeaderCheck {
         if (strict && requiredAccess != AccessLevel.ANYONE && request.authority() != null && !allowsHostOf(request)) {
             throw new HttpProblemException(
                     403,
-                    "the name in the Host header is not allowed: use an IP address or localhost, or allow the name"
+                    "the name in the Host header, '"
+                            + Utf8.shortened(request.authority().host(), 253)
+                            + "', is not allowed: use an IP address or localhost, or allow the name"
                             + " with --allowed-host NAME (allowedHosts)");
         }
     }

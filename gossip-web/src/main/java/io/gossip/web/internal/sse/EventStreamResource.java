@@ -48,7 +48,8 @@ public final class EventStreamResource {
             return Integer.parseInt(text);
         }
         throw new HttpProblemException(
-                400, "parameter 'past' must be between 0 and " + SharedEventRingBuffer.MAX_EVENTS);
+                400,
+                "parameter 'past' must be a whole number of events between 0 and " + SharedEventRingBuffer.MAX_EVENTS);
     }
 
     private void open(RoutingContext context, Optional<EventId> lastEventId, int past) {
