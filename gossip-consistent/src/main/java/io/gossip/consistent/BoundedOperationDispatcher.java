@@ -65,9 +65,9 @@ final class BoundedOperationDispatcher {
         rejected.incrementAndGet();
         Promise<T> result = callbacks.promise();
         result.fail(new OverloadedException("Overloaded: this member has " + (count - 1)
-                + " unfinished operations with "
-                + (total - length) + " characters, and the limits are " + MAX_OPERATIONS + " and " + MAX_CHARACTERS
-                + ". The operation was not applied. Retry later, or start fewer operations at once"));
+                + " unfinished operations (limit " + MAX_OPERATIONS + "), which would hold " + total
+                + " characters with this one (limit " + MAX_CHARACTERS + ")."
+                + " The operation was not applied. Retry later, or start fewer operations at once"));
         return result.future();
     }
 

@@ -230,7 +230,7 @@ final class EngineDriver {
                     Level.WARNING,
                     key,
                     () -> "Cannot write the library's own key '" + key + "', so other members will not see its value: "
-                            + failure.getMessage() + ". Raise the limit that it exceeds, and restart this member");
+                            + failure.getMessage() + ". Then restart this member");
         }
         perform(step.effects());
     }

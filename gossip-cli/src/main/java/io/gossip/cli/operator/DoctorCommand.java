@@ -91,9 +91,9 @@ public final class DoctorCommand extends AbstractHttpApiCommand {
                             Finding.Level.PROBLEM,
                             "consistent data is unavailable on this member: "
                                     + group.path("trouble").asText(),
-                            "run 'gossip group status' to list the voters. Before you restart the group, start"
-                                    + " the members that are down, and check that all can reach each other's"
-                                    + " peer port"))
+                            "run 'gossip group status' to list the voters, start the members that are down,"
+                                    + " and check that all can reach each other's peer port. Use"
+                                    + " 'gossip group restart' only if that does not help"))
                     : List.of();
         } catch (CommandException unanswered) {
             // Older releases do not have this route.

@@ -55,7 +55,8 @@ final class LocalWriteValidator {
             throw new RefusedWriteException(
                     Reason.TOO_LARGE,
                     describe(key) + " and its value take " + bytes + " bytes, the maximum is " + limit
-                            + "; shorten the value, or raise max-entry-bytes and max-datagram");
+                            + "; shorten the value, or raise "
+                            + (limit < maxBytes ? "max-entry-bytes" : "max-datagram"));
         }
         if (protectsRustPeers && DeltaContentPolicy.harmsRustPeers(key)) {
             throw new RefusedWriteException(

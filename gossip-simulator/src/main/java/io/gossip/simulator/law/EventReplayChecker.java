@@ -205,7 +205,9 @@ final class EventReplayChecker {
         for (MemberSnapshot member : snapshot.members()) {
             String difference = difference(copies.get(member.identity()), member);
             if (difference != null) {
-                log.report(LawBook.SNAPSHOT_PLUS_EVENTS, "at " + self + ", " + member.identity() + ": " + difference);
+                log.report(
+                        LawBook.SNAPSHOT_PLUS_EVENTS,
+                        "in the snapshot of " + self + ", " + member.identity() + " " + difference);
             }
             long heartbeat = member.node().heartbeat();
             heartbeats.put(member.identity(), heartbeat);
@@ -226,15 +228,15 @@ final class EventReplayChecker {
 
     private static @Nullable String difference(@Nullable Copy copy, MemberSnapshot member) {
         if (copy == null) {
-            return "no event listed it";
+            return "is listed, but no event announced it";
         }
         if (copy.state != member.state()) {
             return "is " + member.state() + ", but its events give " + copy.state;
         }
         if (copy.maxVersion != member.node().maxVersion()
                 || copy.lastGcVersion != member.node().lastGcVersion()) {
-            return "has gc " + member.node().lastGcVersion() + " max "
-                    + member.node().maxVersion() + ", but its events give gc " + copy.lastGcVersion + " max "
+            return "has GC version " + member.node().lastGcVersion() + " and max version "
+                    + member.node().maxVersion() + ", but its events give " + copy.lastGcVersion + " and "
                     + copy.maxVersion;
         }
         if (copy.keys.size() != member.node().entries().size()) {

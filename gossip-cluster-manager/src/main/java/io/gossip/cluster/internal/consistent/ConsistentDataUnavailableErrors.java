@@ -24,7 +24,7 @@ public final class ConsistentDataUnavailableErrors {
     public static <T> Future<T> conditionalOperation(String method) {
         return Future.failedFuture(new UnsupportedOperationException(
                 "Cannot use AsyncMap." + method + ": this map is eventually consistent, and conditional operations need"
-                        + " a consistent map. If consistent data is enabled, remove the map from setEventualMaps. Otherwise,"
-                        + REMEDY));
+                        + " a consistent map. If consistent data is enabled, remove the map from setEventualMaps on"
+                        + " all members. Otherwise," + REMEDY));
     }
 }

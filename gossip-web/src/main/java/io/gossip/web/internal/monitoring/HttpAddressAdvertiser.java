@@ -52,9 +52,9 @@ public final class HttpAddressAdvertiser {
         latest = service.serveHttp(new HttpAddress(address.get(), secure))
                 .onFailure(failure -> LOGGER.log(
                         System.Logger.Level.WARNING,
-                        "Failed to advertise the HTTP address, so other members and tools may not find this HTTP API."
-                                + " Gossip is unaffected; fix the cause and restart the member: "
-                                + failure.getMessage()));
+                        "Cannot advertise the HTTP address " + address.get() + ": " + failure.getMessage()
+                                + ". Other members and tools may not find this HTTP API until you correct that"
+                                + " and restart the member"));
     }
 
     /** Returns a future that completes when the node has accepted or rejected the latest announcement. */
