@@ -140,9 +140,9 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
 
         private Future<Boolean> attempt(String form, int attemptsLeft) {
             if (attemptsLeft == 0) {
-                return Future.failedFuture(
-                        new IllegalStateException("Compare-and-set conflicted with concurrent writes " + MAX_ATTEMPTS
-                                + " times and changed nothing. Try again."));
+                return Future.failedFuture(new IllegalStateException("Compare-and-set on the map '" + name
+                        + "' conflicted with concurrent writes " + MAX_ATTEMPTS
+                        + " times and changed nothing. Try again."));
             }
             StateMachineCommand command = StateMachineCommand.put(Verb.PUT_IF_EQUAL, name, key, form, value, ttlMillis);
             return data.submit(command, response -> response).compose(response -> {

@@ -195,7 +195,8 @@ public class GossipVerticle extends VerticleBase {
         validateOffer(options.getService(), types);
         if (givenNode != null && store != null) {
             throw new IllegalStateException(
-                    "cannot use memberStore with a node that is already running: pass the store when you start the node");
+                    "cannot use memberStore with a node that is already running: remove the memberStore call."
+                            + " If you start the node yourself, pass the store to GossipNode.start");
         }
         Transport transport = givenTransport != null ? givenTransport : UdpTransport.of(options.getNode());
         Future<?> awaited = serviceGate(options);

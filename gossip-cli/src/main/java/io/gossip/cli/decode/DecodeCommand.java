@@ -85,7 +85,7 @@ public final class DecodeCommand implements Callable<Integer> {
             return DatagramJsonPrinter.print(datagram(input), streams);
         } catch (HexParser.NotHexException e) {
             throw usageError("invalid hexadecimal input: " + e.getMessage()
-                    + ". Pass two digits per byte, or omit --hex to read raw bytes");
+                    + ". Pass two digits per byte. To read raw bytes, use --file or standard input without --hex");
         }
     }
 

@@ -199,7 +199,7 @@ public final class Gossiper {
             signature.renew(nowNanos);
             rounds.announceLeave(nowNanos);
         } else {
-            throw new AssertionError("unhandled input: " + input);
+            throw new AssertionError("unhandled input: " + input + "; please report this bug");
         }
         return stepEnds(nowNanos);
     }

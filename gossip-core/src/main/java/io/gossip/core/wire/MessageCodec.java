@@ -119,7 +119,7 @@ public final class MessageCodec {
         if (message instanceof Message.SynAck) return MessageType.SYN_ACK;
         if (message instanceof Message.Ack) return MessageType.ACK;
         if (message instanceof Message.BadCluster) return MessageType.BAD_CLUSTER;
-        throw new AssertionError("unhandled message: " + message);
+        throw new AssertionError("unhandled message: " + message + "; please report this bug");
     }
 
     private static void digest(Digest digest, ProtocolVersion version, DatagramWriter writer) {

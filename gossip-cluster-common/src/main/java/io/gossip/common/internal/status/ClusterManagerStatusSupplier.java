@@ -4,8 +4,9 @@ package io.gossip.common.internal.status;
 import io.gossip.common.status.ClusterManagerStatus;
 
 /**
- * The source of a cluster manager's status. The cluster manager attaches it to its node with {@code GossipNode.attach},
- * where the health check, the meters and the HTTP API find it. A node without a cluster manager has none.
+ * The source of a cluster manager's status. The cluster manager attaches it to its node with
+ * {@code NodeInternals.attach}, where the health check, the meters and the HTTP API find it. A node without a cluster
+ * manager has none.
  */
 @FunctionalInterface
 public interface ClusterManagerStatusSupplier {

@@ -82,7 +82,8 @@ public final class PollingFileWatcher {
         } catch (IOException unreadable) {
             return "unreadable";
         } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JVM has SHA-256", e);
+            throw new AssertionError(
+                    "this Java runtime lacks SHA-256; use a full JDK, and check its security providers", e);
         }
     }
 }

@@ -86,7 +86,8 @@ public final class PeerViewDiffResource {
 
     private Future<JsonObject> queryPeer(ClusterPicture picture, DiffRequest request) {
         MemberPicture other = picture.member(request.other())
-                .orElseThrow(() -> new HttpProblemException(404, "no member has this node id; see /api/v1/members"));
+                .orElseThrow(() -> new HttpProblemException(
+                        404, "no member has the node id in the parameter node_id; see /api/v1/members"));
         ValidatedPeerHttpAddress address = ValidatedPeerHttpAddress.of(picture.self(), other);
         return client.get(address, "/api/v1/cluster", MAX_SUMMARY_BYTES)
                 .compose(summary -> verifyIdentity(summary, picture, other.identity()))
@@ -142,7 +143,7 @@ public final class PeerViewDiffResource {
                                         ? failure
                                         : new HttpProblemException(
                                                 502,
-                                                "the member's response is not a valid cluster view; check that its advertised HTTP address belongs to a gossip member")));
+                                                "the member's response is not a valid cluster view; check that its --http-advertise-addr belongs to a gossip member")));
     }
 
     private interface Comparison {

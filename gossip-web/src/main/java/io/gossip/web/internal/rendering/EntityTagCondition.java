@@ -76,7 +76,8 @@ public record EntityTagCondition(List<String> tags) {
             EntityTagCondition ifMatch = parseStrictly(context, IF_MATCH);
             if (!ifMatch.hasWildcard() && !ifMatch.matchesStrongly(current)) {
                 throw new HttpProblemException(
-                        412, "If-Match does not match the current ETag; read the resource again");
+                        412,
+                        "If-Match does not match the current ETag; read the resource again, and retry with its ETag");
             }
         }
     }

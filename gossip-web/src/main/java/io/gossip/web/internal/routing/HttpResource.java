@@ -137,7 +137,8 @@ public final class HttpResource {
         }
         context.response().putHeader("Allow", allowed());
         if (!method.equals(HttpMethod.OPTIONS)) {
-            throw new HttpProblemException(405, method.name() + " is not allowed for this path; see the Allow header");
+            throw new HttpProblemException(
+                    405, method.name() + " is not allowed for this path; the allowed methods are " + allowed());
         }
         context.response().setStatusCode(204).end();
     }

@@ -41,7 +41,7 @@ public final class HttpConnectionLimiter {
             connection.close();
         } else if (open.size() > descriptorLimit) {
             warnOnce("The file descriptor limit allows only " + descriptorLimit
-                    + " HTTP connections, so idle ones are closed; raise it with ulimit -n");
+                    + " HTTP connections, so idle ones are closed; raise it with ulimit -n and restart the process");
             closeLongestIdle();
         }
     }
