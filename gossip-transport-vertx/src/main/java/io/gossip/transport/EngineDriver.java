@@ -4,6 +4,7 @@ package io.gossip.transport;
 import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.Effect;
+import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.Gossiper;
 import io.gossip.core.engine.Input;
 import io.gossip.core.engine.ReservedKeys;
@@ -255,26 +256,30 @@ final class EngineDriver {
     // ---- effects
 
     /**
-     * Sends datagrams first, so that the application's handlers cannot delay a response. Receipts go last, because the
-     * writer may act as soon as it has one, and expects that the handlers here have seen its write. Each group keeps its
-     * order.
+     * Sends datagrams first, so that the application's handlers cannot delay a response. The exception is a datagram
+     * that confirms keys which have only just arrived: their writer may act as soon as it has the confirmation, and
+     * expects that the handlers here have seen them. Each group keeps its order.
      */
     private Future<Void> perform(List<Effect> effects) {
+        boolean holdsConfirmations = hasReceivedKeys(effects);
         Future<Void> sent = DONE;
         int sends = 0;
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Send send && send.purpose() != Effect.Purpose.RECEIPT) {
-                if (phase == Phase.LEAVING) {
-                    leaveAcks.sent(send);
-                }
-                sent = both(sent, socket.send(send.datagram(), send.target(), send.purpose()));
+            if (effect instanceof Effect.Send send && !(holdsConfirmations && mayConfirm(send))) {
+                sent = both(sent, send(send));
                 sends++;
             }
         }
         log.logStep(effects);
         if (sends < effects.size()) {
             report(effects);
-            sent = both(sent, sendReceipts(effects));
+        }
+        if (holdsConfirmations) {
+            for (Effect effect : effects) {
+                if (effect instanceof Effect.Send send && mayConfirm(send)) {
+                    sent = both(sent, send(send));
+                }
+            }
         }
         if (phase == Phase.LEAVING) {
             lastSent = both(lastSent, sent);
@@ -285,14 +290,27 @@ final class EngineDriver {
         return sent;
     }
 
-    private Future<Void> sendReceipts(List<Effect> effects) {
-        Future<Void> sent = DONE;
+    private boolean hasReceivedKeys(List<Effect> effects) {
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Send send && send.purpose() == Effect.Purpose.RECEIPT) {
-                sent = both(sent, socket.send(send.datagram(), send.target(), send.purpose()));
+            if (effect instanceof Effect.Changed changed
+                    && changed.event() instanceof ClusterEvent.KeysChanged keys
+                    && !keys.identity().equals(engine.config().self())) {
+                return true;
             }
         }
-        return sent;
+        return false;
+    }
+
+    /** Receipts confirm versions, and so do the digests that SYNs and SYN-ACKs carry. */
+    private static boolean mayConfirm(Effect.Send send) {
+        return send.purpose() == Effect.Purpose.RECEIPT || send.type() != EngineStats.DatagramType.ACK;
+    }
+
+    private Future<Void> send(Effect.Send send) {
+        if (phase == Phase.LEAVING) {
+            leaveAcks.sent(send);
+        }
+        return socket.send(send.datagram(), send.target(), send.purpose());
     }
 
     private void report(List<Effect> effects) {
