@@ -115,7 +115,10 @@ public class GossipOptions {
                 OptionException.unless(json instanceof JsonObject, name, Form.mustBe("an object", json));
                 Map<String, T> map = new LinkedHashMap<>();
                 ((JsonObject) json).forEach(entry -> {
-                    OptionException.unless(entry.getValue() != null, name + "." + entry.getKey(), "must not be null");
+                    OptionException.unless(
+                            entry.getValue() != null,
+                            name + "." + entry.getKey(),
+                            "must not be null; give it a value or remove it");
                     map.put(entry.getKey(), form.read(name + "." + entry.getKey(), entry.getValue()));
                 });
                 return checked(name, map);

@@ -117,7 +117,8 @@ final class ReliableSender implements LinkTransmitter.MessageSource {
                             Reason.DROPPED,
                             "The message was dropped from the full queue for " + receiver
                                     + " (policy DROP_OLDEST). Send more slowly, or raise"
-                                    + " maxUnconfirmedMessages or maxUnconfirmedBytes."));
+                                    + " maxUnconfirmedMessages or maxUnconfirmedBytes. If it stays full, check that"
+                                    + " the peer is reachable and reads incoming()."));
         } else if (!queue.hasCapacityFor(bytes)) {
             counters.increment(CounterType.REFUSED);
             message.giveUp(

@@ -36,7 +36,7 @@ final class RecordLineCodec {
         try {
             write(records, lines);
         } catch (IOException e) {
-            throw new AssertionError("writing to a byte array cannot fail", e);
+            throw new AssertionError("writing records to a byte array failed; please report this bug", e);
         }
         return lines.toByteArray();
     }

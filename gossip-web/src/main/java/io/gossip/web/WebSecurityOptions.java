@@ -150,7 +150,9 @@ public class WebSecurityOptions {
      */
     public WebSecurityOptions setTls(String certificatePath, String keyPath) {
         if (certificatePath.isBlank() || keyPath.isBlank()) {
-            throw new IllegalArgumentException("TLS requires both tlsCertificatePath and tlsKeyPath");
+            throw new IllegalArgumentException(
+                    (keyPath.isBlank() ? "tlsKeyPath" : "tlsCertificatePath")
+                            + " is missing or blank, but TLS requires both tlsCertificatePath and tlsKeyPath; set each to a PEM file");
         }
         values.set(TLS_CERTIFICATE, certificatePath);
         return set(TLS_KEY, keyPath);

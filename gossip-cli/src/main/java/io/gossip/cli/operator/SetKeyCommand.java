@@ -56,7 +56,8 @@ public final class SetKeyCommand extends AbstractHttpApiCommand {
             }
             return bytes;
         } catch (IOException unreadable) {
-            throw new CommandException("cannot read standard input: " + unreadable.getMessage());
+            throw new CommandException("cannot read standard input: " + unreadable.getMessage()
+                    + ". Check the pipe or redirection, or pass the value as an argument instead of -");
         }
     }
 }

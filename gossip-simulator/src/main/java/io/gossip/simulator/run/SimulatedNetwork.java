@@ -96,7 +96,7 @@ final class SimulatedNetwork {
         } else if (loss instanceof Loss.PerFragment perFragment) {
             return random.nextDouble() >= StrictMath.pow(1 - perFragment.share(), perFragment.fragments(bytes));
         }
-        throw new AssertionError("unhandled loss: " + loss);
+        throw new AssertionError("unhandled loss: " + loss + "; please report this bug");
     }
 
     /** {@return the delay of one copy, in nanoseconds} */
@@ -119,6 +119,6 @@ final class SimulatedNetwork {
             double factor = StrictMath.exp(log.sigma() * random.nextGaussian());
             return (long) Math.min(60e9, log.median().toNanos() * factor);
         }
-        throw new AssertionError("unhandled latency: " + latency);
+        throw new AssertionError("unhandled latency: " + latency + "; please report this bug");
     }
 }

@@ -17,7 +17,10 @@ public record NestedOptionsType<T>(Function<JsonObject, T> reader, Function<T, J
     @Override
     public T read(String name, Object json) {
         // The value is not quoted, because it may be a misplaced secret.
-        OptionException.unless(json instanceof JsonObject, name, "must be an object");
+        OptionException.unless(
+                json instanceof JsonObject,
+                name,
+                "has a value that is not a JSON object; replace that value with an object");
         return reader.apply((JsonObject) json);
     }
 

@@ -75,9 +75,9 @@ public record SecretFile(List<SharedSecret> secrets, boolean endsWithNewline, Op
         String last = content.secrets.get(content.secrets.size() - 1).text();
         boolean lastIsComplete = content.endsWithNewline || before.stream().anyMatch(old -> old.endsWith(last));
         if (previous.endsWithNewline && !lastIsComplete && Collections.disjoint(content.secrets, previous.secrets)) {
-            throw new IllegalArgumentException(
-                    file
-                            + " looks truncated: it has none of the previous secrets, and has lost its final newline. Write the complete file again");
+            throw new IllegalArgumentException(file
+                    + " looks truncated: it has none of the previous secrets, and has lost its final newline."
+                    + " Write the complete file again, and end it with a newline");
         }
         return content;
     }

@@ -90,7 +90,8 @@ public final class PeerHttpClient {
                 body.tryFail(new HttpProblemException(
                         502,
                         "the member's response has more than " + maxBytes
-                                + " bytes, too many to compare; request the view from each member directly instead"));
+                                + " bytes, too many to compare; request /api/v1/members or /api/v1/keys"
+                                + " from both members directly instead"));
             } else {
                 collected.appendBuffer(chunk);
             }
@@ -104,12 +105,12 @@ public final class PeerHttpClient {
                 new HttpProblemException(
                         409,
                         "the member responded with " + status + ": it denies access, and comparisons send no token;"
-                                + " request each member's view with its token instead");
+                                + " request /api/v1/members or /api/v1/keys from both members with their tokens instead");
             case 404 ->
                 new HttpProblemException(
                         404,
-                        "the member responded with 404: it does not know the node id in keys_of; retry if that node has just"
-                                + " joined, or check that the member's --http-advertise-addr leads to it");
+                        "the member responded with 404; if you passed keys_of, check that node id and retry if the node"
+                                + " has just joined; otherwise check that the member's --http-advertise-addr leads to it");
             default -> new HttpProblemException(502, "the member responded with " + status + "; see its log");
         };
     }
@@ -135,7 +136,8 @@ public final class PeerHttpClient {
         if (failure instanceof SSLException) {
             return new HttpProblemException(
                     502,
-                    "the member's TLS certificate is not trusted: it must include the member's IP address and be"
+                    "the TLS connection to the member failed, usually because its certificate is not trusted:"
+                            + " it must include the member's IP address and be"
                             + " issued by a CA in this JVM's trust store (-Djavax.net.ssl.trustStore)");
         }
         return new HttpProblemException(
