@@ -144,7 +144,8 @@ final class ConfigCommandTest {
         assertThat(CommandResult.of("node", "--fanout=many", "--seed=a", "--interval-ms=x")
                         .err())
                 .startsWith("gossip: --")
-                .endsWith("(and 2 more; 'gossip config' lists all errors) (see gossip node --help)\n")
+                .endsWith(
+                        "(and 2 more; 'gossip config' with the same options lists all errors) (see gossip node --help)\n")
                 .hasLineCount(1);
     }
 

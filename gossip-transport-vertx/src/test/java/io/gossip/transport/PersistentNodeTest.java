@@ -110,8 +110,9 @@ class PersistentNodeTest {
 
         assertThat(Waiting.failure(node.withState(state -> state.set("k", "v"))))
                 .isInstanceOf(NotStoredException.class)
-                .hasMessage("the change is in effect, but not stored: the disk is on fire."
-                        + " The member retries, so the write need not be repeated. Check the disk");
+                .hasMessage(
+                        "the change is in effect, but not stored: the disk is on fire."
+                                + " Check the disk. The member retries until it stops; if it has stopped, repeat the write after the restart");
         assertThat(node.storeHealth().state()).isEqualTo(StoreHealth.State.FAILING);
         assertThat(node.storeHealth().lastError()).contains("the disk is on fire");
         fixture.untilReads(other, node.self(), "k", Optional.of("v"));

@@ -16,7 +16,8 @@ public final class CommandException extends RuntimeException {
                 lines.get(0)
                         + (lines.size() == 1
                                 ? ""
-                                : " (and " + (lines.size() - 1) + " more; 'gossip config' lists all errors)"),
+                                : " (and " + (lines.size() - 1)
+                                        + " more; 'gossip config' with the same options lists all errors)"),
                 cause);
         this.lines = List.copyOf(lines);
         this.retryable = retryable;

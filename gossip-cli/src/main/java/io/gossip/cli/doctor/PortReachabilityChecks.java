@@ -44,9 +44,8 @@ public final class PortReachabilityChecks {
         PEER(
                 "peer port",
                 Level.PROBLEM,
-                "if that member is running, give it a fixed --peer-port, and allow TCP to the port between all"
-                        + " members. Locks, shared"
-                        + " maps and fast crash detection need it"),
+                "if that member is running, give it a fixed peer-port (GOSSIP_PEER_PORT), and allow TCP to the port"
+                        + " between all members. Locks, shared maps and fast crash detection need it"),
         BUS(
                 "event bus port",
                 Level.PROBLEM,

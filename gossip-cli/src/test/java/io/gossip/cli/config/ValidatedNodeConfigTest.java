@@ -232,7 +232,8 @@ final class ValidatedNodeConfigTest {
                         "8",
                         "GOSSIP_PHI_THRESHOLD in the environment",
                         "--dead-node-grace-period");
-        assertThat(rejected).hasMessageEndingWith("(and 7 more; 'gossip config' lists all errors)");
+        assertThat(rejected)
+                .hasMessageEndingWith("(and 7 more; 'gossip config' with the same options lists all errors)");
     }
 
     @ParameterizedTest

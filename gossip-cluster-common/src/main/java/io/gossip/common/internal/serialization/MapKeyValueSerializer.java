@@ -312,6 +312,6 @@ public final class MapKeyValueSerializer {
         return new IllegalArgumentException("Malformed key or value of a shared map: " + reason
                 + ". If another member runs a later release,"
                 + " upgrade this one. Otherwise the stored data is corrupt:"
-                + " remove the entry, and report this bug");
+                + " remove the entry (clear the map if its key is unreadable), and report this bug");
     }
 }

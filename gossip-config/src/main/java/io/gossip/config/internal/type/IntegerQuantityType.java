@@ -126,7 +126,8 @@ public record IntegerQuantityType<T extends Number>(Unit unit, long min, long ma
         try {
             return DurationFormat.parse(text).toMillis();
         } catch (ArithmeticException overflow) {
-            throw new IllegalArgumentException("the duration " + text + " is too long; the maximum is " + format(max));
+            throw new IllegalArgumentException("the duration " + text + " is too long; "
+                    + (max == Long.MAX_VALUE ? "use a shorter one" : "the maximum is " + format(max)));
         }
     }
 

@@ -16,7 +16,8 @@ public final class RaftFailureMessages {
     private static final String REMEDY =
             ". Check the voters and the network: the group resumes when they are reachable again. If they were"
                     + " restarted or do not come back, run 'gossip group restart' (ConsistentData.restart) at a surviving"
-                    + " voter; quorum-recovery=available automates that, but may lose writes";
+                    + " voter; quorum-recovery=available automates that while more than half of expected-members are"
+                    + " live, but may lose writes";
     public static final String NO_QUORUM = QUORUM_LOST + REMEDY;
     public static final String NO_QUORUM_UNKNOWN_OUTCOME =
             QUORUM_LOST + ". The operation may still be applied" + REMEDY;

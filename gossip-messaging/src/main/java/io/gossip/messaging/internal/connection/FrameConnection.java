@@ -240,11 +240,12 @@ public final class FrameConnection {
 
     /**
      * Sends a goodbye with the reason, and closes the connection. Either side may log the reason, so it must not
-     * say "here" or "this member". Only its first 200 characters are sent.
+     * say "here" or "this member". Only its first 340 characters are sent, which fit the receiver's limit of 1,024
+     * bytes.
      */
     public void close(String reason) {
         if (!closed) {
-            Buffer goodbye = FrameCodec.encode(new Frame.Goodbye(Utf8.start(reason, 200)));
+            Buffer goodbye = FrameCodec.encode(new Frame.Goodbye(Utf8.start(reason, 340)));
             closeReason = "was closed by this member: " + reason;
             flush();
             finish();

@@ -215,7 +215,7 @@ public final class GroupCommitStoreWriter {
         return isStarting
                 ? "The member cannot start, because it cannot store its state: " + reason + ". Check the disk"
                 : "the change is in effect, but not stored: " + reason
-                        + ". The member retries, so the write need not be repeated. Check the disk";
+                        + ". Check the disk. The member retries until it stops; if it has stopped, repeat the write after the restart";
     }
 
     private void overdue(long sinceNanos) {

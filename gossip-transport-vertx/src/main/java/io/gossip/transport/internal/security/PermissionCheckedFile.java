@@ -5,7 +5,9 @@ import io.gossip.config.internal.file.SmallFileReader;
 import io.gossip.config.internal.text.CredentialRedactor;
 import io.gossip.config.internal.text.ErrorText;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
@@ -26,11 +28,13 @@ record PermissionCheckedFile(String text, Optional<String> warning) {
             permissions = permissions(file);
             text = SmallFileReader.text(file);
         } catch (IOException unreadable) {
+            boolean isInaccessible =
+                    unreadable instanceof NoSuchFileException || unreadable instanceof AccessDeniedException;
             // The cause is omitted, because its message repeats the file name, which may be a misplaced secret.
             throw new IOException(CredentialRedactor.ofFile(
                     file,
                     "cannot read " + content + " from " + file + ": " + ErrorText.ofFile(unreadable)
-                            + ". Check the path and the file's permissions"));
+                            + (isInaccessible ? ". Check the path and the file's permissions" : "")));
         }
         if (isWorldWritable(permissions, Files.isWritable(file))) {
             throw new IllegalArgumentException("any user can write " + file + ", and so replace " + content

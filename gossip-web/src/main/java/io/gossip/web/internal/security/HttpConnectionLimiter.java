@@ -4,8 +4,10 @@ package io.gossip.web.internal.security;
 import io.gossip.transport.internal.logging.LoggerProvider;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.ext.web.RoutingContext;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Closes new connections that exceed a limit. If the file descriptors run short before that, it closes the longest idle
@@ -18,8 +20,8 @@ public final class HttpConnectionLimiter {
 
     private final int descriptorLimit;
     private final Map<HttpConnection, Boolean> open = new LinkedHashMap<>(); // true while the connection is idle
+    private final Set<String> warnings = new HashSet<>();
     private int max;
-    private boolean warned;
 
     /** Creates a limit from the configured maximum and the number of connections that the file descriptors allow. */
     public HttpConnectionLimiter(int max, int descriptorLimit) {
@@ -69,10 +71,9 @@ public final class HttpConnectionLimiter {
                 });
     }
 
-    // Logs only once, so that a connection flood cannot flood the log.
+    // Logs each warning only once, so that a connection flood cannot flood the log.
     private void warnOnce(String message) {
-        if (!warned) {
-            warned = true;
+        if (warnings.add(message)) {
             LOGGER.log(System.Logger.Level.WARNING, message);
         }
     }
