@@ -614,7 +614,7 @@
                 <ignoreSignaturesOfMissingClasses>true</ignoreSignaturesOfMissingClasses>
                 <failOnMissingClasses>false</failOnMissingClasses>
                 <excludes>
-                  <exclude>io/gossip/transport/internal/vertx/CancellableVertxTimers.class</exclude>
+                  <exclude>io/gossip/transport/internal/vertx/TimerHandleFactory.class</exclude>
                 </excludes>
               </configuration>
             </execution>
@@ -655,7 +655,7 @@
                   <exclude>io/gossip/benchmarks/**</exclude>
                   <exclude>io/gossip/cli/**</exclude>
                   <exclude>io/gossip/examples/**</exclude>
-                  <exclude>io/gossip/transport/internal/logging/LoggerProvider.class</exclude>
+                  <exclude>io/gossip/transport/internal/logging/VertxAwareLoggerFactory.class</exclude>
                 </excludes>
               </configuration>
             </execution>

@@ -20,9 +20,9 @@ import io.gossip.cli.operator.MembersCommand;
 import io.gossip.cli.operator.RaftGroupCommand;
 import io.gossip.cli.operator.ReloadCommand;
 import io.gossip.cli.operator.RemoveMemberCommand;
-import io.gossip.cli.operator.SecretCommand;
 import io.gossip.cli.operator.SecretStatusCommand;
 import io.gossip.cli.operator.SetKeyCommand;
+import io.gossip.cli.operator.SharedSecretCommandGroup;
 import io.gossip.cli.operator.SingletonsCommand;
 import io.gossip.cli.simulate.SimulateCommand;
 import io.gossip.cli.value.OptionValueConverters;
@@ -73,7 +73,8 @@ public final class CommandTreeBuilder {
                         new LeaveCommand(streams),
                         new RemoveMemberCommand(streams),
                         new ReloadCommand(streams),
-                        new CommandLine(new SecretCommand(streams)).addSubcommand(new SecretStatusCommand(streams)),
+                        new CommandLine(new SharedSecretCommandGroup(streams))
+                                .addSubcommand(new SecretStatusCommand(streams)),
                         RaftGroupCommand.create(streams),
                         new SingletonsCommand(streams),
                         new IdentityKeyCommand(streams),

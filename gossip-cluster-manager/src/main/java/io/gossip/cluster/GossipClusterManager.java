@@ -4,9 +4,9 @@ package io.gossip.cluster;
 import io.gossip.cluster.internal.consistent.ConsistentBackend;
 import io.gossip.cluster.internal.consistent.ConsistentDataUnavailableErrors;
 import io.gossip.cluster.internal.consistent.RaftConsistentBackend;
-import io.gossip.cluster.internal.eventbus.BusMemberAndConsumerRegistry;
+import io.gossip.cluster.internal.eventbus.EventBusClusterView;
 import io.gossip.cluster.internal.eventbus.ManagerListenerDispatcher;
-import io.gossip.cluster.internal.keyed.KeyedBusRegistry;
+import io.gossip.cluster.internal.keyed.PerMemberKeyedBusState;
 import io.gossip.cluster.internal.lifecycle.ClusterManagerNode;
 import io.gossip.cluster.internal.maps.EventuallyConsistentMap;
 import io.gossip.cluster.internal.maps.conflict.KindConflictCheckingMap;
@@ -18,10 +18,10 @@ import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.address.StartupAddressReport;
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.vertx.CallbackThreadDispatcher;
+import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.gossip.transport.internal.vertx.MinimumVertxVersionCheck;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
@@ -69,14 +69,14 @@ import org.jspecify.annotations.Nullable;
  * it was set without one.
  */
 public class GossipClusterManager implements ClusterManager {
-    private static final Logger LOG = LoggerProvider.of(GossipClusterManager.class);
+    private static final Logger LOG = VertxAwareLoggerFactory.of(GossipClusterManager.class);
 
     private final Supplier<GossipNodeOptions> options;
     private final ManagerListenerDispatcher listeners;
     private volatile @Nullable Vertx vertx;
-    private volatile @Nullable BusMemberAndConsumerRegistry members;
+    private volatile @Nullable EventBusClusterView members;
     private volatile @Nullable ClusterManagerNode managerNode;
-    private volatile @Nullable KeyedBusRegistry keyed;
+    private volatile @Nullable PerMemberKeyedBusState keyed;
     private volatile @Nullable EventBusSharedSecretTls tls;
     private volatile @Nullable NodeInfo info;
     private volatile @Nullable ConsistentBackend consistent;
@@ -155,7 +155,7 @@ public class GossipClusterManager implements ClusterManager {
 
     /** {@return the state of this member's keyed buses; null unless its event bus runs} */
     @Nullable
-    KeyedBusRegistry keyedBusRegistry() {
+    PerMemberKeyedBusState keyedBusRegistry() {
         return isActive() && info != null ? keyed : null;
     }
 
@@ -169,7 +169,7 @@ public class GossipClusterManager implements ClusterManager {
     @Override
     public void join(Completable<Void> promise) {
         Vertx owner = Objects.requireNonNull(vertx, "Call init before join");
-        KeyedBusRegistry keyedBusRegistry = new KeyedBusRegistry(owner.getOrCreateContext(), this);
+        PerMemberKeyedBusState keyedBusRegistry = new PerMemberKeyedBusState(owner.getOrCreateContext(), this);
         keyed = keyedBusRegistry;
         owner.executeBlocking(options::get) // it may read a file
                 .compose(own -> ClusterManagerNode.start(owner, own, registry -> {
@@ -235,7 +235,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public List<String> getNodes() {
-        BusMemberAndConsumerRegistry registry = members;
+        EventBusClusterView registry = members;
         return registry == null ? List.of() : registry.present();
     }
 
@@ -330,7 +330,7 @@ public class GossipClusterManager implements ClusterManager {
             return Future.succeededFuture(eventual);
         }
         MapKindConflictDetector conflicts = running.mapConflicts();
-        CallbackThreadDispatcher callbacks = NodeInternals.of(running.node()).callbacks();
+        CallerContextDispatcher callbacks = NodeInternals.of(running.node()).callbacks();
         ConsistentBackend data = consistent;
         if (data != null) {
             return Future.succeededFuture(new KindConflictCheckingMap<>(
@@ -411,7 +411,7 @@ public class GossipClusterManager implements ClusterManager {
         return running;
     }
 
-    private BusMemberAndConsumerRegistry registry() {
+    private EventBusClusterView registry() {
         return Objects.requireNonNull(members, ClusterManagerLookup.NOT_JOINED);
     }
 }

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.cluster.internal.keyed.KeyedBusRegistry;
+import io.gossip.cluster.internal.keyed.KeyedConsumerRoutingTable;
+import io.gossip.cluster.internal.keyed.PerMemberKeyedBusState;
 import io.gossip.cluster.internal.keyed.RefCountedConsumerRoute;
-import io.gossip.cluster.internal.keyed.RoutingTable;
 import io.gossip.core.identity.Utf8;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -41,12 +41,12 @@ public final class KeyedBus {
     private static final DeliveryOptions DEFAULT_OPTIONS = new DeliveryOptions();
 
     private final GossipClusterManager manager;
-    private final KeyedBusRegistry registry;
+    private final PerMemberKeyedBusState registry;
     private final EventBus eventBus;
     private final String name;
     private final int minMembers;
 
-    private KeyedBus(GossipClusterManager manager, KeyedBusRegistry registry, String name, int minMembers) {
+    private KeyedBus(GossipClusterManager manager, PerMemberKeyedBusState registry, String name, int minMembers) {
         this.manager = manager;
         this.registry = registry;
         this.eventBus = registry.vertx().eventBus();
@@ -73,7 +73,7 @@ public final class KeyedBus {
             throw new IllegalArgumentException("The name of a keyed bus must be valid Unicode of at most "
                     + MAX_NAME_BYTES + " bytes in UTF-8, but is '" + Utf8.shortened(name, 40) + "'");
         }
-        KeyedBusRegistry registry = manager.keyedBusRegistry();
+        PerMemberKeyedBusState registry = manager.keyedBusRegistry();
         if (registry == null) {
             throw new IllegalStateException(
                     "Cannot create the keyed bus '" + name + "'. " + ClusterManagerLookup.NOT_JOINED);
@@ -177,7 +177,7 @@ public final class KeyedBus {
 
     private @Nullable RefCountedConsumerRoute target(String key) {
         Objects.requireNonNull(key, "The key must not be null");
-        RoutingTable table = registry.routes().table(name);
+        KeyedConsumerRoutingTable table = registry.routes().table(name);
         return table.members() < minMembers ? null : table.owner(key);
     }
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.cluster.internal.keyed.KeyedBusRegistry;
+import io.gossip.cluster.internal.keyed.KeyedBusRoutingRegistry;
+import io.gossip.cluster.internal.keyed.PerMemberKeyedBusState;
 import io.gossip.cluster.internal.keyed.RefCountedConsumerRoute;
-import io.gossip.cluster.internal.keyed.RoutingTableRegistry;
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
  * caller's context.
  */
 public final class KeyedConsumer {
-    private static final Logger LOG = LoggerProvider.of(KeyedBus.class);
+    private static final Logger LOG = VertxAwareLoggerFactory.of(KeyedBus.class);
 
     private final Vertx vertx;
     private final Context context;
     private final ClusterManager manager;
-    private final KeyedBusRegistry registry;
+    private final PerMemberKeyedBusState registry;
     private final String name;
     private final Function<String, @Nullable RefCountedConsumerRoute> owner;
     private final Promise<Void> registered = Promise.promise();
@@ -48,7 +48,7 @@ public final class KeyedConsumer {
 
     private KeyedConsumer(
             ClusterManager manager,
-            KeyedBusRegistry registry,
+            PerMemberKeyedBusState registry,
             String name,
             Function<String, @Nullable RefCountedConsumerRoute> owner) {
         this.vertx = registry.vertx();
@@ -61,7 +61,7 @@ public final class KeyedConsumer {
 
     static <T> KeyedConsumer register(
             ClusterManager manager,
-            KeyedBusRegistry registry,
+            PerMemberKeyedBusState registry,
             String name,
             Function<String, @Nullable RefCountedConsumerRoute> owner,
             Handler<Message<T>> handler) {
@@ -72,9 +72,9 @@ public final class KeyedConsumer {
 
     // The consumer listens before it owns keys, and owns none before it stops listening.
     private <T> void start(Handler<Message<T>> handler) {
-        int number =
-                registry.add(name, new KeyedBusRegistry.LocalConsumer(registered.future(), this::ownershipChanged));
-        String ownAddress = RoutingTableRegistry.consumerAddress(name, manager.getNodeId(), number);
+        int number = registry.add(
+                name, new PerMemberKeyedBusState.LocalConsumer(registered.future(), this::ownershipChanged));
+        String ownAddress = KeyedBusRoutingRegistry.consumerAddress(name, manager.getNodeId(), number);
         address = ownAddress;
         MessageConsumer<T> listener;
         try {
@@ -85,7 +85,7 @@ public final class KeyedConsumer {
             throw rejected;
         }
         RegistrationInfo share = new RegistrationInfo(manager.getNodeId(), number, false);
-        String owners = RoutingTableRegistry.ownersAddress(name);
+        String owners = KeyedBusRoutingRegistry.ownersAddress(name);
         Future<String> hook = vertx.deployVerticle(new StopHook()).andThen(deployed -> isHookSettled.set(true));
         Future.all(listener.completion(), hook)
                 .compose(listening -> isUndeployed

@@ -3,7 +3,7 @@ package io.gossip.consistent;
 
 import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.vertx.AfterIoTaskScheduler;
-import io.gossip.transport.internal.vertx.CallbackThreadDispatcher;
+import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -33,14 +33,14 @@ final class BoundedOperationDispatcher {
     private record Task(Runnable action, Promise<?> result) {}
 
     private final Context context;
-    private final CallbackThreadDispatcher callbacks;
+    private final CallerContextDispatcher callbacks;
     private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private final AtomicInteger operations = new AtomicInteger();
     private final AtomicLong characters = new AtomicLong();
     private final AtomicLong rejected = new AtomicLong();
 
-    BoundedOperationDispatcher(Context context, CallbackThreadDispatcher callbacks) {
+    BoundedOperationDispatcher(Context context, CallerContextDispatcher callbacks) {
         this.context = context;
         this.callbacks = callbacks;
     }

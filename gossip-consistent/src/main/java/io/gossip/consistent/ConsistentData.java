@@ -3,12 +3,12 @@ package io.gossip.consistent;
 
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.RaftGroupMember;
-import io.gossip.consistent.internal.node.RaftMemberGossipAdapter;
+import io.gossip.consistent.internal.node.GossipNodeRaftMemberRunner;
 import io.gossip.consistent.internal.node.SingletonGossipAdapter;
 import io.gossip.consistent.internal.singleton.SingletonInstance;
 import io.gossip.consistent.internal.singleton.SingletonStopTimeouts;
-import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
@@ -17,7 +17,7 @@ import io.gossip.transport.SingletonDirectory;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.vertx.CallbackThreadDispatcher;
+import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.shareddata.AsyncMap;
@@ -70,14 +70,14 @@ public final class ConsistentData implements GroupPart {
     private static final Map<GossipNode, Future<ConsistentData>> JOINED = new ConcurrentHashMap<>();
 
     private final RaftMemberSettings settings;
-    private final RaftMemberGossipAdapter environment;
+    private final GossipNodeRaftMemberRunner environment;
     private final BoundedOperationDispatcher operations;
     private final RaftGroupMember member;
-    private final CallbackThreadDispatcher callbacks;
+    private final CallerContextDispatcher callbacks;
     private final SingletonGossipAdapter singletons;
     private final SingletonDirectory directory;
 
-    private ConsistentData(GossipNode node, RaftMemberSettings settings, RaftMemberGossipAdapter environment) {
+    private ConsistentData(GossipNode node, RaftMemberSettings settings, GossipNodeRaftMemberRunner environment) {
         this.callbacks = NodeInternals.of(node).callbacks();
         this.singletons = new SingletonGossipAdapter(node, environment);
         this.directory = new SingletonDirectory(node);
@@ -132,7 +132,7 @@ public final class ConsistentData implements GroupPart {
                         ? cappedMillis(options.getQuorumRecoveryTimeout())
                         : RaftMemberSettings.NEVER,
                 options.getMaxConsistentBytes());
-        return RaftMemberGossipAdapter.join(node, settings).map(joined -> {
+        return GossipNodeRaftMemberRunner.join(node, settings).map(joined -> {
             ConsistentData data = new ConsistentData(node, settings, joined);
             node.termination().onComplete(ended -> joined.context().runOnContext(now -> data.stop()));
             NodeInternals.of(node).registerGroup(data);
@@ -236,7 +236,7 @@ public final class ConsistentData implements GroupPart {
         return operations.run(() -> CompletableFuture.completedFuture(environment.status(operations.rejected())));
     }
 
-    <T> Future<T> submit(StateMachineCommand command, Function<CommandResponse, T> reader) {
+    <T> Future<T> submit(StateMachineCommand command, Function<StateMachineResponse, T> reader) {
         return command.length() > MAX_CHARACTERS
                 ? Future.failedFuture(
                         new IllegalArgumentException("The operation is too large: its name, key and values have "

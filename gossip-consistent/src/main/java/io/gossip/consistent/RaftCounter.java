@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Counter;
 
@@ -10,7 +10,7 @@ import io.vertx.core.shareddata.Counter;
 record RaftCounter(ConsistentData data, String name) implements Counter {
     @Override
     public Future<Long> get() {
-        return data.submit(StateMachineCommand.getCounter(name), CommandResponse::number);
+        return data.submit(StateMachineCommand.getCounter(name), StateMachineResponse::number);
     }
 
     @Override
@@ -30,7 +30,7 @@ record RaftCounter(ConsistentData data, String name) implements Counter {
 
     @Override
     public Future<Long> addAndGet(long amount) {
-        return data.submit(StateMachineCommand.add(name, amount), CommandResponse::number);
+        return data.submit(StateMachineCommand.add(name, amount), StateMachineResponse::number);
     }
 
     @Override
@@ -40,6 +40,6 @@ record RaftCounter(ConsistentData data, String name) implements Counter {
 
     @Override
     public Future<Boolean> compareAndSet(long expected, long value) {
-        return data.submit(StateMachineCommand.setIfEqual(name, expected, value), CommandResponse::isDone);
+        return data.submit(StateMachineCommand.setIfEqual(name, expected, value), StateMachineResponse::isDone);
     }
 }

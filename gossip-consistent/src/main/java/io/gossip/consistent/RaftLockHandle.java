@@ -2,14 +2,14 @@
 package io.gossip.consistent;
 
 import io.gossip.consistent.internal.locks.HeldLock;
-import io.gossip.transport.internal.vertx.CallbackThreadDispatcher;
+import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CompletableFuture;
 
 /** The application's handle to a held lock. It hands the release over to the node's context. */
-record RaftLockHandle(BoundedOperationDispatcher operations, CallbackThreadDispatcher callbacks, HeldLock held)
+record RaftLockHandle(BoundedOperationDispatcher operations, CallerContextDispatcher callbacks, HeldLock held)
         implements GossipLock {
     @Override
     public long token() {

@@ -4,9 +4,9 @@ package io.gossip.consistent;
 import io.gossip.common.internal.serialization.AbstractSerializingMap;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
 import io.gossip.common.internal.serialization.MapValueCodec;
-import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.StateMachineCommand;
 import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
+import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
 
     @Override
     protected Future<@Nullable String> getEncoded(String key) {
-        return data.submit(StateMachineCommand.get(name, key), CommandResponse::text);
+        return data.submit(StateMachineCommand.get(name, key), StateMachineResponse::text);
     }
 
     @Override
@@ -36,7 +36,8 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
 
     @Override
     protected Future<@Nullable String> removeEncoded(String key) {
-        return data.submit(StateMachineCommand.put(Verb.PUT, name, key, null, null, NO_EXPIRY), CommandResponse::text);
+        return data.submit(
+                StateMachineCommand.put(Verb.PUT, name, key, null, null, NO_EXPIRY), StateMachineResponse::text);
     }
 
     @Override
@@ -103,7 +104,7 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
     private Future<@Nullable String> putIf(Verb verb, String key, V value, long ttlMillis) {
         return data.submit(
                 StateMachineCommand.put(verb, name, key, null, encodeValue(value), ttl(ttlMillis)),
-                CommandResponse::text);
+                StateMachineResponse::text);
     }
 
     private Future<Boolean> compareAndSet(String key, V expected, @Nullable String value, long ttlMillis) {

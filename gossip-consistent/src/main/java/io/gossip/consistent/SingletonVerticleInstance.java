@@ -3,7 +3,7 @@ package io.gossip.consistent;
 
 import io.gossip.consistent.internal.singleton.SingletonInstance;
 import io.gossip.consistent.internal.vertx.VerticleTreeUndeployer;
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * its end also when Vert.x undeploys it, and to end the deployment without it.
  */
 final class SingletonVerticleInstance implements SingletonInstance {
-    private static final Logger LOG = LoggerProvider.of(ClusterSingleton.class);
+    private static final Logger LOG = VertxAwareLoggerFactory.of(ClusterSingleton.class);
 
     private final String name;
     private final long token;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
-import io.gossip.consistent.internal.node.RaftMemberGossipAdapter;
+import io.gossip.consistent.internal.node.GossipNodeRaftMemberRunner;
 import io.gossip.consistent.internal.simulation.TestSettings;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
@@ -243,7 +243,8 @@ class ConsistentDataIT {
         Path key = directory.resolve("identity.pem");
         String signer = createSigner(key);
         GossipNode node = await(GossipNode.start(vertx, options().setTrustedSigners(List.of(signer))));
-        RaftMemberGossipAdapter reader = await(RaftMemberGossipAdapter.join(node, TestSettings.of(3, 5_000, 100)));
+        GossipNodeRaftMemberRunner reader =
+                await(GossipNodeRaftMemberRunner.join(node, TestSettings.of(3, 5_000, 100)));
         NodeIdentity unsigned = new NodeIdentity("unsigned", 1, GossipAddress.parse("127.0.0.1:1"));
 
         GroupStatus status = await(node.withState(access -> {

@@ -12,7 +12,7 @@ import io.gossip.eventbus.internal.lifecycle.ReconfigurableMember;
 import io.gossip.eventbus.internal.metrics.NodeMeters;
 import io.gossip.eventbus.internal.publication.ClusterChangePublisher;
 import io.gossip.eventbus.internal.publication.JsonRepublisher;
-import io.gossip.eventbus.internal.service.JsonRequestHandler;
+import io.gossip.eventbus.internal.service.JsonServiceRequestDispatcher;
 import io.gossip.eventbus.internal.service.LocalGossipService;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
@@ -320,7 +320,7 @@ public class GossipVerticle extends VerticleBase {
         ReconfigurableMember serving = new ReconfigurableMember(
                 node, givenNode == null, types, host, new GossipOptions(options), GossipOptions::differences);
         LocalGossipService service = new LocalGossipService(vertx, serving, member);
-        JsonRequestHandler requests = new JsonRequestHandler(vertx, service);
+        JsonServiceRequestDispatcher requests = new JsonServiceRequestDispatcher(vertx, service);
         MessageConsumer<Object> consumer = vertx.eventBus().localConsumer(addresses.service(), requests::handle);
         cleanup.push(consumer::unregister);
         cleanup.push(() -> {

@@ -6,7 +6,7 @@ import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
 import io.gossip.transport.Reconfiguration;
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the type of the endpoint
  */
-final class DeployedEndpoint<E extends AbstractPeerConnectionManager> {
+final class DeployedEndpoint<E extends AbstractMessagingEndpoint> {
     private static final Cleaner CLEANER = Cleaner.create();
 
     private final Vertx vertx;
@@ -46,12 +46,12 @@ final class DeployedEndpoint<E extends AbstractPeerConnectionManager> {
     }
 
     /** The verticle that hosts an endpoint. */
-    private static final class EndpointVerticle<E extends AbstractPeerConnectionManager> extends VerticleBase {
+    private static final class EndpointVerticle<E extends AbstractMessagingEndpoint> extends VerticleBase {
         private final String addressPrefix;
-        private final Function<AbstractPeerConnectionManager.Environment, E> factory;
+        private final Function<AbstractMessagingEndpoint.Environment, E> factory;
         private @Nullable E endpoint;
 
-        EndpointVerticle(String addressPrefix, Function<AbstractPeerConnectionManager.Environment, E> factory) {
+        EndpointVerticle(String addressPrefix, Function<AbstractMessagingEndpoint.Environment, E> factory) {
             this.addressPrefix = addressPrefix;
             this.factory = factory;
         }
@@ -61,7 +61,7 @@ final class DeployedEndpoint<E extends AbstractPeerConnectionManager> {
             return ClusterView.follow(vertx, addressPrefix).compose(view -> {
                 GossipAddresses addresses = new GossipAddresses(addressPrefix);
                 ConnectionSecurity security = InProcessMemberHandle.security(vertx, addresses);
-                E created = factory.apply(new AbstractPeerConnectionManager.Environment(
+                E created = factory.apply(new AbstractMessagingEndpoint.Environment(
                         vertx,
                         context,
                         addressPrefix,
@@ -84,26 +84,26 @@ final class DeployedEndpoint<E extends AbstractPeerConnectionManager> {
     }
 
     /** Deploys the gossip verticle and then the endpoint. If the endpoint fails, undeploys the verticle again. */
-    static <E extends AbstractPeerConnectionManager> Future<DeployedEndpoint<E>> start(
+    static <E extends AbstractMessagingEndpoint> Future<DeployedEndpoint<E>> start(
             Vertx vertx,
             GossipVerticle verticle,
             String addressPrefix,
-            Function<AbstractPeerConnectionManager.Environment, E> factory) {
+            Function<AbstractMessagingEndpoint.Environment, E> factory) {
         return vertx.deployVerticle(verticle)
                 .compose(gossipId -> deploy(vertx, addressPrefix, factory, new OwnGossip(verticle, gossipId))
                         .recover(failure -> vertx.undeploy(gossipId).transform(done -> Future.failedFuture(failure))));
     }
 
     /** Deploys an endpoint for a member whose gossip verticle is already running. */
-    static <E extends AbstractPeerConnectionManager> Future<DeployedEndpoint<E>> join(
-            Vertx vertx, String addressPrefix, Function<AbstractPeerConnectionManager.Environment, E> factory) {
+    static <E extends AbstractMessagingEndpoint> Future<DeployedEndpoint<E>> join(
+            Vertx vertx, String addressPrefix, Function<AbstractMessagingEndpoint.Environment, E> factory) {
         return deploy(vertx, addressPrefix, factory, null);
     }
 
-    private static <E extends AbstractPeerConnectionManager> Future<DeployedEndpoint<E>> deploy(
+    private static <E extends AbstractMessagingEndpoint> Future<DeployedEndpoint<E>> deploy(
             Vertx vertx,
             String addressPrefix,
-            Function<AbstractPeerConnectionManager.Environment, E> factory,
+            Function<AbstractMessagingEndpoint.Environment, E> factory,
             @Nullable OwnGossip gossip) {
         EndpointVerticle<E> host = new EndpointVerticle<>(addressPrefix, factory);
         return vertx.deployVerticle(host).map(id -> new DeployedEndpoint<>(vertx, host.running(), id, gossip));
@@ -169,7 +169,7 @@ final class DeployedEndpoint<E extends AbstractPeerConnectionManager> {
      * it.
      */
     record LeakWarning(Vertx vertx, String deploymentId, String name) implements Runnable {
-        private static final Logger LOG = LoggerProvider.of(DeployedEndpoint.class);
+        private static final Logger LOG = VertxAwareLoggerFactory.of(DeployedEndpoint.class);
 
         @Override
         public void run() {

@@ -3,7 +3,7 @@ package io.gossip.messaging;
 
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.transport.Transport;
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("exports") // Micrometer is optional, so it is not required transitively
 public final class MessageNode {
-    private static final Logger LOG = LoggerProvider.of(MessageNode.class);
+    private static final Logger LOG = VertxAwareLoggerFactory.of(MessageNode.class);
 
-    private final DeployedEndpoint<MessageNodeEndpoint> deployment;
-    private final SendOperations messenger;
+    private final DeployedEndpoint<MessageNodeRuntime> deployment;
+    private final MessageNodeSender messenger;
 
-    private MessageNode(DeployedEndpoint<MessageNodeEndpoint> deployment) {
+    private MessageNode(DeployedEndpoint<MessageNodeRuntime> deployment) {
         this.deployment = deployment;
         this.messenger = deployment.endpoint().messenger();
     }
@@ -98,10 +98,10 @@ public final class MessageNode {
                 .map(MessageNode::new);
     }
 
-    private static Function<AbstractPeerConnectionManager.Environment, MessageNodeEndpoint> endpoint(
+    private static Function<AbstractMessagingEndpoint.Environment, MessageNodeRuntime> endpoint(
             MessagingOptions options, OptionalMetricsHolder metering) {
         MessagingOptions copy = new MessagingOptions(options);
-        return environment -> new MessageNodeEndpoint(environment, copy, metering);
+        return environment -> new MessageNodeRuntime(environment, copy, metering);
     }
 
     /**

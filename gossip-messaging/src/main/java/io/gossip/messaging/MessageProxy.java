@@ -3,7 +3,7 @@ package io.gossip.messaging;
 
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.transport.Transport;
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("exports") // Micrometer is optional, so it is not required transitively
 public final class MessageProxy {
-    private static final Logger LOG = LoggerProvider.of(MessageProxy.class);
+    private static final Logger LOG = VertxAwareLoggerFactory.of(MessageProxy.class);
 
     private final DeployedEndpoint<MessageProxyEndpoint> deployment;
 
@@ -68,7 +68,7 @@ public final class MessageProxy {
                 .map(MessageProxy::new);
     }
 
-    private static Function<AbstractPeerConnectionManager.Environment, MessageProxyEndpoint> endpoint(
+    private static Function<AbstractMessagingEndpoint.Environment, MessageProxyEndpoint> endpoint(
             MessagingOptions options, OptionalMetricsHolder metering) {
         MessagingOptions copy = new MessagingOptions(options);
         return environment -> new MessageProxyEndpoint(environment, copy, metering);

@@ -7,14 +7,14 @@ import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.frame.Role;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.connection.ReconnectingLink;
-import io.gossip.messaging.internal.metrics.CounterType;
+import io.gossip.messaging.internal.metrics.MessagingCounter;
 import io.gossip.messaging.internal.metrics.MessagingMeters;
 import io.gossip.messaging.internal.peers.AdvertisedPeer;
 import io.gossip.messaging.internal.peers.NextHopTable;
 import io.gossip.messaging.internal.peers.ProxyForwardingPolicy;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.Reconfiguration;
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.option.Option;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * The endpoint behind a {@link MessageProxy}. It forwards frames between its connections and stores none of them,
  * because senders retransmit what is lost.
  */
-final class MessageProxyEndpoint extends AbstractPeerConnectionManager {
-    private static final Logger LOG = LoggerProvider.of(MessageProxyEndpoint.class);
+final class MessageProxyEndpoint extends AbstractMessagingEndpoint {
+    private static final Logger LOG = VertxAwareLoggerFactory.of(MessageProxyEndpoint.class);
 
     private final Map<HostPort, ReconnectingLink> links = new HashMap<>();
     private @Nullable Map<PeerId, FrameConnection> connected; // built on demand; reset to null after each change
@@ -74,9 +74,9 @@ final class MessageProxyEndpoint extends AbstractPeerConnectionManager {
     ProxyStatistics statistics() {
         return new ProxyStatistics(
                 snapshot().liveMembers().size(),
-                counters.sum(CounterType.FORWARDED),
-                counters.sum(CounterType.DROPPED),
-                counters.sum(CounterType.CONNECTIONS_CUT),
+                counters.sum(MessagingCounter.FORWARDED),
+                counters.sum(MessagingCounter.DROPPED),
+                counters.sum(MessagingCounter.CONNECTIONS_CUT),
                 peakQueuedBytes);
     }
 
@@ -126,7 +126,7 @@ final class MessageProxyEndpoint extends AbstractPeerConnectionManager {
                 LOG.log(Level.DEBUG, () -> "Forwarding " + frame + " from " + from.peer() + " to " + peer);
                 forward(bytes, Objects.requireNonNull(others.get(peer)));
             } else {
-                counters.increment(CounterType.DROPPED);
+                counters.increment(MessagingCounter.DROPPED);
             }
         }
     }
@@ -135,13 +135,13 @@ final class MessageProxyEndpoint extends AbstractPeerConnectionManager {
     private void forward(Buffer bytes, FrameConnection to) {
         long waiting = to.waitingBytes() + bytes.length();
         if (waiting > bytes.length() && waiting > limits().maxUnconfirmedBytes()) {
-            counters.increment(CounterType.DROPPED);
-            counters.increment(CounterType.CONNECTIONS_CUT);
+            counters.increment(MessagingCounter.DROPPED);
+            counters.increment(MessagingCounter.CONNECTIONS_CUT);
             connected = null;
             to.close(to.peer() + " reads too slowly, so its queue at the proxy is full; senders will retransmit."
                     + " If this repeats, raise maxUnconfirmedBytes on the proxy");
         } else {
-            counters.increment(CounterType.FORWARDED);
+            counters.increment(MessagingCounter.FORWARDED);
             if (waiting > peakQueuedBytes) {
                 peakQueuedBytes = waiting;
             }

@@ -6,8 +6,8 @@ import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.ReconnectingLink;
-import io.gossip.messaging.internal.metrics.CounterType;
 import io.gossip.messaging.internal.metrics.MessageCounters;
+import io.gossip.messaging.internal.metrics.MessagingCounter;
 import io.gossip.messaging.internal.outgoing.InFlightMessage;
 import io.gossip.messaging.internal.outgoing.LinkTransmitter;
 import io.gossip.messaging.internal.outgoing.PeerSendQueue;
@@ -35,7 +35,7 @@ final class ReliableSender implements LinkTransmitter.MessageSource {
     /** The number of resend timer ticks without progress after which messages through a proxy are retransmitted. */
     static final int RESEND_TICKS = 2;
 
-    private final AbstractPeerConnectionManager endpoint;
+    private final AbstractMessagingEndpoint endpoint;
     private final MessageCounters counters;
     private final ChannelMetrics channels;
     private final Map<PeerId, PeerSendQueue> queues = new HashMap<>();
@@ -48,7 +48,7 @@ final class ReliableSender implements LinkTransmitter.MessageSource {
     /** The last encoded broadcast frame. It is cached because most receivers get the same frame in succession. */
     private record BroadcastFrame(long sequence, long previous, Buffer bytes) {}
 
-    ReliableSender(AbstractPeerConnectionManager endpoint, ChannelMetrics channels) {
+    ReliableSender(AbstractMessagingEndpoint endpoint, ChannelMetrics channels) {
         this.endpoint = endpoint;
         this.counters = endpoint.counters;
         this.channels = channels;
@@ -105,7 +105,7 @@ final class ReliableSender implements LinkTransmitter.MessageSource {
         PeerSendQueue queue = queues.computeIfAbsent(receiver, this::newQueue);
         int bytes = message.bytes();
         if (!queue.accepts(message)) {
-            counters.increment(CounterType.REFUSED);
+            counters.increment(MessagingCounter.REFUSED);
             message.giveUp(receiver, tooLarge(message, queue));
             return false;
         }
@@ -120,7 +120,7 @@ final class ReliableSender implements LinkTransmitter.MessageSource {
                                     + " maxUnconfirmedMessages or maxUnconfirmedBytes. If it stays full, check that"
                                     + " the peer is reachable and reads incoming()."));
         } else if (!queue.hasCapacityFor(bytes)) {
-            counters.increment(CounterType.REFUSED);
+            counters.increment(MessagingCounter.REFUSED);
             message.giveUp(
                     receiver,
                     new DeliveryException(
@@ -132,7 +132,7 @@ final class ReliableSender implements LinkTransmitter.MessageSource {
             return false;
         }
         queue.add(message);
-        counters.increment(CounterType.DATA_SENT);
+        counters.increment(MessagingCounter.DATA_SENT);
         return true;
     }
 
@@ -173,7 +173,7 @@ final class ReliableSender implements LinkTransmitter.MessageSource {
                 acknowledged++;
             }
         }
-        counters.add(CounterType.ACKS_RECEIVED, acknowledged);
+        counters.add(MessagingCounter.ACKS_RECEIVED, acknowledged);
         LinkTransmitter path = pathOf.get(receiver);
         if (path != null && sequences.length == 0) {
             retransmit(path, queue);
@@ -184,7 +184,7 @@ final class ReliableSender implements LinkTransmitter.MessageSource {
     }
 
     private void retransmit(LinkTransmitter path, PeerSendQueue queue) {
-        counters.add(CounterType.RESENT, queue.shrinkWindow());
+        counters.add(MessagingCounter.RESENT, queue.shrinkWindow());
         path.retransmitAll(queue.peer());
     }
 
@@ -298,7 +298,7 @@ final class ReliableSender implements LinkTransmitter.MessageSource {
 
     private void giveUp(
             PeerId peer, List<InFlightMessage> messages, Function<InFlightMessage, DeliveryException> cause) {
-        counters.add(CounterType.GIVEN_UP, messages.size());
+        counters.add(MessagingCounter.GIVEN_UP, messages.size());
         messages.forEach(message -> message.giveUp(peer, cause.apply(message)));
     }
 

@@ -7,8 +7,8 @@ import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.incoming.ReliableReceiver;
-import io.gossip.messaging.internal.metrics.CounterType;
 import io.gossip.messaging.internal.metrics.MessageCounters;
+import io.gossip.messaging.internal.metrics.MessagingCounter;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -90,7 +90,7 @@ class SlowReaderIT {
             Waiting.until(() -> readCount.get() == TOTAL, () -> readCount + " messages read");
             writer.join();
         }
-        assertThat(counters.sum(CounterType.REPEATED)).isZero();
+        assertThat(counters.sum(MessagingCounter.REPEATED)).isZero();
         assertThat(disorder).hasNullValue();
     }
 

@@ -9,8 +9,8 @@ import io.gossip.messaging.frame.FrameReader;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.incoming.ReliableReceiver;
-import io.gossip.messaging.internal.metrics.CounterType;
 import io.gossip.messaging.internal.metrics.MessageCounters;
+import io.gossip.messaging.internal.metrics.MessagingCounter;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -63,7 +63,7 @@ class UnreadAcknowledgementsIT {
             FrameConnection connection = Waiting.result(opened.future());
 
             Waiting.until(() -> !isReading(context, connection), () -> written + " messages, and none too many");
-            long received = counters.sum(CounterType.DATA_RECEIVED);
+            long received = counters.sum(MessagingCounter.DATA_RECEIVED);
             stop.complete(null); // everything already written must still be received
             long bytes = readUntilConfirmed(peer.getInputStream(), received);
 
@@ -74,8 +74,8 @@ class UnreadAcknowledgementsIT {
                 readUntilConfirmed(peer.getInputStream(), written.get());
                 Thread.onSpinWait();
             }
-            assertThat(counters.sum(CounterType.DATA_RECEIVED)).isEqualTo(written.get());
-            assertThat(counters.sum(CounterType.REPEATED)).isZero();
+            assertThat(counters.sum(MessagingCounter.DATA_RECEIVED)).isEqualTo(written.get());
+            assertThat(counters.sum(MessagingCounter.REPEATED)).isZero();
         }
     }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.persistence;
 
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberRecord;
 import io.gossip.transport.store.MemberStore;
@@ -51,7 +51,7 @@ public final class FileMemberStore implements MemberStore {
     private final Path directory;
     private final Path file;
     private final StateLogFile log;
-    private final Logger logger = LoggerProvider.of(FileMemberStore.class);
+    private final Logger logger = VertxAwareLoggerFactory.of(FileMemberStore.class);
     private @Nullable DataDirectoryLock lock;
     private MemoryImage image = new MemoryImage();
     private boolean hasWarnedOfChange;

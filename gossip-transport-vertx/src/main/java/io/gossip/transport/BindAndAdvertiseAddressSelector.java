@@ -4,11 +4,11 @@ package io.gossip.transport;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.AddressSelectionRules.Choice;
 import io.gossip.transport.AddressSelectionRules.Seed;
-import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.address.HostRoutingTable;
+import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
 import io.gossip.transport.internal.hostlookup.HostResolver;
+import io.gossip.transport.internal.seeds.FaultTolerantSeedFetcher;
 import io.gossip.transport.internal.seeds.PeriodicSeedRefresher;
-import io.gossip.transport.internal.seeds.SeedSourceTimeoutGuard;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.option.OptionException;
 import io.vertx.core.Future;
@@ -46,9 +46,9 @@ final class BindAndAdvertiseAddressSelector {
 
     private final NodeEventLoopContext context;
     private final GossipNodeOptions options;
-    private final ClusterManagerAddressHints addressHints;
+    private final NodeAddressSelectionInputs addressHints;
     private final Network network;
-    private final @Nullable SeedSourceTimeoutGuard seedPoller;
+    private final @Nullable FaultTolerantSeedFetcher seedPoller;
     private @Nullable String reason;
     private boolean isAutomatic;
     private List<GossipAddress> localRange = List.of();
@@ -57,9 +57,9 @@ final class BindAndAdvertiseAddressSelector {
     BindAndAdvertiseAddressSelector(
             NodeEventLoopContext context,
             GossipNodeOptions options,
-            ClusterManagerAddressHints addressHints,
+            NodeAddressSelectionInputs addressHints,
             Network network,
-            @Nullable SeedSourceTimeoutGuard seedPoller) {
+            @Nullable FaultTolerantSeedFetcher seedPoller) {
         this.context = context;
         this.options = options;
         this.addressHints = addressHints;

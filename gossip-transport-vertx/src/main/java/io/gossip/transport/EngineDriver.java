@@ -18,8 +18,8 @@ import io.gossip.transport.internal.event.LeaveAcknowledgementTracker;
 import io.gossip.transport.internal.event.NodeActivityLogger;
 import io.gossip.transport.internal.event.PossiblyRunningPeerTracker;
 import io.gossip.transport.internal.liveness.TcpConnectionCrashDetector;
-import io.gossip.transport.internal.logging.LoggerProvider;
 import io.gossip.transport.internal.logging.RateLimitedLog;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.peer.PeerPortConnectionManager;
 import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.seeds.PeriodicSeedRefresher;
@@ -114,7 +114,9 @@ final class EngineDriver {
         this.rateLimitedLog = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
         this.listeners = new ApplicationListenerDispatcher(rateLimitedLog);
         this.log = new NodeActivityLogger(
-                LoggerProvider.of(NodeActivityLogger.class), engine.config().self(), System::nanoTime);
+                VertxAwareLoggerFactory.of(NodeActivityLogger.class),
+                engine.config().self(),
+                System::nanoTime);
     }
 
     void begin() {

@@ -14,14 +14,14 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.Handover;
-import io.gossip.transport.internal.address.ClusterManagerAddressHints;
+import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.DeprecatedMailFactory;
 import io.gossip.transport.internal.peer.PeerPortConnectionManager;
 import io.gossip.transport.internal.peer.PeerStreamConnector;
 import io.gossip.transport.internal.persistence.NodeStateRecorder;
-import io.gossip.transport.internal.vertx.CallbackThreadDispatcher;
+import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.gossip.transport.internal.vertx.CancellableSubscriptionExecutor;
 import io.gossip.transport.internal.vertx.MinimumVertxVersionCheck;
 import io.gossip.transport.internal.vertx.NodeContextInvoker;
@@ -139,7 +139,7 @@ public final class GossipNode {
                 initialKeyValues,
                 transport,
                 store,
-                ClusterManagerAddressHints.NONE);
+                NodeAddressSelectionInputs.NONE);
     }
 
     /** Starts a node over UDP without initial keys. See {@link #start(Vertx, GossipNodeOptions, Map, Transport)}. */
@@ -426,7 +426,7 @@ public final class GossipNode {
         return this;
     }
 
-    private CallbackThreadDispatcher callbacks() {
+    private CallerContextDispatcher callbacks() {
         return context.callbacks();
     }
 
@@ -536,7 +536,7 @@ public final class GossipNode {
 
     private final class Internals extends NodeInternals {
         @Override
-        public CallbackThreadDispatcher callbacks() {
+        public CallerContextDispatcher callbacks() {
             return context.callbacks();
         }
 
@@ -581,7 +581,7 @@ public final class GossipNode {
 
         @Override
         public Future<GossipNode> startEmbedded(
-                Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressHints) {
+                Vertx vertx, GossipNodeOptions options, NodeAddressSelectionInputs addressHints) {
             return NodeStarter.on(
                     vertx,
                     new GossipNodeOptions(options),

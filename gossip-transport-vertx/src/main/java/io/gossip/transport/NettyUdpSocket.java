@@ -2,8 +2,8 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.internal.udp.EventLoopReceiveAllocator;
 import io.gossip.transport.internal.udp.SharedEventLoopUdpBuffers;
+import io.gossip.transport.internal.udp.TimeLimitedReceiveAllocator;
 import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
@@ -77,7 +77,7 @@ final class NettyUdpSocket extends AbstractGossipSocket {
     private static void configure(DatagramChannel channel, int receiveBufferBytes) {
         channel.config()
                 .setReceiveBufferSize(receiveBufferBytes)
-                .setRecvByteBufAllocator(new EventLoopReceiveAllocator(System::nanoTime));
+                .setRecvByteBufAllocator(new TimeLimitedReceiveAllocator(System::nanoTime));
     }
 
     private void bind(@Nullable Throwable failure, ByteBufAllocator allocator, Promise<NettyUdpSocket> opened) {

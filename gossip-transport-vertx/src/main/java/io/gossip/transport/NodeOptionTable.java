@@ -2,17 +2,17 @@
 package io.gossip.transport;
 
 import static io.gossip.transport.GossipNodeOptions.*;
-import static io.gossip.transport.option.KeyMetadata.Scope.CLUSTER_MANAGER;
-import static io.gossip.transport.option.KeyMetadata.Scope.PROGRAM;
-import static io.gossip.transport.option.KeyMetadata.Scope.VERTICLE;
-import static io.gossip.transport.option.KeyMetadata.Topic.CONSISTENT_DATA;
-import static io.gossip.transport.option.KeyMetadata.Topic.DIAGNOSTICS;
-import static io.gossip.transport.option.KeyMetadata.Topic.FAILURE_DETECTION;
-import static io.gossip.transport.option.KeyMetadata.Topic.GOSSIP;
-import static io.gossip.transport.option.KeyMetadata.Topic.IDENTITY;
-import static io.gossip.transport.option.KeyMetadata.Topic.LIMITS;
-import static io.gossip.transport.option.KeyMetadata.Topic.NETWORK;
-import static io.gossip.transport.option.KeyMetadata.Topic.SECURITY;
+import static io.gossip.transport.option.ConfigKeyMetadata.Scope.CLUSTER_MANAGER;
+import static io.gossip.transport.option.ConfigKeyMetadata.Scope.PROGRAM;
+import static io.gossip.transport.option.ConfigKeyMetadata.Scope.VERTICLE;
+import static io.gossip.transport.option.ConfigKeyMetadata.Topic.CONSISTENT_DATA;
+import static io.gossip.transport.option.ConfigKeyMetadata.Topic.DIAGNOSTICS;
+import static io.gossip.transport.option.ConfigKeyMetadata.Topic.FAILURE_DETECTION;
+import static io.gossip.transport.option.ConfigKeyMetadata.Topic.GOSSIP;
+import static io.gossip.transport.option.ConfigKeyMetadata.Topic.IDENTITY;
+import static io.gossip.transport.option.ConfigKeyMetadata.Topic.LIMITS;
+import static io.gossip.transport.option.ConfigKeyMetadata.Topic.NETWORK;
+import static io.gossip.transport.option.ConfigKeyMetadata.Topic.SECURITY;
 
 import io.gossip.config.internal.type.AddressType;
 import io.gossip.config.internal.type.OptionalTimeoutType;

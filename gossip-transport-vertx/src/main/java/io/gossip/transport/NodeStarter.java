@@ -8,13 +8,13 @@ import io.gossip.core.engine.Step;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.Compression;
-import io.gossip.transport.internal.address.ClusterManagerAddressHints;
+import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
 import io.gossip.transport.internal.address.NodeIdGenerator;
 import io.gossip.transport.internal.address.StartupAddressReport;
 import io.gossip.transport.internal.address.SystemRoutingTable;
 import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.hostlookup.RetryingHostResolver;
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.PeerPortConnectionManager;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
@@ -23,8 +23,8 @@ import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.persistence.RejoinPeerTracker;
 import io.gossip.transport.internal.security.IdentityKeyFile;
 import io.gossip.transport.internal.security.SharedSecretManager;
+import io.gossip.transport.internal.seeds.FaultTolerantSeedFetcher;
 import io.gossip.transport.internal.seeds.PeriodicSeedRefresher;
-import io.gossip.transport.internal.seeds.SeedSourceTimeoutGuard;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.option.OptionException;
 import io.gossip.transport.store.MemberMemory;
@@ -61,10 +61,10 @@ final class NodeStarter {
     private final @Nullable GroupCommitStoreWriter writer;
     private final InstantSource clock;
     private final HostResolver resolver;
-    private final ClusterManagerAddressHints addressHints;
-    private final @Nullable SeedSourceTimeoutGuard seedPoller;
+    private final NodeAddressSelectionInputs addressHints;
+    private final @Nullable FaultTolerantSeedFetcher seedPoller;
     private final BindAndAdvertiseAddressSelector addresses;
-    private final Logger logger = LoggerProvider.of(GossipNode.class);
+    private final Logger logger = VertxAwareLoggerFactory.of(GossipNode.class);
     private MemberMemory persisted = MemberMemory.NOTHING;
     private @Nullable SharedSecretManager keyring;
     private @Nullable KeyPair identityKey;
@@ -78,7 +78,7 @@ final class NodeStarter {
             @Nullable MemberStore store,
             InstantSource clock,
             BindAndAdvertiseAddressSelector.Network network,
-            ClusterManagerAddressHints addressHints,
+            NodeAddressSelectionInputs addressHints,
             GroupCommitStoreWriter.Limits storeLimits) {
         this.context = context;
         this.options = options;
@@ -88,7 +88,7 @@ final class NodeStarter {
         this.clock = clock;
         this.resolver = network.resolver();
         this.addressHints = addressHints;
-        this.seedPoller = SeedSourceTimeoutGuard.of(options.getSeedSource(), context, logger);
+        this.seedPoller = FaultTolerantSeedFetcher.of(options.getSeedSource(), context, logger);
         this.addresses = new BindAndAdvertiseAddressSelector(context, options, addressHints, network, seedPoller);
     }
 
@@ -99,7 +99,7 @@ final class NodeStarter {
             Function<NodeIdentity, Map<String, String>> initialKeyValues,
             Transport transport,
             @Nullable MemberStore store,
-            ClusterManagerAddressHints addressHints) {
+            NodeAddressSelectionInputs addressHints) {
         NodeEventLoopContext context = NodeEventLoopContext.create(vertx);
         NodeStarter start = new NodeStarter(
                 context,

@@ -3,7 +3,7 @@ package io.gossip.transport;
 
 import io.gossip.config.internal.text.ErrorText;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.udp.SharedEventLoopUdpBuffers;
 import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
 import io.vertx.core.Future;
@@ -22,7 +22,7 @@ import java.net.BindException;
  * <p><b>Threads:</b> immutable.
  */
 public final class UdpTransport implements Transport {
-    private static final Logger LOG = LoggerProvider.of(UdpTransport.class);
+    private static final Logger LOG = VertxAwareLoggerFactory.of(UdpTransport.class);
 
     /** The default size of the receive buffer: 1 MiB. */
     public static final int DEFAULT_RECEIVE_BUFFER_BYTES = 1024 * 1024;

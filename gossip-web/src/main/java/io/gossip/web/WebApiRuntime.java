@@ -19,14 +19,14 @@ import io.gossip.web.internal.api.RaftGroupResources;
 import io.gossip.web.internal.api.RendezvousOwnersResource;
 import io.gossip.web.internal.api.SingletonsResource;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
+import io.gossip.web.internal.cluster.ConditionalKeyWriter;
 import io.gossip.web.internal.cluster.ConditionalReadHandler;
 import io.gossip.web.internal.cluster.HeartbeatSnapshot;
+import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.cluster.LongPollRegistry;
 import io.gossip.web.internal.cluster.SnapshotListener;
-import io.gossip.web.internal.cluster.SnapshotTracker;
-import io.gossip.web.internal.cluster.WritePreconditionHandler;
 import io.gossip.web.internal.compare.PeerViewDiffResource;
-import io.gossip.web.internal.dashboard.DashboardPage;
+import io.gossip.web.internal.dashboard.DashboardResources;
 import io.gossip.web.internal.monitoring.HealthResources;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
 import io.gossip.web.internal.monitoring.HttpMeters;
@@ -75,7 +75,7 @@ final class WebApiRuntime implements SnapshotListener {
     private final Vertx vertx;
     private final IntSupplier port;
     private final CachedNodeQuery<HeartbeatSnapshot> heartbeats;
-    private final SnapshotTracker cluster;
+    private final LocalNodeViewTracker cluster;
     private final LongPollRegistry longPolls;
     private final SlowClientEvictingBodySender writers;
     private final EventStreamBroadcaster streams;
@@ -109,7 +109,7 @@ final class WebApiRuntime implements SnapshotListener {
         writers = new SlowClientEvictingBodySender(vertx);
         streams = new EventStreamBroadcaster(
                 vertx, FileDescriptorBudget.longConnections(options.getMaxEventStreams()), options.getEventLogBytes());
-        cluster = new SnapshotTracker(vertx, options.getAddressPrefix(), service, interval, System::nanoTime)
+        cluster = new LocalNodeViewTracker(vertx, options.getAddressPrefix(), service, interval, System::nanoTime)
                 .addListener(longPolls)
                 .addListener(streams)
                 .addListener(this);
@@ -120,7 +120,7 @@ final class WebApiRuntime implements SnapshotListener {
         meters = registry == null ? null : new HttpMeters(registry, streams::size);
 
         ConditionalReadHandler reads = new ConditionalReadHandler(cluster, longPolls, writers);
-        WritePreconditionHandler writes = new WritePreconditionHandler(cluster, service);
+        ConditionalKeyWriter writes = new ConditionalKeyWriter(cluster, service);
         state = new ChitchatReadRoutes(vertx, cluster, reads, heartbeats);
         members = new MemberResources(vertx, cluster, reads);
         health = new HealthResources(
@@ -143,7 +143,7 @@ final class WebApiRuntime implements SnapshotListener {
         new ConfigReloadResource(integration.reloader()).addTo(resources);
         new EventStreamResource(cluster, streams).addTo(resources);
         new PeerViewDiffResource(vertx, cluster, options.isCompareMembers()).addTo(resources);
-        new DashboardPage().addTo(resources);
+        new DashboardResources().addTo(resources);
         health.addTo(resources);
         CachedNodeQuery<Optional<GroupStatus>> groups =
                 new CachedNodeQuery<>(service::group, STATUS_MAX_AGE, System::nanoTime);

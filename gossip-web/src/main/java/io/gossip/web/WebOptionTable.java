@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web;
 
-import static io.gossip.transport.option.KeyMetadata.Scope.PROGRAM;
-import static io.gossip.transport.option.KeyMetadata.Topic.HTTP;
+import static io.gossip.transport.option.ConfigKeyMetadata.Scope.PROGRAM;
+import static io.gossip.transport.option.ConfigKeyMetadata.Topic.HTTP;
 import static io.gossip.web.GossipWebOptions.*;
 import static io.gossip.web.WebSecurityOptions.DEFAULT_MAX_CONNECTIONS;
 

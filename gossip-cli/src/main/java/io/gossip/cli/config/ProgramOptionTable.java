@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
-import static io.gossip.transport.option.KeyMetadata.Scope.PROGRAM;
-import static io.gossip.transport.option.KeyMetadata.Topic.DIAGNOSTICS;
-import static io.gossip.transport.option.KeyMetadata.Topic.GOSSIP;
-import static io.gossip.transport.option.KeyMetadata.Topic.HTTP;
-import static io.gossip.transport.option.KeyMetadata.Topic.STATE;
+import static io.gossip.transport.option.ConfigKeyMetadata.Scope.PROGRAM;
+import static io.gossip.transport.option.ConfigKeyMetadata.Topic.DIAGNOSTICS;
+import static io.gossip.transport.option.ConfigKeyMetadata.Topic.GOSSIP;
+import static io.gossip.transport.option.ConfigKeyMetadata.Topic.HTTP;
+import static io.gossip.transport.option.ConfigKeyMetadata.Topic.STATE;
 
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.key.ConfigKeyCatalog;
 import io.gossip.config.internal.type.AddressType;
 import io.gossip.config.internal.type.IntegerQuantityType;
-import io.gossip.config.internal.type.MapType;
+import io.gossip.config.internal.type.MapOptionType;
 import io.gossip.config.internal.type.PathType;
 import io.gossip.config.internal.type.TextType;
 import io.gossip.transport.HostPort;
@@ -76,7 +76,7 @@ public final class ProgramOptionTable {
             .live();
 
     static final Option<Map<String, Boolean>> SERVICE_TYPES = OPTIONS.define(
-                    STATE, "serviceTypes", new MapType<>(Form.truth()))
+                    STATE, "serviceTypes", new MapOptionType<>(Form.truth()))
             .key("service-type")
             .scopes(PROGRAM)
             .placeholder("NAME=SHARDED")
@@ -85,7 +85,7 @@ public final class ProgramOptionTable {
             .fixed();
 
     static final Option<Map<String, String>> INITIAL_KEYS = OPTIONS.define(
-                    STATE, "initialKeys", new MapType<>(TextType.ANY))
+                    STATE, "initialKeys", new MapOptionType<>(TextType.ANY))
             .key("set")
             .scopes(PROGRAM)
             .placeholder("KEY=VALUE")

@@ -12,7 +12,7 @@ import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.ConfigException;
 import io.gossip.config.internal.source.LayeredConfiguration;
 import io.gossip.config.internal.text.CredentialRedactor;
-import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.gossip.web.GossipServer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -75,7 +75,7 @@ final class ConfigReloadingMember {
     }
 
     /** Starts the member, and then polls its files. */
-    Future<MemberHttpEndpoint> start(MemberLifecycleManager lifecycle) {
+    Future<MemberUrlBuilder> start(InProcessMemberRunner lifecycle) {
         running.log().apply();
         sources.environment().warnings().forEach(LOG::warn);
         if (sources.file() != null && running.configuration().file().settings().isEmpty()) {
@@ -134,7 +134,7 @@ final class ConfigReloadingMember {
         if (files.isEmpty()) {
             return;
         }
-        CancellableVertxTimers.setPeriodic(vertx, pollIntervalMillis, timer -> {
+        TimerHandleFactory.setPeriodic(vertx, pollIntervalMillis, timer -> {
             if (polling.compareAndSet(false, true)) {
                 try {
                     poll(vertx, server);

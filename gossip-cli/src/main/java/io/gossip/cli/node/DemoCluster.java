@@ -26,18 +26,18 @@ final class DemoCluster {
             new ServiceOffer("storage", 3, null),
             new ServiceOffer("analytics", 4, null));
 
-    private final MemberLifecycleManager lifecycle;
+    private final InProcessMemberRunner lifecycle;
     private final int firstHttpPort;
     private final int firstGossipPort;
     private final long millisBetweenStarts;
-    private final List<MemberHttpEndpoint> members = new ArrayList<>();
+    private final List<MemberUrlBuilder> members = new ArrayList<>();
 
-    DemoCluster(MemberLifecycleManager lifecycle) {
+    DemoCluster(InProcessMemberRunner lifecycle) {
         this(lifecycle, FIRST_HTTP_PORT, FIRST_GOSSIP_PORT, MILLIS_BETWEEN_STARTS);
     }
 
     /** For tests, which cannot rely on the default ports. */
-    DemoCluster(MemberLifecycleManager lifecycle, int firstHttpPort, int firstGossipPort, long millisBetweenStarts) {
+    DemoCluster(InProcessMemberRunner lifecycle, int firstHttpPort, int firstGossipPort, long millisBetweenStarts) {
         this.lifecycle = lifecycle;
         this.firstHttpPort = firstHttpPort;
         this.firstGossipPort = firstGossipPort;
@@ -46,7 +46,7 @@ final class DemoCluster {
 
     /** {@return the lines to print once all members run; fails if one cannot start} */
     Future<List<String>> start() {
-        Future<MemberHttpEndpoint> started = start(0);
+        Future<MemberUrlBuilder> started = start(0);
         for (int i = 1; i < SERVICES.size(); i++) {
             int index = i;
             started = started.compose(
@@ -55,7 +55,7 @@ final class DemoCluster {
         return started.map(last -> lines());
     }
 
-    private Future<MemberHttpEndpoint> start(int index) {
+    private Future<MemberUrlBuilder> start(int index) {
         return lifecycle
                 .start(settings(index))
                 .onSuccess(members::add)
@@ -98,7 +98,7 @@ final class DemoCluster {
     private List<String> lines() {
         List<String> lines = new ArrayList<>(List.of("Five members are running:"));
         members.forEach(member -> lines.add("  " + member.url("/members")));
-        MemberHttpEndpoint first = members.get(0);
+        MemberUrlBuilder first = members.get(0);
         lines.add("Open the dashboard:");
         lines.add("  " + first.url("/dashboard"));
         lines.add("Change the service of the first member:");

@@ -28,9 +28,9 @@ final class ForegroundRunner {
      * @throws IllegalArgumentException if a member rejects its options
      * @throws CommandException if a member cannot start; all members have been stopped by then
      */
-    static int run(CommandStreams streams, Function<MemberLifecycleManager, Future<List<String>>> starter) {
+    static int run(CommandStreams streams, Function<InProcessMemberRunner, Future<List<String>>> starter) {
         JvmDnsCacheTtlOverride.shorten();
-        MemberLifecycleManager lifecycle = new MemberLifecycleManager();
+        InProcessMemberRunner lifecycle = new InProcessMemberRunner();
         ShutdownHook hook = ShutdownHook.install(() -> lifecycle.stop().toCompletionStage());
         try {
             announce(await(starter.apply(lifecycle)), streams);
@@ -74,7 +74,7 @@ final class ForegroundRunner {
                 .replace("set another host or port", "set another --listen-addr");
     }
 
-    private static void stop(MemberLifecycleManager lifecycle) {
+    private static void stop(InProcessMemberRunner lifecycle) {
         CompletableFuture<Void> stopped = lifecycle.stop().toCompletionStage().toCompletableFuture();
         try {
             stopped.get(MAX_STOP_SECONDS, TimeUnit.SECONDS);

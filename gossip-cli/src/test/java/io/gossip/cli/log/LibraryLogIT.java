@@ -3,7 +3,7 @@ package io.gossip.cli.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ class LibraryLogIT {
         private Application() {}
 
         public static void main(String[] arguments) {
-            System.Logger logger = LoggerProvider.named("io.gossip.Probe");
+            System.Logger logger = VertxAwareLoggerFactory.named("io.gossip.Probe");
             logger.log(System.Logger.Level.DEBUG, "hidden");
             logger.log(System.Logger.Level.WARNING, "it's {0} and {}", new IllegalStateException("the cause"));
             if (arguments.length > 0) {

@@ -49,7 +49,7 @@ final class DeferredChangePolicyIT {
         Map<String, String> before = new LinkedHashMap<>(BASE);
         before.put("secret-file", file("secrets", SECRET));
         before.put("trusted-signer", SIGNER);
-        MemberLifecycleManager process = new MemberLifecycleManager();
+        InProcessMemberRunner process = new InProcessMemberRunner();
         try {
             GossipServer server =
                     await(process.start(settings(before).member())).server();

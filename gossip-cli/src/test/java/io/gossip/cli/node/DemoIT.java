@@ -24,7 +24,7 @@ final class DemoIT {
     void startsFiveMembersAndPrintsTheirUrls() throws Exception {
         int http = freePorts(20_100, 0);
         int gossip = freePorts(http + MEMBERS, 0);
-        MemberLifecycleManager process = new MemberLifecycleManager();
+        InProcessMemberRunner process = new InProcessMemberRunner();
         try {
             List<String> lines = await(new DemoCluster(process, http, gossip, 10).start());
 
@@ -43,7 +43,7 @@ final class DemoIT {
     void failsWhenAPortIsInUse() throws Exception {
         int http = freePorts(21_100, 0);
         int gossip = freePorts(http + MEMBERS, 0);
-        MemberLifecycleManager process = new MemberLifecycleManager();
+        InProcessMemberRunner process = new InProcessMemberRunner();
         try (DatagramSocket taken = new DatagramSocket(loopback(gossip + 1))) {
             Future<List<String>> started = new DemoCluster(process, http, gossip, 10).start();
 

@@ -28,7 +28,7 @@ public final class OptionTable {
     private final String prefix;
     private final Map<String, String> keyNames;
     private final Map<String, Option<?>> options = new LinkedHashMap<>();
-    private final Map<String, KeyMetadata> metadata = new HashMap<>();
+    private final Map<String, ConfigKeyMetadata> metadata = new HashMap<>();
 
     /** Creates an empty table for a top-level JSON object. */
     public OptionTable() {
@@ -59,13 +59,13 @@ public final class OptionTable {
     }
 
     /** {@return the properties of an option's configuration key, or empty if the option has no key of its own} */
-    public Optional<KeyMetadata> keyMetadata(Option<?> option) {
+    public Optional<ConfigKeyMetadata> keyMetadata(Option<?> option) {
         return Optional.ofNullable(metadata.get(option.name()));
     }
 
     /** Starts a row that is also a configuration key. */
-    public <T> KeyBuilder<T> define(KeyMetadata.Topic topic, String name, Form<T> form) {
-        return new KeyBuilder<>(this, topic, name, form);
+    public <T> ConfigKeyBuilder<T> define(ConfigKeyMetadata.Topic topic, String name, Form<T> form) {
+        return new ConfigKeyBuilder<>(this, topic, name, form);
     }
 
     /** Adds an option without a key, which a running member applies without a restart. */
@@ -78,7 +78,7 @@ public final class OptionTable {
         return add(new Option<>(name, form, defaultValue, false, description));
     }
 
-    <T> Option<T> addKey(Option<T> option, String key, KeyMetadata keyMetadata) {
+    <T> Option<T> addKey(Option<T> option, String key, ConfigKeyMetadata keyMetadata) {
         keyNames.put(option.name(), key);
         metadata.put(option.name(), keyMetadata);
         return add(option);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
-import io.gossip.core.internal.heartbeat.HeartbeatRelayLimiter;
-import io.gossip.core.internal.slots.SlotArraySizing;
+import io.gossip.core.internal.heartbeat.RelayedHeartbeatRiseLimiter;
+import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
 import java.util.Arrays;
 
 /**
@@ -16,7 +16,7 @@ import java.util.Arrays;
  */
 @Deprecated(since = "0.3.0")
 public final class HeartbeatRelay {
-    private final HeartbeatRelayLimiter heartbeats = new HeartbeatRelayLimiter();
+    private final RelayedHeartbeatRiseLimiter heartbeats = new RelayedHeartbeatRiseLimiter();
     private long[] told = {};
 
     /** Creates a relay without members. */
@@ -40,7 +40,7 @@ public final class HeartbeatRelay {
      */
     public void start(int member, long trusted) {
         if (member >= told.length) {
-            told = Arrays.copyOf(told, SlotArraySizing.capacityFor(member));
+            told = Arrays.copyOf(told, SlotArrayGrowthPolicy.capacityFor(member));
         }
         heartbeats.start(member);
         told[member] = trusted;

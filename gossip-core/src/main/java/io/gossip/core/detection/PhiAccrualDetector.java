@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
-import io.gossip.core.internal.slots.SlotArraySizing;
+import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
 import java.util.Arrays;
 
 /**
@@ -68,7 +68,7 @@ public final class PhiAccrualDetector {
     public void begin(int member) {
         windows.clear(member);
         if (member >= heard.length) {
-            int slots = SlotArraySizing.capacityFor(member);
+            int slots = SlotArrayGrowthPolicy.capacityFor(member);
             heard = Arrays.copyOf(heard, slots);
             lastSignNanos = Arrays.copyOf(lastSignNanos, slots);
             expectedNanos = Arrays.copyOf(expectedNanos, slots);

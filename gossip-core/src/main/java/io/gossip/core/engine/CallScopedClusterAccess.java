@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** The implementation of {@link ClusterAccess} for one function call, at one point in time. */
 final class CallScopedClusterAccess implements ClusterAccess {
     private final MemberLifecycleRegistry members;
-    private final LocalState localState;
+    private final LocalStateWriter localState;
     private final GossipRoundRunner rounds;
     private final ProtocolNegotiator versions;
     private final EffectBuffer effects;
@@ -38,7 +38,7 @@ final class CallScopedClusterAccess implements ClusterAccess {
 
     CallScopedClusterAccess(
             MemberLifecycleRegistry members,
-            LocalState localState,
+            LocalStateWriter localState,
             GossipRoundRunner rounds,
             ProtocolNegotiator versions,
             EffectBuffer effects,
@@ -59,7 +59,7 @@ final class CallScopedClusterAccess implements ClusterAccess {
         return wroteKeys;
     }
 
-    private LocalState keysToWrite() {
+    private LocalStateWriter keysToWrite() {
         requireRunning();
         wroteKeys = true;
         return localState;

@@ -10,7 +10,7 @@ import io.gossip.core.internal.heartbeat.HeartbeatValidator;
 import io.gossip.core.internal.memberliveness.HeartbeatArrivalRecorder;
 import io.gossip.core.internal.memberliveness.RelayedHeartbeatBatch;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
-import io.gossip.core.internal.membership.SourceAddressTrustPolicy;
+import io.gossip.core.internal.membership.SourceAddressTrustTracker;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.protocolv2.ResolvedCompactDigest;
 import io.gossip.core.internal.receipts.WriteReceiptTracker;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class DigestHeartbeatProcessor {
     private final MemberLifecycleRegistry members;
     private final MemberAdmissionPolicy admission;
-    private final LocalState localState;
+    private final LocalStateWriter localState;
     private final EngineCounters counters;
     private final EffectBuffer effects;
     private final WriteReceiptTracker receipts;
@@ -35,7 +35,7 @@ final class DigestHeartbeatProcessor {
             GossipAddress address,
             Digest digest,
             @Nullable ResolvedCompactDigest resolved,
-            SourceAddressTrustPolicy.Level level,
+            SourceAddressTrustTracker.Level level,
             boolean isAuthenticated,
             long nowNanos,
             long listenedNanos,
@@ -44,7 +44,7 @@ final class DigestHeartbeatProcessor {
     DigestHeartbeatProcessor(
             MemberLifecycleRegistry members,
             MemberAdmissionPolicy admission,
-            LocalState localState,
+            LocalStateWriter localState,
             EngineCounters counters,
             EffectBuffer effects,
             WriteReceiptTracker receipts) {
@@ -61,8 +61,8 @@ final class DigestHeartbeatProcessor {
         members.index.expectLookups(digest.size());
         members.index.digestBegins();
         cameFromLiveMember = false;
-        SourceAddressTrustPolicy.Level level = members.trust.of(source);
-        if (level == SourceAddressTrustPolicy.Level.TRUSTED) {
+        SourceAddressTrustTracker.Level level = members.trust.of(source);
+        if (level == SourceAddressTrustTracker.Level.TRUSTED) {
             members.hearing().heard(nowNanos);
         }
         var context = new Context(
@@ -101,7 +101,7 @@ final class DigestHeartbeatProcessor {
         for (int i = first; i < resolved.heard(); i = collect(resolved, i + 1, context)) {
             processHeartbeat(resolved.slot(i), resolved.heartbeat(i), context);
         }
-        if (context.level() == SourceAddressTrustPolicy.Level.TRUSTED) {
+        if (context.level() == SourceAddressTrustTracker.Level.TRUSTED) {
             if (resolved.showsOwnVersion()) {
                 receipts.heard(context.address(), members.self.maxVersion());
             }
@@ -129,7 +129,7 @@ final class DigestHeartbeatProcessor {
     }
 
     private boolean isRelayed(int slot, Context context) {
-        return context.level() != SourceAddressTrustPolicy.Level.UNVERIFIED
+        return context.level() != SourceAddressTrustTracker.Level.UNVERIFIED
                 && members.index.isOrdinary(slot)
                 && !members.index.mayBeAt(slot, context.address());
     }
@@ -145,7 +145,7 @@ final class DigestHeartbeatProcessor {
                 processHeartbeat(slot, digest.heartbeat(i), context);
             } else if (!identity.equals(self)) {
                 admit(identity, digest.heartbeat(i), context);
-            } else if (context.level() == SourceAddressTrustPolicy.Level.TRUSTED && !selfSeen) {
+            } else if (context.level() == SourceAddressTrustTracker.Level.TRUSTED && !selfSeen) {
                 selfSeen = true;
                 receipts.heard(context.address(), digest.maxVersion(i));
                 localState.reconcileWithPeer(
@@ -197,26 +197,26 @@ final class DigestHeartbeatProcessor {
         }
     }
 
-    private boolean needsValidation(int slot, boolean ordinary, long heartbeat, SourceAddressTrustPolicy.Level level) {
+    private boolean needsValidation(int slot, boolean ordinary, long heartbeat, SourceAddressTrustTracker.Level level) {
         if (members.heartbeats.isAccepted(slot, heartbeat)) {
             return false; // the common case: the heartbeat is already known
         }
         if (ordinary) {
-            return level != SourceAddressTrustPolicy.Level.UNVERIFIED;
+            return level != SourceAddressTrustTracker.Level.UNVERIFIED;
         }
         TrackedMember member = members.index.at(slot);
-        if (level == SourceAddressTrustPolicy.Level.UNVERIFIED && !member.isUnverified()) {
+        if (level == SourceAddressTrustTracker.Level.UNVERIFIED && !member.isUnverified()) {
             return false;
         }
         // As for members that were removed after the grace period, only a greater heartbeat counts.
         return !member.isUnlisted() || Long.compareUnsigned(heartbeat, members.heartbeats.accepted(slot)) > 0;
     }
 
-    private void updateOrigin(TrackedMember member, boolean isDirect, SourceAddressTrustPolicy.Level level) {
+    private void updateOrigin(TrackedMember member, boolean isDirect, SourceAddressTrustTracker.Level level) {
         if (!member.isUnverified()) {
             return;
         }
-        if (level == SourceAddressTrustPolicy.Level.TRUSTED) {
+        if (level == SourceAddressTrustTracker.Level.TRUSTED) {
             members.verify(member);
         } else if (isDirect && member.origin() == TrackedMember.Origin.RELAYED) {
             members.selfAnnounced(member);

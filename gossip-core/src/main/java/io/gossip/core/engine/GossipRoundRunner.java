@@ -52,7 +52,7 @@ final class GossipRoundRunner {
     private static final long SHORTEST_QUICK_NANOS = 100_000_000;
 
     private final MemberLifecycleRegistry members;
-    private final LocalState localState;
+    private final LocalStateWriter localState;
     private final OutgoingMessageEncoder outgoing;
     private final EffectBuffer effects;
     private final EngineCounters counters;
@@ -81,7 +81,7 @@ final class GossipRoundRunner {
 
     GossipRoundRunner(
             MemberLifecycleRegistry members,
-            LocalState localState,
+            LocalStateWriter localState,
             OutgoingMessageEncoder outgoing,
             EffectBuffer effects,
             EngineCounters counters,

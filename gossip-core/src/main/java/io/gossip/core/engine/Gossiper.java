@@ -5,7 +5,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.admission.MemberAdmissionPolicy;
 import io.gossip.core.internal.admission.SolicitedResponseFilter;
 import io.gossip.core.internal.catchup.CatchUpDriver;
-import io.gossip.core.internal.eagerpush.EagerPush;
+import io.gossip.core.internal.eagerpush.EagerUpdatePusher;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.memberliveness.MemberLivenessEvaluator;
@@ -58,16 +58,16 @@ public final class Gossiper {
     private final IdentityTable identities = new IdentityTable();
     private MessageCodec codec;
     private final MemberLifecycleRegistry members;
-    private final LocalState localState;
+    private final LocalStateWriter localState;
     private final LocalStateSigner signature;
     private final SignatureVerificationScheduler verification;
     private final ProtocolNegotiator versions;
     private final OutgoingMessageEncoder outgoing;
     private final CatchUpDriver catchUp;
-    private final EagerPush push;
+    private final EagerUpdatePusher push;
     private final WriteReceiptTracker receipts;
     private final ControlKeyReadAheadRequester readAhead;
-    private final HandshakeHandler exchange;
+    private final GossipHandshakeHandler exchange;
     private final GossipRoundRunner rounds;
     private final EngineStatsCollector report;
     private long identitiesVersion = -1;
@@ -110,13 +110,13 @@ public final class Gossiper {
         this.outgoing = new OutgoingMessageEncoder(
                 members, effects, counters, random, versions::needsFullDigests, LocalWriteValidator::describe);
 
-        this.push = new EagerPush(members, outgoing, versions, effects, random);
+        this.push = new EagerUpdatePusher(members, outgoing, versions, effects, random);
         this.receipts = new WriteReceiptTracker(members, outgoing, versions, push, effects);
-        this.localState = new LocalState(members::config, members.self, effects, counters, push, limiter);
+        this.localState = new LocalStateWriter(members::config, members.self, effects, counters, push, limiter);
         this.readAhead =
                 new ControlKeyReadAheadRequester(members, limiter, outgoing, versions, solicited, effects, random);
         this.catchUp = new CatchUpDriver(members, outgoing, effects, solicited);
-        this.exchange = new HandshakeHandler(
+        this.exchange = new GossipHandshakeHandler(
                 members,
                 new DigestHeartbeatProcessor(members, admission, localState, counters, effects, receipts),
                 new ReceivedDeltaApplier(members, effects, counters, limiter, readAhead, push, receipts),

@@ -4,11 +4,11 @@ package io.gossip.core.engine;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.Utf8;
-import io.gossip.core.internal.eagerpush.EagerPush;
+import io.gossip.core.internal.eagerpush.EagerUpdatePusher;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
-import io.gossip.core.internal.membership.SourceAddressTrustPolicy;
+import io.gossip.core.internal.membership.SourceAddressTrustTracker;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.receipts.WriteReceiptTracker;
 import io.gossip.core.internal.statelimit.ControlKeyReadAheadRequester;
@@ -29,7 +29,7 @@ final class ReceivedDeltaApplier {
     private final EngineCounters counters;
     private final StateSizeLimiter bounds;
     private final ControlKeyReadAheadRequester readAhead;
-    private final EagerPush push;
+    private final EagerUpdatePusher push;
     private final WriteReceiptTracker receipts;
 
     ReceivedDeltaApplier(
@@ -38,7 +38,7 @@ final class ReceivedDeltaApplier {
             EngineCounters counters,
             StateSizeLimiter bounds,
             ControlKeyReadAheadRequester readAhead,
-            EagerPush push,
+            EagerUpdatePusher push,
             WriteReceiptTracker receipts) {
         this.members = members;
         this.effects = effects;
@@ -50,7 +50,7 @@ final class ReceivedDeltaApplier {
     }
 
     void process(Delta delta, GossipAddress source, long nowNanos) {
-        SourceAddressTrustPolicy.Level level = members.trust.of(source);
+        SourceAddressTrustTracker.Level level = members.trust.of(source);
         boolean anyReset = false;
         boolean isReceipt = false;
         boolean hasReadAhead = false;
@@ -58,7 +58,7 @@ final class ReceivedDeltaApplier {
         for (NodeDelta nodeDelta : delta.nodeDeltas()) {
             TrackedMember member = members.find(nodeDelta.identity());
             // A receipt counts wherever a digest does, because it corrects the digest of a read-ahead request.
-            if (isReceipt(nodeDelta) && level == SourceAddressTrustPolicy.Level.TRUSTED) {
+            if (isReceipt(nodeDelta) && level == SourceAddressTrustTracker.Level.TRUSTED) {
                 isReceipt = push.isOn() && members.trust.isLiveMember(source);
                 receipts.confirmed(source, nodeDelta.maxVersion());
             } else if (member == null || !mayUpdate(member, source, level)) {
@@ -89,11 +89,11 @@ final class ReceivedDeltaApplier {
     }
 
     // The local identity has no Member, so deltas about this node never get here.
-    private boolean mayUpdate(TrackedMember member, GossipAddress source, SourceAddressTrustPolicy.Level level) {
+    private boolean mayUpdate(TrackedMember member, GossipAddress source, SourceAddressTrustTracker.Level level) {
         GossipAddress advertised = member.identity().gossipAddress();
         // A member behind NAT sends from an address that it does not advertise. A predecessor at this node's own
         // address cannot be the sender.
-        return level != SourceAddressTrustPolicy.Level.UNVERIFIED
+        return level != SourceAddressTrustTracker.Level.UNVERIFIED
                 || (member.origin() == TrackedMember.Origin.RELAYED
                         && !advertised.equals(members.self.identity().gossipAddress()))
                 || advertised.equals(source);

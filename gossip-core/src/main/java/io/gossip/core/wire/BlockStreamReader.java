@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.internal.compression.ZstdDecompressor;
-import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 import java.util.Arrays;
 
 /**
@@ -38,14 +38,13 @@ final class BlockStreamReader {
             int offset = datagram.position();
             int type = datagram.u8("the block type");
             switch (type) {
-                case WireConstantsAndAccessors.END_OF_STREAM -> {
+                case GossipWireFormat.END_OF_STREAM -> {
                     endOffset = offset;
                     observer.streamEnd(buffer, length);
                     content.reset(buffer, 0, length);
                     return content;
                 }
-                case WireConstantsAndAccessors.ZSTD_BLOCK, WireConstantsAndAccessors.RAW_BLOCK ->
-                    block(datagram, offset, type, observer);
+                case GossipWireFormat.ZSTD_BLOCK, GossipWireFormat.RAW_BLOCK -> block(datagram, offset, type, observer);
                 default ->
                     throw datagram.malformed(
                             DecodeError.BAD_BLOCK_TYPE, offset, "block type must be 0, 1 or 2, was " + type);
@@ -60,9 +59,8 @@ final class BlockStreamReader {
             throw datagram.malformed(DecodeError.TRUNCATED, datagram.position(), "ends inside the block payload");
         }
         recordBlock(offset);
-        int added = type == WireConstantsAndAccessors.RAW_BLOCK
-                ? readRaw(datagram, wireLength)
-                : zstd(datagram, offset, wireLength);
+        int added =
+                type == GossipWireFormat.RAW_BLOCK ? readRaw(datagram, wireLength) : zstd(datagram, offset, wireLength);
         if (added > maxStreamBytes - length) {
             throw datagram.malformed(
                     DecodeError.STREAM_TOO_LARGE, offset, "stream content exceeds " + maxStreamBytes + " bytes");
@@ -92,8 +90,7 @@ final class BlockStreamReader {
     private void ensureCapacity(int bytes) {
         if (bytes > buffer.length - length) {
             // Doubles the buffer, but not beyond the limit plus the one block that exceeds it.
-            long doubled =
-                    Math.min(2L * buffer.length, (long) maxStreamBytes + WireConstantsAndAccessors.MAX_BLOCK_BYTES);
+            long doubled = Math.min(2L * buffer.length, (long) maxStreamBytes + GossipWireFormat.MAX_BLOCK_BYTES);
             buffer = Arrays.copyOf(buffer, (int) Math.max(doubled, length + bytes));
         }
     }

@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.internal.compression.ZstdCompressor;
-import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 
 /**
  * Writes content as a block stream. All blocks but the last hold exactly 16,384 bytes, so splitting the finished
@@ -16,7 +16,7 @@ final class BlockStreamWriter {
      * The space after the limit that {@link #write} may use, because it writes a block before it knows that the block
      * fits.
      */
-    static final int SLACK_BYTES = WireConstantsAndAccessors.BLOCK_HEADER_BYTES + ZstdCompressor.BLOCK_BOUND;
+    static final int SLACK_BYTES = GossipWireFormat.BLOCK_HEADER_BYTES + ZstdCompressor.BLOCK_BOUND;
 
     private BlockStreamWriter() {}
 
@@ -33,7 +33,7 @@ final class BlockStreamWriter {
      * @return the end of the stream, or {@link #DOES_NOT_FIT}
      */
     static int writeDigest(byte[] content, int length, byte[] target, int at, int limit) {
-        int end = length <= WireConstantsAndAccessors.BLOCK_BYTES
+        int end = length <= GossipWireFormat.BLOCK_BYTES
                 ? write(ZstdCompressor.FAST_DIGESTS, content, length, target, at, limit)
                 : DOES_NOT_FIT;
         return end == DOES_NOT_FIT ? write(ZstdCompressor.DIGESTS, content, length, target, at, limit) : end;
@@ -55,18 +55,12 @@ final class BlockStreamWriter {
 
     private static int write(ZstdCompressor compressor, byte[] content, int length, byte[] target, int at, int limit) {
         int end = at;
-        for (int from = 0; from < length; from += WireConstantsAndAccessors.BLOCK_BYTES) {
-            end = block(
-                    compressor,
-                    content,
-                    from,
-                    Math.min(WireConstantsAndAccessors.BLOCK_BYTES, length - from),
-                    target,
-                    end);
+        for (int from = 0; from < length; from += GossipWireFormat.BLOCK_BYTES) {
+            end = block(compressor, content, from, Math.min(GossipWireFormat.BLOCK_BYTES, length - from), target, end);
             if (end >= limit) return DOES_NOT_FIT;
         }
         if (end >= limit) return DOES_NOT_FIT;
-        target[end] = WireConstantsAndAccessors.END_OF_STREAM;
+        target[end] = GossipWireFormat.END_OF_STREAM;
         return end + 1;
     }
 
@@ -78,25 +72,25 @@ final class BlockStreamWriter {
     // Unlike chitchat, this gives zstd enough space for any result and compares the lengths afterwards. With less
     // space, zstd would throw an exception for every incompressible block.
     private static int block(ZstdCompressor compressor, byte[] content, int from, int length, byte[] target, int at) {
-        int payload = at + WireConstantsAndAccessors.BLOCK_HEADER_BYTES;
+        int payload = at + GossipWireFormat.BLOCK_HEADER_BYTES;
         int wireLength = compressor.compress(content, from, length, target, payload);
         if (wireLength >= length) {
             return plainBlock(content, from, length, target, at);
         }
-        header(WireConstantsAndAccessors.ZSTD_BLOCK, wireLength, target, at);
+        header(GossipWireFormat.ZSTD_BLOCK, wireLength, target, at);
         return payload + wireLength;
     }
 
     /** Writes one uncompressed block and returns its end. */
     static int plainBlock(byte[] content, int from, int length, byte[] target, int at) {
-        int payload = at + WireConstantsAndAccessors.BLOCK_HEADER_BYTES;
+        int payload = at + GossipWireFormat.BLOCK_HEADER_BYTES;
         System.arraycopy(content, from, target, payload, length);
-        header(WireConstantsAndAccessors.RAW_BLOCK, length, target, at);
+        header(GossipWireFormat.RAW_BLOCK, length, target, at);
         return payload + length;
     }
 
     private static void header(int tag, int wireLength, byte[] target, int at) {
         target[at] = (byte) tag;
-        WireConstantsAndAccessors.putU16(target, at + 1, wireLength);
+        GossipWireFormat.putU16(target, at + 1, wireLength);
     }
 }

@@ -3,7 +3,7 @@ package io.gossip.core.wire;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
@@ -56,7 +56,7 @@ final class BoundsCheckedWireReader {
 
     int u16(String field) throws MalformedDatagramException {
         require(Short.BYTES, field);
-        int value = WireConstantsAndAccessors.u16(bytes, position);
+        int value = GossipWireFormat.u16(bytes, position);
         position += Short.BYTES;
         return value;
     }
@@ -65,7 +65,7 @@ final class BoundsCheckedWireReader {
         require(count * Short.BYTES, field);
         char[] values = new char[count];
         for (int i = 0; i < count; i++) {
-            values[i] = (char) WireConstantsAndAccessors.u16(bytes, position + i * Short.BYTES);
+            values[i] = (char) GossipWireFormat.u16(bytes, position + i * Short.BYTES);
         }
         position += count * Short.BYTES;
         return values;
@@ -73,7 +73,7 @@ final class BoundsCheckedWireReader {
 
     int i32(String field) throws MalformedDatagramException {
         require(Integer.BYTES, field);
-        int value = WireConstantsAndAccessors.i32(bytes, position);
+        int value = GossipWireFormat.i32(bytes, position);
         position += Integer.BYTES;
         return value;
     }
@@ -94,7 +94,7 @@ final class BoundsCheckedWireReader {
 
     long u64(String field) throws MalformedDatagramException {
         require(Long.BYTES, field);
-        long value = WireConstantsAndAccessors.u64(bytes, position);
+        long value = GossipWireFormat.u64(bytes, position);
         position += Long.BYTES;
         return value;
     }
@@ -149,7 +149,7 @@ final class BoundsCheckedWireReader {
     /** Returns the end of the identity at the cursor, or -1 if it is truncated or has an invalid address family. */
     private int identityEnd() {
         if (remaining() < Short.BYTES) return -1;
-        int family = position + Short.BYTES + WireConstantsAndAccessors.u16(bytes, position) + Long.BYTES;
+        int family = position + Short.BYTES + GossipWireFormat.u16(bytes, position) + Long.BYTES;
         if (family >= limit) return -1;
         int addressBytes = switch (bytes[family]) {
             case 4 -> 7;

@@ -4,7 +4,7 @@ package io.gossip.core.wire;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.internal.encoding.CompactDigestWriter;
-import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 import io.gossip.core.reconcile.ByteBudget;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
@@ -21,13 +21,13 @@ import java.util.Arrays;
  */
 public final class DatagramWriter {
     private static final ThreadLocal<Scratch> THREAD_SCRATCH =
-            ThreadLocal.withInitial(() -> new Scratch(WireConstantsAndAccessors.MAX_DATAGRAM_BYTES));
+            ThreadLocal.withInitial(() -> new Scratch(GossipWireFormat.MAX_DATAGRAM_BYTES));
 
     /** The buffers that are needed only while one message is being written. */
     private static final class Scratch {
         final byte[] buffer;
-        final DeltaOpWriter ops = new DeltaOpWriter();
-        final DeltaStreamWriter delta = new DeltaStreamWriter();
+        final DeltaOperationEncoder ops = new DeltaOperationEncoder();
+        final DeltaBlockWriter delta = new DeltaBlockWriter();
 
         Scratch(int datagramBytes) {
             buffer = new byte[datagramBytes + BlockStreamWriter.SLACK_BYTES];
@@ -63,8 +63,8 @@ public final class DatagramWriter {
     }
 
     private DatagramWriter(int maxDatagramBytes, boolean usesThreadLocalBuffers) {
-        if (maxDatagramBytes < WireConstantsAndAccessors.HEADER_BYTES
-                || maxDatagramBytes > WireConstantsAndAccessors.MAX_DATAGRAM_BYTES) {
+        if (maxDatagramBytes < GossipWireFormat.HEADER_BYTES
+                || maxDatagramBytes > GossipWireFormat.MAX_DATAGRAM_BYTES) {
             throw new IllegalArgumentException("maxDatagramBytes must be between 4 and 65507, was " + maxDatagramBytes);
         }
         this.maxDatagramBytes = maxDatagramBytes;
@@ -83,10 +83,10 @@ public final class DatagramWriter {
             scratch = THREAD_SCRATCH.get();
         }
         this.version = version;
-        WireConstantsAndAccessors.putU16(scratch.buffer, 0, WireConstantsAndAccessors.MAGIC);
+        GossipWireFormat.putU16(scratch.buffer, 0, GossipWireFormat.MAGIC);
         scratch.buffer[2] = (byte) version.code();
         scratch.buffer[3] = (byte) type.code();
-        length = WireConstantsAndAccessors.HEADER_BYTES;
+        length = GossipWireFormat.HEADER_BYTES;
         digestBytes = 0;
     }
 
@@ -142,7 +142,7 @@ public final class DatagramWriter {
             throw new IllegalArgumentException("a cluster id of " + bytes + " bytes does not fit into the "
                     + remaining() + " bytes left in the datagram; write a smaller digest, or shorten the cluster id");
         }
-        length = DeltaOpWriter.string("cluster id", clusterId, bytes, scratch.buffer, length);
+        length = DeltaOperationEncoder.string("cluster id", clusterId, bytes, scratch.buffer, length);
     }
 
     /**
@@ -163,8 +163,8 @@ public final class DatagramWriter {
      * @param entryBytes the UTF-8 length of the key and the value
      */
     public static int deltaBytes(NodeIdentity owner, int entryBytes) {
-        return (int) DeltaStreamWriter.encodedBound(
-                DeltaStreamWriter.nodeOp(owner) + DeltaStreamWriter.keyValueOp(entryBytes, 0));
+        return (int) DeltaBlockWriter.encodedBound(
+                DeltaBlockWriter.nodeOp(owner) + DeltaBlockWriter.keyValueOp(entryBytes, 0));
     }
 
     /** Ends the current delta. The datagram must have had at least one byte left when the delta began. */
@@ -207,7 +207,7 @@ public final class DatagramWriter {
     private int plainDigest(DigestImage image, int limit) {
         long end = (long) length + Short.BYTES + image.plainBytes();
         if (end > limit) return BlockStreamWriter.DOES_NOT_FIT;
-        WireConstantsAndAccessors.putU16(scratch.buffer, length, image.size());
+        GossipWireFormat.putU16(scratch.buffer, length, image.size());
         System.arraycopy(image.bytes(), 0, scratch.buffer, length + Short.BYTES, image.plainBytes());
         return (int) end;
     }

@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 import io.gossip.core.reconcile.Digest;
 import java.util.Arrays;
 import java.util.List;
@@ -39,8 +39,8 @@ public final class DigestImage {
             identity.writeTo(bytes, at);
             at += identity.wireLength();
             numbersAt[i] = at;
-            Arrays.fill(bytes, at, at + WireConstantsAndAccessors.DIGEST_NUMBERS_BYTES, (byte) 0);
-            at += WireConstantsAndAccessors.DIGEST_NUMBERS_BYTES;
+            Arrays.fill(bytes, at, at + GossipWireFormat.DIGEST_NUMBERS_BYTES, (byte) 0);
+            at += GossipWireFormat.DIGEST_NUMBERS_BYTES;
         }
         length = at;
     }
@@ -56,9 +56,9 @@ public final class DigestImage {
             throw new IndexOutOfBoundsException(index);
         }
         int at = numbersAt[index];
-        WireConstantsAndAccessors.putU64(bytes, at, heartbeat);
-        WireConstantsAndAccessors.putU64(bytes, at + Long.BYTES, lastGcVersion);
-        WireConstantsAndAccessors.putU64(bytes, at + 2 * Long.BYTES, maxVersion);
+        GossipWireFormat.putU64(bytes, at, heartbeat);
+        GossipWireFormat.putU64(bytes, at + Long.BYTES, lastGcVersion);
+        GossipWireFormat.putU64(bytes, at + 2 * Long.BYTES, maxVersion);
     }
 
     /** {@return the number of entries} */
@@ -79,7 +79,7 @@ public final class DigestImage {
     private void ensureCapacity(List<NodeIdentity> sorted) {
         long needed = 0;
         for (NodeIdentity identity : sorted) {
-            needed += identity.wireLength() + WireConstantsAndAccessors.DIGEST_NUMBERS_BYTES;
+            needed += identity.wireLength() + GossipWireFormat.DIGEST_NUMBERS_BYTES;
         }
         if (needed > Integer.MAX_VALUE / 2) {
             throw new IllegalArgumentException("the digest would take " + needed

@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 import io.gossip.core.state.KeyMutation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class DissectionRecorder implements DatagramParseObserver {
             int to = from + seen.contentLength();
             finished.add(new Dissection.Block(
                     seen.offset(),
-                    seen.type() == WireConstantsAndAccessors.ZSTD_BLOCK,
+                    seen.type() == GossipWireFormat.ZSTD_BLOCK,
                     seen.wireLength(),
                     Arrays.copyOfRange(content, from, to)));
             from = to;

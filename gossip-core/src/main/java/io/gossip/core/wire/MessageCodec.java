@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.Buckets;
 import io.gossip.core.reconcile.Delta;
@@ -94,7 +94,7 @@ public final class MessageCodec {
      */
     public byte[] encode(Envelope envelope) {
         if (writer == null) {
-            writer = new DatagramWriter(WireConstantsAndAccessors.MAX_DATAGRAM_BYTES);
+            writer = new DatagramWriter(GossipWireFormat.MAX_DATAGRAM_BYTES);
         }
         write(envelope, writer);
         return writer.finish();

@@ -2,7 +2,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
@@ -36,7 +36,7 @@ final class MessageReader {
      * Creates a reader. With {@code usesThreadLocalBuffers}, it shares its buffers with all such readers on a thread.
      */
     MessageReader(int maxStreamBytes, IdentityTable known, boolean usesThreadLocalBuffers) {
-        if (maxStreamBytes < 0 || maxStreamBytes > Integer.MAX_VALUE - 2 * WireConstantsAndAccessors.MAX_BLOCK_BYTES) {
+        if (maxStreamBytes < 0 || maxStreamBytes > Integer.MAX_VALUE - 2 * GossipWireFormat.MAX_BLOCK_BYTES) {
             throw new IllegalArgumentException(
                     "maxStreamBytes must be between 0 and 2147352577, was " + maxStreamBytes);
         }
@@ -60,11 +60,11 @@ final class MessageReader {
             scratch = THREAD_SCRATCH.get();
         }
         datagram.reset(bytes, 0, bytes.length);
-        if (bytes.length < WireConstantsAndAccessors.HEADER_BYTES) {
+        if (bytes.length < GossipWireFormat.HEADER_BYTES) {
             throw datagram.malformed(DecodeError.SHORT_HEADER, 0, "a header has 4 bytes, got " + bytes.length);
         }
         int magic = datagram.u16("magic");
-        if (magic != WireConstantsAndAccessors.MAGIC) {
+        if (magic != GossipWireFormat.MAGIC) {
             throw datagram.malformed(
                     DecodeError.BAD_MAGIC,
                     0,
@@ -128,7 +128,7 @@ final class MessageReader {
     private Digest countedDigest() throws MalformedDatagramException {
         int at = datagram.position();
         int count = datagram.u16("the node count");
-        if ((long) count * WireConstantsAndAccessors.MIN_DIGEST_ENTRY_BYTES > datagram.remaining()) {
+        if ((long) count * GossipWireFormat.MIN_DIGEST_ENTRY_BYTES > datagram.remaining()) {
             throw datagram.malformed(DecodeError.TRUNCATED, at, "too short for " + count + " digest entries");
         }
         Digest.Builder entries = builder(count);
@@ -179,19 +179,19 @@ final class MessageReader {
         int at = content.position();
         int tag = content.u8("op tag");
         switch (tag) {
-            case WireConstantsAndAccessors.NODE_OP -> {
+            case GossipWireFormat.NODE_OP -> {
                 NodeIdentity identity = content.identity(known);
                 long lastGcVersion = content.u64("last gc version");
                 long fromVersionExcluded = content.u64("from version");
                 observer.node(identity, lastGcVersion, fromVersionExcluded);
                 assembler.node(content, at, identity, lastGcVersion, fromVersionExcluded);
             }
-            case WireConstantsAndAccessors.KEY_VALUE_OP -> {
+            case GossipWireFormat.KEY_VALUE_OP -> {
                 KeyMutation mutation = mutation(content);
                 observer.keyValue(mutation);
                 assembler.keyValue(content, at, mutation);
             }
-            case WireConstantsAndAccessors.MAX_VERSION_OP -> {
+            case GossipWireFormat.MAX_VERSION_OP -> {
                 long maxVersion = content.u64("max version");
                 observer.maxVersion(maxVersion);
                 assembler.maxVersion(content, at, maxVersion);

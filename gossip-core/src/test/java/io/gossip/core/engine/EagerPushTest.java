@@ -4,7 +4,7 @@ package io.gossip.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.ClusterEvent;
-import io.gossip.core.internal.eagerpush.EagerPush;
+import io.gossip.core.internal.eagerpush.EagerUpdatePusher;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
@@ -189,8 +189,8 @@ class EagerPushTest {
         assertThat(writer.effects)
                 .filteredOn(effect -> effect instanceof Effect.Send send && send.purpose() == Effect.Purpose.PUSH)
                 .hasSizeGreaterThan(6)
-                .allSatisfy(effect ->
-                        assertThat(((Effect.Send) effect).datagram()).hasSizeLessThanOrEqualTo(EagerPush.MAX_BYTES));
+                .allSatisfy(effect -> assertThat(((Effect.Send) effect).datagram())
+                        .hasSizeLessThanOrEqualTo(EagerUpdatePusher.MAX_BYTES));
         assertThat(knowing(writer, "key29", "x".repeat(100))).isEqualTo(4);
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
-import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.ByteBudget;
 import io.gossip.core.reconcile.Delta;
@@ -37,9 +37,9 @@ class DeltaStreamWriterPropertyTest {
             random.nextBytes(content);
             assertThat(BlockStreamWriter.write(content, length, target, 0, 66_000))
                     .as("%d bytes", length)
-                    .isEqualTo((int) DeltaStreamWriter.encodedBound(length));
+                    .isEqualTo((int) DeltaBlockWriter.encodedBound(length));
         }
-        assertThat(DeltaStreamWriter.encodedBound(40_051))
+        assertThat(DeltaBlockWriter.encodedBound(40_051))
                 .isEqualTo(40_061); // three block headers of three bytes, and the end byte
     }
 
@@ -49,16 +49,15 @@ class DeltaStreamWriterPropertyTest {
         long randomSeed = RandomMessages.randomSeed();
         Random random = new Random(randomSeed);
         RandomMessages messages = new RandomMessages(randomSeed);
-        DatagramWriter writer = new DatagramWriter(WireConstantsAndAccessors.MAX_DATAGRAM_BYTES);
+        DatagramWriter writer = new DatagramWriter(GossipWireFormat.MAX_DATAGRAM_BYTES);
         for (int i = 0; i < 4000; i++) {
             int maxBytes = i % 4 == 0 ? 100 + random.nextInt(65_408) : 100 + random.nextInt(3000);
             writer.begin(ProtocolVersion.V0, MessageType.ACK);
             Delta taken = offer(writer.beginDelta(maxBytes), messages, random, maxBytes);
             writer.endDelta();
 
-            int budget = Math.min(
-                    maxBytes, WireConstantsAndAccessors.MAX_DATAGRAM_BYTES - WireConstantsAndAccessors.HEADER_BYTES);
-            assertThat(writer.length() - WireConstantsAndAccessors.HEADER_BYTES)
+            int budget = Math.min(maxBytes, GossipWireFormat.MAX_DATAGRAM_BYTES - GossipWireFormat.HEADER_BYTES);
+            assertThat(writer.length() - GossipWireFormat.HEADER_BYTES)
                     .as("random seed %d, delta %d", randomSeed, i)
                     .isLessThanOrEqualTo(budget);
             assertThat(codec.decode(writer.finish()))
@@ -69,9 +68,9 @@ class DeltaStreamWriterPropertyTest {
 
     @Test
     void compressedBlocksFreeSpaceForMoreOperations() {
-        DatagramWriter writer = new DatagramWriter(WireConstantsAndAccessors.MAX_DATAGRAM_BYTES);
+        DatagramWriter writer = new DatagramWriter(GossipWireFormat.MAX_DATAGRAM_BYTES);
         writer.begin(ProtocolVersion.V0, MessageType.ACK);
-        ByteBudget space = writer.beginDelta(WireConstantsAndAccessors.MAX_DATAGRAM_BYTES);
+        ByteBudget space = writer.beginDelta(GossipWireFormat.MAX_DATAGRAM_BYTES);
         String value = "always the same text ".repeat(5);
         int version = 1;
         assertThat(space.addNodeWithKeyValue(HEAD, new KeyMutation("k", value, version, EntryStatus.SET), 1, 105))
@@ -79,17 +78,17 @@ class DeltaStreamWriterPropertyTest {
         while (space.addKeyValue(new KeyMutation("k", value, ++version, EntryStatus.SET), 1, 105)) {}
         writer.endDelta();
 
-        assertThat(version * 120).as("raw bytes of the ops").isBetween(1_000_000, DeltaStreamWriter.MAX_CONTENT_BYTES);
-        assertThat(writer.length()).isLessThanOrEqualTo(WireConstantsAndAccessors.MAX_DATAGRAM_BYTES);
+        assertThat(version * 120).as("raw bytes of the ops").isBetween(1_000_000, DeltaBlockWriter.MAX_CONTENT_BYTES);
+        assertThat(writer.length()).isLessThanOrEqualTo(GossipWireFormat.MAX_DATAGRAM_BYTES);
         assertThat(codec.decode(writer.finish())).isInstanceOf(Envelope.class);
     }
 
     @Test
     void isCompressedOnlyWhereThatSavesAPacket() {
-        assertThat(ackOf("a".repeat(1_100))).hasSizeBetween(1_100, DeltaStreamWriter.ONE_PACKET_BYTES);
-        assertThat(ackOf("a".repeat(1_100))[4]).isEqualTo((byte) WireConstantsAndAccessors.RAW_BLOCK);
+        assertThat(ackOf("a".repeat(1_100))).hasSizeBetween(1_100, DeltaBlockWriter.ONE_PACKET_BYTES);
+        assertThat(ackOf("a".repeat(1_100))[4]).isEqualTo((byte) GossipWireFormat.RAW_BLOCK);
         assertThat(ackOf("a".repeat(1_300))).hasSizeLessThan(150);
-        assertThat(ackOf("a".repeat(1_300))[4]).isEqualTo((byte) WireConstantsAndAccessors.ZSTD_BLOCK);
+        assertThat(ackOf("a".repeat(1_300))[4]).isEqualTo((byte) GossipWireFormat.ZSTD_BLOCK);
     }
 
     @Test
@@ -126,16 +125,16 @@ class DeltaStreamWriterPropertyTest {
     }
 
     private static byte[] ackOf(String value) {
-        DatagramWriter writer = new DatagramWriter(WireConstantsAndAccessors.MAX_DATAGRAM_BYTES);
+        DatagramWriter writer = new DatagramWriter(GossipWireFormat.MAX_DATAGRAM_BYTES);
         writer.begin(ProtocolVersion.V0, MessageType.ACK);
-        ByteBudget space = writer.beginDelta(WireConstantsAndAccessors.MAX_DATAGRAM_BYTES);
+        ByteBudget space = writer.beginDelta(GossipWireFormat.MAX_DATAGRAM_BYTES);
         space.addNodeWithKeyValue(HEAD, new KeyMutation("k", value, 1, EntryStatus.SET), 1, value.length());
         writer.endDelta();
         return writer.finish();
     }
 
     private static ByteBudget budget(int bytes) {
-        DeltaStreamWriter stream = new DeltaStreamWriter();
+        DeltaBlockWriter stream = new DeltaBlockWriter();
         stream.begin(new byte[Math.max(0, bytes) + BlockStreamWriter.SLACK_BYTES], 0, bytes);
         return stream;
     }

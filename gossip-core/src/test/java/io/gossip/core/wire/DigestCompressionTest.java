@@ -4,7 +4,7 @@ package io.gossip.core.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;
@@ -34,7 +34,7 @@ class DigestCompressionTest {
     @Test
     void compressesLongDigestForSize() {
         byte[] content = entries(500);
-        assertThat(content.length).isGreaterThan(WireConstantsAndAccessors.BLOCK_BYTES);
+        assertThat(content.length).isGreaterThan(GossipWireFormat.BLOCK_BYTES);
         assertThat(digest(content, LIMIT)).isCloseTo(compressedForSize(content), withinPercentage(3));
     }
 

@@ -133,7 +133,7 @@ class HostileDatagramTest {
         // Header 4, four block headers 12, Node op 36, KeyValue op 14 and end byte 1 add 67 bytes to the value.
         KeyMutation mutation = new KeyMutation("", "x".repeat(65_507 - 67), 1, EntryStatus.SET);
         Delta delta = new Delta(List.of(new NodeDelta(identity, 0, 0, List.of(mutation), 1)));
-        DeltaOpWriter ops = new DeltaOpWriter();
+        DeltaOperationEncoder ops = new DeltaOperationEncoder();
         ops.write(delta);
         byte[][] blocks = new byte[4][];
         for (int i = 0; i < 4; i++) {

@@ -2,7 +2,7 @@
 package io.gossip.common.internal.serialization;
 
 import io.gossip.common.internal.vertx.ContextBoundFutures;
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import java.lang.System.Logger;
@@ -46,7 +46,7 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     /** The time to live of an entry that does not expire. */
     protected static final long NO_EXPIRY = 0;
 
-    private static final Logger LOG = LoggerProvider.of(AbstractSerializingMap.class);
+    private static final Logger LOG = VertxAwareLoggerFactory.of(AbstractSerializingMap.class);
 
     /** Decoding this much takes a few milliseconds at worst. Larger results leave the event loop. */
     private static final int MAX_INLINE_BYTES = 128 * 1024;

@@ -30,10 +30,10 @@ public final class ConsumerDrainBarrier {
     private final Vertx vertx;
     private final Context context;
     private final ClusterManager manager;
-    private final RoutingTableRegistry routes;
+    private final KeyedBusRoutingRegistry routes;
     private final AtomicBoolean responding = new AtomicBoolean();
 
-    ConsumerDrainBarrier(Context context, ClusterManager manager, RoutingTableRegistry routes) {
+    ConsumerDrainBarrier(Context context, ClusterManager manager, KeyedBusRoutingRegistry routes) {
         this.vertx = context.owner();
         this.context = context;
         this.manager = manager;

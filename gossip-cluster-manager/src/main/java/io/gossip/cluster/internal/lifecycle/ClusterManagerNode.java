@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
-import io.gossip.cluster.internal.eventbus.BusMemberAndConsumerRegistry;
+import io.gossip.cluster.internal.eventbus.EventBusClusterView;
+import io.gossip.cluster.internal.eventbus.EventBusReconnectTrigger;
 import io.gossip.cluster.internal.eventbus.LocalConsumerSequenceTable;
-import io.gossip.cluster.internal.eventbus.StaleConnectionDetector;
 import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
 import io.gossip.cluster.internal.logging.MemberListFormatter;
+import io.gossip.cluster.internal.maps.LocalReplicaMapAccess;
 import io.gossip.cluster.internal.maps.MapLimits;
-import io.gossip.cluster.internal.maps.MapOperationExecutor;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.conflict.MapKindConflictDetector;
 import io.gossip.cluster.internal.propagation.ControlKeyWriter;
@@ -24,7 +24,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.address.ClusterManagerAddressHints;
+import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.vertx.core.Closeable;
@@ -65,13 +65,13 @@ public final class ClusterManagerNode {
     private final DedicatedEventLoop loop;
     private final Context context = Objects.requireNonNull(Vertx.currentContext());
     private final GossipNode node;
-    private final BusMemberAndConsumerRegistry members;
+    private final EventBusClusterView members;
     private final LocalConsumerSequenceTable consumers = new LocalConsumerSequenceTable();
     private final ClusterManagerHealthMonitor monitor = new ClusterManagerHealthMonitor();
     private final ControlKeyWriter controlKeys;
-    private final StaleConnectionDetector staleConnections;
+    private final EventBusReconnectTrigger staleConnections;
     private final MapReplicationRuntime maps;
-    private final MapOperationExecutor mapOperations;
+    private final LocalReplicaMapAccess mapOperations;
     private final MapKindConflictDetector mapConflicts;
     private final JoinSyncBarrier joinBarrier;
     private final StateVersionAckTracker announcements;
@@ -81,21 +81,20 @@ public final class ClusterManagerNode {
     /** Kept in a field, because Vert.x holds only weak references to its close hooks. */
     private final Closeable closeHook = closed -> drain().onComplete(drained -> closed.succeed());
 
-    private ClusterManagerNode(
-            Vertx vertx, DedicatedEventLoop loop, GossipNode node, BusMemberAndConsumerRegistry members) {
+    private ClusterManagerNode(Vertx vertx, DedicatedEventLoop loop, GossipNode node, EventBusClusterView members) {
         this.loop = loop;
         this.vertx = vertx;
         this.node = node;
         this.members = members;
         controlKeys = new ControlKeyWriter(node, context);
-        staleConnections = new StaleConnectionDetector(
+        staleConnections = new EventBusReconnectTrigger(
                 node.self(), new EventBusReconnector(vertx)::reconnect, controlKeys::setLater);
         maps = new MapReplicationRuntime(node, context, controlKeys, monitor, this::onTick);
         announcements = tracker(Operation.REGISTRATION, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
         registrations = tracker(Operation.REGISTRATION, REGISTRATION_TIMEOUT, members::readers);
         closing = tracker(Operation.LEAVE, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
         fallbackWrites = tracker(Operation.WRITE, ACKNOWLEDGEMENT_TIMEOUT, maps.fallback()::readers);
-        mapOperations = new MapOperationExecutor(node, context, maps, fallbackWrites, monitor);
+        mapOperations = new LocalReplicaMapAccess(node, context, maps, fallbackWrites, monitor);
         mapConflicts = new MapKindConflictDetector(node.self());
         joinBarrier = new JoinSyncBarrier(context, node, members, maps, monitor);
     }
@@ -124,10 +123,10 @@ public final class ClusterManagerNode {
      * @return the running node, once it observes all changes of the cluster
      */
     public static Future<ClusterManagerNode> start(
-            Vertx vertx, GossipNodeOptions options, Consumer<BusMemberAndConsumerRegistry> onCreated) {
+            Vertx vertx, GossipNodeOptions options, Consumer<EventBusClusterView> onCreated) {
         EventBusAddressConfigurer.usePort(vertx, options.getBusPort());
-        ClusterManagerAddressHints addressHints =
-                new ClusterManagerAddressHints(true, EventBusAddressConfigurer.clusterHost(vertx));
+        NodeAddressSelectionInputs addressHints =
+                new NodeAddressSelectionInputs(true, EventBusAddressConfigurer.clusterHost(vertx));
         DedicatedEventLoop loop = new DedicatedEventLoop(vertx);
         // A node has a peer port only if some option asks for one.
         GossipNodeOptions withPeerPort = options.isLifeLine()
@@ -136,7 +135,7 @@ public final class ClusterManagerNode {
         return loop.start(() -> NodeInternals.startEmbedded(vertx, withPeerPort, addressHints)
                 .compose(node -> Future.succeededFuture()
                         .compose(started -> {
-                            BusMemberAndConsumerRegistry members = new BusMemberAndConsumerRegistry(node.self());
+                            EventBusClusterView members = new EventBusClusterView(node.self());
                             onCreated.accept(members);
                             return new ClusterManagerNode(vertx, loop, node, members).observeCluster();
                         })
@@ -163,7 +162,7 @@ public final class ClusterManagerNode {
         return node;
     }
 
-    public MapOperationExecutor mapOperations() {
+    public LocalReplicaMapAccess mapOperations() {
         return mapOperations;
     }
 

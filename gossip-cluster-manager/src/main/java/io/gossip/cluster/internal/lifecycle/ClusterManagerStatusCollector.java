@@ -5,7 +5,7 @@ import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
 import io.gossip.cluster.internal.logging.MemberListFormatter;
 import io.gossip.cluster.internal.maps.MapProblemReporter;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
-import io.gossip.cluster.internal.maps.store.EntryStore;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.propagation.StateVersionAckTracker;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
@@ -63,7 +63,7 @@ record ClusterManagerStatusCollector(
                             + " then that they have not reached max-state-bytes"));
         }
 
-        EntryStore store = maps.store();
+        LocalMapEntryStore store = maps.store();
         return new ClusterManagerStatus(
                 problems,
                 store.usage().stream()

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
-import io.gossip.cluster.internal.eventbus.BusMemberAndConsumerRegistry;
+import io.gossip.cluster.internal.eventbus.EventBusClusterView;
 import io.gossip.cluster.internal.eventbus.JoinAcknowledgement;
 import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
 import io.gossip.cluster.internal.logging.MemberListFormatter;
 import io.gossip.cluster.internal.maps.MapProblemReporter;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
-import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
+import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
@@ -16,7 +16,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -68,7 +68,7 @@ final class JoinSyncBarrier {
 
     private final Context context;
     private final GossipNode node;
-    private final BusMemberAndConsumerRegistry members;
+    private final EventBusClusterView members;
     private final MapReplicationRuntime maps;
     private final ClusterManagerHealthMonitor monitor;
     private final SameHostDiscovery local;
@@ -86,7 +86,7 @@ final class JoinSyncBarrier {
     JoinSyncBarrier(
             Context context,
             GossipNode node,
-            BusMemberAndConsumerRegistry members,
+            EventBusClusterView members,
             MapReplicationRuntime maps,
             ClusterManagerHealthMonitor monitor) {
         this.context = context;
@@ -115,7 +115,7 @@ final class JoinSyncBarrier {
             if (isOver) {
                 passed.tryComplete();
             } else {
-                CancellableVertxTimers.setTimer(context, POLL_MILLIS, this::poll);
+                TimerHandleFactory.setTimer(context, POLL_MILLIS, this::poll);
             }
         });
     }
@@ -232,11 +232,11 @@ final class JoinSyncBarrier {
                     + maps.store().limitBytes() + " bytes. Raise max-map-bytes, or the heap, of this member");
         }
         boolean hasFullCopy = maps.replica().hasFullCopy();
-        List<MemberReplicationInfo> peers = maps.replica().status().unsynchronizedPeers().stream()
+        List<ReplicationMemberTracker> peers = maps.replica().status().unsynchronizedPeers().stream()
                 .map(maps::member)
                 .filter(Objects::nonNull)
                 .toList();
-        for (MemberReplicationInfo peer : peers) {
+        for (ReplicationMemberTracker peer : peers) {
             String name = "member " + peer.identity().nodeId();
             if (maps.fallback().isServedBy(peer)) {
                 if (peer.hasOmittedEntries() && !hasFullCopy) {

@@ -5,12 +5,12 @@ import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
 import io.gossip.cluster.internal.logging.MemberListFormatter;
 import io.gossip.cluster.internal.maps.MapProblemReporter;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
-import io.gossip.cluster.internal.maps.replication.MapReplica;
-import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
+import io.gossip.cluster.internal.maps.replication.MapReplicator;
+import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -60,10 +60,10 @@ final class LeaveMapHandoverBarrier {
     }
 
     private void poll() {
-        MapReplica replica = maps.replica();
+        MapReplicator replica = maps.replica();
         List<NodeIdentity> others = maps.others().stream()
-                .filter(MemberReplicationInfo::isPresent)
-                .map(MemberReplicationInfo::identity)
+                .filter(ReplicationMemberTracker::isPresent)
+                .map(ReplicationMemberTracker::identity)
                 .toList();
         long now = replica.runningMillis();
         boolean hasNothingToLose = !maps.isReady() || maps.store().seen().isEmpty();
@@ -78,7 +78,7 @@ final class LeaveMapHandoverBarrier {
         } else if (maps.fallback().isActive() && !maps.fallback().hasWork()) {
             awaitFallbackReaders();
         } else {
-            CancellableVertxTimers.setTimer(context, POLL_MILLIS, this::poll);
+            TimerHandleFactory.setTimer(context, POLL_MILLIS, this::poll);
         }
     }
 

@@ -6,7 +6,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.address.StartupAddressReport;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -84,7 +84,7 @@ final class SameHostDiscovery {
                     if (hasSilentPorts()
                             && ++probes < MAX_PROBES
                             && !node.termination().isComplete()) {
-                        CancellableVertxTimers.setTimer(
+                        TimerHandleFactory.setTimer(
                                 context, PROBE_MILLIS << Math.max(0, probes - QUICK_PROBES), this::probe);
                     }
                     return null;

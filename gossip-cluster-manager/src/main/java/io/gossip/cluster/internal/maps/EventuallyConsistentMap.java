@@ -18,9 +18,9 @@ public final class EventuallyConsistentMap<K, V> extends AbstractSerializingMap<
     private static final int REMOVALS_PER_BATCH = 1_000;
 
     private final String name;
-    private final MapOperationExecutor operations;
+    private final LocalReplicaMapAccess operations;
 
-    public EventuallyConsistentMap(String name, MapOperationExecutor operations) {
+    public EventuallyConsistentMap(String name, LocalReplicaMapAccess operations) {
         super(MapValueCodec.BINARY);
         this.name = name;
         this.operations = operations;

@@ -2,8 +2,8 @@
 package io.gossip.cluster.internal.maps;
 
 import io.gossip.cluster.internal.maps.fallback.GossipKeyMapMirror;
-import io.gossip.cluster.internal.maps.replication.MapReplica;
-import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
+import io.gossip.cluster.internal.maps.replication.MapReplicator;
+import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
@@ -17,15 +17,15 @@ import java.util.stream.Collectors;
 /** Passes changes of the cluster on to the replica and the fallback. Confined to the context of the node. */
 final class MapMembershipChangeForwarder {
     private final NodeIdentity self;
-    private final Map<NodeIdentity, MemberReplicationInfo> others;
-    private final MapReplica replica;
+    private final Map<NodeIdentity, ReplicationMemberTracker> others;
+    private final MapReplicator replica;
     private final GossipKeyMapMirror fallback;
 
     /** This class maintains {@code others}, of which the fallback has a view. */
     MapMembershipChangeForwarder(
             NodeIdentity self,
-            Map<NodeIdentity, MemberReplicationInfo> others,
-            MapReplica replica,
+            Map<NodeIdentity, ReplicationMemberTracker> others,
+            MapReplicator replica,
             GossipKeyMapMirror fallback) {
         this.self = self;
         this.others = others;
@@ -36,7 +36,7 @@ final class MapMembershipChangeForwarder {
     void begin(ClusterSnapshot snapshot, long nowMillis) {
         for (MemberSnapshot listed : snapshot.members()) {
             if (!listed.identity().equals(self)) {
-                MemberReplicationInfo member = member(listed.identity(), nowMillis);
+                ReplicationMemberTracker member = member(listed.identity(), nowMillis);
                 member.setLive(listed.state() == MemberState.LIVE, nowMillis);
                 listed.node().entries().forEach(entry -> keyChanged(member, KeyChange.of(entry)));
             }
@@ -56,12 +56,12 @@ final class MapMembershipChangeForwarder {
         }
     }
 
-    private MemberReplicationInfo member(NodeIdentity identity, long nowMillis) {
-        return others.computeIfAbsent(identity, absent -> new MemberReplicationInfo(identity, nowMillis));
+    private ReplicationMemberTracker member(NodeIdentity identity, long nowMillis) {
+        return others.computeIfAbsent(identity, absent -> new ReplicationMemberTracker(identity, nowMillis));
     }
 
     /** {@return whether the event may have changed which members replicate the maps, or how} */
-    private boolean apply(ClusterEvent event, MemberReplicationInfo member, long nowMillis) {
+    private boolean apply(ClusterEvent event, ReplicationMemberTracker member, long nowMillis) {
         if (event instanceof ClusterEvent.KeysChanged keys) {
             return keysChanged(member, keys);
         }
@@ -82,7 +82,7 @@ final class MapMembershipChangeForwarder {
         return true;
     }
 
-    private boolean keysChanged(MemberReplicationInfo member, ClusterEvent.KeysChanged keys) {
+    private boolean keysChanged(ReplicationMemberTracker member, ClusterEvent.KeysChanged keys) {
         boolean isRelevant = false;
         if (keys.reset()) {
             fallback.forget(member);
@@ -99,7 +99,7 @@ final class MapMembershipChangeForwarder {
         return isRelevant;
     }
 
-    private boolean keyChanged(MemberReplicationInfo member, KeyChange change) {
+    private boolean keyChanged(ReplicationMemberTracker member, KeyChange change) {
         boolean isGone = change.kind() == KeyChange.Kind.DELETED || change.kind() == KeyChange.Kind.EXPIRED;
         String value = isGone ? null : change.value();
         fallback.keyChanged(member, change.key(), value);
@@ -109,7 +109,7 @@ final class MapMembershipChangeForwarder {
     private void update() {
         replica.setLivePeers(others.values().stream()
                 .filter(member -> member.isPresent() && member.replicates())
-                .map(MemberReplicationInfo::identity)
+                .map(ReplicationMemberTracker::identity)
                 .collect(Collectors.toSet()));
         fallback.review();
     }

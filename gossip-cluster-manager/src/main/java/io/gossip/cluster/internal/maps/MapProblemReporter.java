@@ -2,8 +2,8 @@
 package io.gossip.cluster.internal.maps;
 
 import io.gossip.cluster.internal.logging.MemberListFormatter;
-import io.gossip.cluster.internal.maps.replication.MapReplica;
-import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
+import io.gossip.cluster.internal.maps.replication.MapReplicator;
+import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.identity.NodeIdentity;
@@ -20,7 +20,7 @@ public final class MapProblemReporter {
 
     /** {@code rejectedGrowth} is the size of a recently rejected write, or 0. */
     public static List<Problem> of(MapReplicationRuntime maps, long rejectedGrowth) {
-        MapReplica replica = maps.replica();
+        MapReplicator replica = maps.replica();
         List<Problem> problems = new ArrayList<>();
         List<NodeIdentity> ahead = replica.status().peersAhead();
         if (!ahead.isEmpty()) {
@@ -72,7 +72,7 @@ public final class MapProblemReporter {
                 .collect(Collectors.joining(". "));
     }
 
-    public static String peerPort(MemberReplicationInfo member) {
+    public static String peerPort(ReplicationMemberTracker member) {
         return "TCP port " + member.port() + " of "
                 + member.identity().gossipAddress().host();
     }

@@ -4,10 +4,10 @@ package io.gossip.cluster.internal.maps;
 import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
 import io.gossip.cluster.internal.logging.MemberListFormatter;
 import io.gossip.cluster.internal.maps.fallback.GossipKeyMapMirror;
-import io.gossip.cluster.internal.maps.replication.MapReplica;
-import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
-import io.gossip.cluster.internal.maps.replication.ReplicaClockAndNetwork;
-import io.gossip.cluster.internal.maps.store.EntryStore;
+import io.gossip.cluster.internal.maps.replication.MapReplicator;
+import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
+import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.propagation.ControlKeyWriter;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.RefusedWriteException;
@@ -18,7 +18,7 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.lang.System.Logger.Level;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> confined to the context of the node, except for {@link #nowMillis}, {@link #isUpToDate} and the accessors.
  */
-public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
+public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     /** The pause between two steps of the fallback, in which gossip sends what the step wrote. */
     private static final long STEP_PAUSE_MILLIS = 10;
 
@@ -48,9 +48,9 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
     private final ClusterManagerHealthMonitor monitor;
     private final Runnable onTick;
     private final long startNanos = System.nanoTime();
-    private final Map<NodeIdentity, MemberReplicationInfo> others = new HashMap<>();
-    private final EntryStore store;
-    private final MapReplica replica;
+    private final Map<NodeIdentity, ReplicationMemberTracker> others = new HashMap<>();
+    private final LocalMapEntryStore store;
+    private final MapReplicator replica;
     private final GossipKeyMapMirror fallback;
     private final MapMembershipChangeForwarder membership;
     private final ReplicationTransport connections;
@@ -81,8 +81,8 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
                 options.getIdentityKey() != null || !options.getTrustedSigners().isEmpty();
         KeyPair keys = usesSignatures ? ReplicationConnectionAuthenticator.newKeyPair() : null;
         fallbackBudgetBytes = MapLimits.fallbackBytes(options);
-        store = new EntryStore(MapLimits.mapBytes(options));
-        replica = new MapReplica(node.self(), store, this, new SplittableRandom(new SecureRandom().nextLong()));
+        store = new LocalMapEntryStore(MapLimits.mapBytes(options));
+        replica = new MapReplicator(node.self(), store, this, new SplittableRandom(new SecureRandom().nextLong()));
         fallback =
                 new GossipKeyMapMirror(node.self(), others.values(), store, replica, this, this::fallbackBudgetBytes);
         membership = new MapMembershipChangeForwarder(node.self(), others, replica, fallback);
@@ -91,11 +91,13 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
 
     /** Accepts connections and announces them. This must precede the key with which the member joins the bus. */
     public Future<Void> start() {
-        ticker = CancellableVertxTimers.setTimer(context, MapReplica.TICK_MILLIS, this::tick);
+        ticker = TimerHandleFactory.setTimer(context, MapReplicator.TICK_MILLIS, this::tick);
         return NodeInternals.of(node)
                 .openStreams(connections)
                 .compose(port -> node.withState(access -> controlKeys.set(
-                        access, MemberReplicationInfo.ENDPOINT_KEY, Optional.of(connections.open(port.orElse(null))))))
+                        access,
+                        ReplicationMemberTracker.ENDPOINT_KEY,
+                        Optional.of(connections.open(port.orElse(null))))))
                 .mapEmpty();
     }
 
@@ -112,7 +114,7 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
     }
 
     private void tick() {
-        ticker = CancellableVertxTimers.setTimer(context, MapReplica.TICK_MILLIS, this::tick);
+        ticker = TimerHandleFactory.setTimer(context, MapReplicator.TICK_MILLIS, this::tick);
         replica.tick();
         upToDateUntilMillis = replica.upToDateUntilMillis();
         fallback.review();
@@ -128,22 +130,22 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
     private void announce() {
         List<NodeIdentity> peers = replica.status().unreachablePeers();
         Optional<String> unreachable =
-                peers.isEmpty() ? Optional.empty() : Optional.of(MemberReplicationInfo.unreachableValue(peers));
+                peers.isEmpty() ? Optional.empty() : Optional.of(ReplicationMemberTracker.unreachableValue(peers));
         if (!unreachable.equals(announcedUnreachable)) {
             announcedUnreachable = unreachable;
-            controlKeys.setLater(MemberReplicationInfo.UNREACHABLE_KEY, unreachable);
+            controlKeys.setLater(ReplicationMemberTracker.UNREACHABLE_KEY, unreachable);
         }
         Optional<String> published = fallback.publishedValue();
         if (!published.equals(announcedPublished)) {
             announcedPublished = published;
-            controlKeys.setLater(MemberReplicationInfo.PUBLISHED_KEY, published);
+            controlKeys.setLater(ReplicationMemberTracker.PUBLISHED_KEY, published);
         }
     }
 
     private void scheduleStep() {
         if (fallback.hasWork() && !isStepScheduled) {
             isStepScheduled = true;
-            CancellableVertxTimers.setTimer(context, STEP_PAUSE_MILLIS, this::step);
+            TimerHandleFactory.setTimer(context, STEP_PAUSE_MILLIS, this::step);
         }
     }
 
@@ -207,7 +209,7 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
         upToDateUntilMillis = replica.upToDateUntilMillis();
     }
 
-    private static boolean isOldRelease(MemberReplicationInfo member) {
+    private static boolean isOldRelease(ReplicationMemberTracker member) {
         return member.isPresent() && !member.replicates();
     }
 
@@ -242,11 +244,11 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
         return fallbackBudgetBytes;
     }
 
-    public EntryStore store() {
+    public LocalMapEntryStore store() {
         return store;
     }
 
-    public MapReplica replica() {
+    public MapReplicator replica() {
         return replica;
     }
 
@@ -254,12 +256,12 @@ public final class MapReplicationRuntime implements ReplicaClockAndNetwork {
         return fallback;
     }
 
-    public Collection<MemberReplicationInfo> others() {
+    public Collection<ReplicationMemberTracker> others() {
         return others.values();
     }
 
     @Nullable
-    public MemberReplicationInfo member(NodeIdentity identity) {
+    public ReplicationMemberTracker member(NodeIdentity identity) {
         return others.get(identity);
     }
 

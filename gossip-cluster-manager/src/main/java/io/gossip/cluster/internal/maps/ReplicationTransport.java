@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps;
 
-import io.gossip.cluster.internal.maps.replication.MapReplica;
-import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
+import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.ReplicationCodec;
 import io.gossip.cluster.internal.maps.replication.ReplicationConnection;
+import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
 import io.gossip.cluster.internal.maps.replication.ReplicationMessage;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.peer.PeerPortMessageStream;
 import io.gossip.transport.internal.peer.PeerStreamConnector;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the messages of a {@link MapReplica} over the peer port. It admits only members that gossip lists as live.
+ * Carries the messages of a {@link MapReplicator} over the peer port. It admits only members that gossip lists as live.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
@@ -29,8 +29,8 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
     private static final long AUTHENTICATION_TIMEOUT_MILLIS = 10_000;
 
     private final Context context;
-    private final MapReplica replica;
-    private final Function<NodeIdentity, @Nullable MemberReplicationInfo> members;
+    private final MapReplicator replica;
+    private final Function<NodeIdentity, @Nullable ReplicationMemberTracker> members;
     private final @Nullable KeyPair keys;
     private final LongSupplier nowMillis;
     private final RateLimitedLog log;
@@ -39,8 +39,8 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
     /** {@code keys} is null unless this member signs or verifies state. */
     ReplicationTransport(
             Context context,
-            MapReplica replica,
-            Function<NodeIdentity, @Nullable MemberReplicationInfo> members,
+            MapReplicator replica,
+            Function<NodeIdentity, @Nullable ReplicationMemberTracker> members,
             @Nullable KeyPair keys,
             LongSupplier nowMillis,
             RateLimitedLog log) {
@@ -55,13 +55,13 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
     /** Starts to use the peer port, which is null if the node has none; {@return the endpoint to announce} */
     String open(@Nullable PeerStreamConnector port) {
         streams = port;
-        return MemberReplicationInfo.endpointValue(
+        return ReplicationMemberTracker.endpointValue(
                 port == null ? 0 : port.port(),
                 keys == null ? null : ReplicationConnectionAuthenticator.publicKeyText(keys));
     }
 
     void connect(NodeIdentity peer) {
-        MemberReplicationInfo member = members.apply(peer);
+        ReplicationMemberTracker member = members.apply(peer);
         if (streams != null && member != null && member.port() > 0) {
             streams.connect(peer, member.port());
         } else {
@@ -76,7 +76,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
 
     @Override
     public void opened(NodeIdentity peer, PeerPortMessageStream stream, boolean isOutgoing) {
-        MemberReplicationInfo member = members.apply(peer);
+        ReplicationMemberTracker member = members.apply(peer);
         if (member != null && member.isPresent() && member.replicates()) {
             new StreamConnection(peer, member.publicKey(), stream, isOutgoing).start();
             return;
@@ -112,7 +112,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
                 establish();
             } else {
                 nonce = ReplicationConnectionAuthenticator.newNonce();
-                timeout = CancellableVertxTimers.setTimer(context, AUTHENTICATION_TIMEOUT_MILLIS, this::close);
+                timeout = TimerHandleFactory.setTimer(context, AUTHENTICATION_TIMEOUT_MILLIS, this::close);
                 stream.send(ByteBuffer.wrap(nonce));
             }
         }

@@ -6,7 +6,7 @@ import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -61,7 +61,7 @@ public final class ControlKeyWriter {
     private void scheduleRetry() {
         if (!isRetryScheduled) {
             isRetryScheduled = true;
-            CancellableVertxTimers.setTimer(context, RETRY_MILLIS, () -> node.withState(this::retry));
+            TimerHandleFactory.setTimer(context, RETRY_MILLIS, () -> node.withState(this::retry));
         }
     }
 

@@ -32,7 +32,7 @@ public final class ConfigFileReader {
             // A lambda, so that a missing YAML library fails inside the try block below.
             parser = (text, content) -> YamlFileParser.read(text, content);
         } else if (name.endsWith(".json")) {
-            parser = JsonFileParser::json;
+            parser = JsonYamlFileParser::json;
         } else if (name.endsWith(".properties")) {
             parser = PropertiesFileParser::read;
         } else {

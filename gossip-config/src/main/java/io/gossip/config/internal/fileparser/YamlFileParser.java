@@ -12,7 +12,7 @@ final class YamlFileParser {
     static void read(String text, ParsedConfigFileBuilder content) throws IOException {
         // Treat yes, no, on and off as strings.
         YAMLFactory factory = new YAMLFactory().enable(YAMLParser.Feature.PARSE_BOOLEAN_LIKE_WORDS_AS_STRINGS);
-        JsonFileParser.read(
+        JsonYamlFileParser.read(
                 factory,
                 "YAML",
                 SyntaxErrorAdvice::inYaml,

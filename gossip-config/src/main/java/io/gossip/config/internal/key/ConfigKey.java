@@ -2,11 +2,11 @@
 package io.gossip.config.internal.key;
 
 import io.gossip.config.internal.type.ListType;
-import io.gossip.config.internal.type.MapType;
+import io.gossip.config.internal.type.MapOptionType;
 import io.gossip.config.internal.type.ScalarType;
 import io.gossip.config.internal.type.TextType;
+import io.gossip.transport.option.ConfigKeyMetadata;
 import io.gossip.transport.option.Form;
-import io.gossip.transport.option.KeyMetadata;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionTable;
 import java.util.Locale;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param option the row
  * @param metadata the properties that only keys have
  */
-public record ConfigKey(String name, OptionTable table, Option<?> option, KeyMetadata metadata) {
+public record ConfigKey(String name, OptionTable table, Option<?> option, ConfigKeyMetadata metadata) {
     /** The prefix of all environment variables. */
     public static final String VARIABLE_PREFIX = "GOSSIP_";
 
@@ -52,7 +52,7 @@ public record ConfigKey(String name, OptionTable table, Option<?> option, KeyMet
 
     /** {@return whether the key has one value, a list or a map} */
     public Shape shape() {
-        if (option.form() instanceof MapType<?>) {
+        if (option.form() instanceof MapOptionType<?>) {
             return Shape.MAP;
         }
         return option.form().isList() ? Shape.LIST : Shape.SINGLE;
@@ -63,7 +63,7 @@ public record ConfigKey(String name, OptionTable table, Option<?> option, KeyMet
         Form<?> form = option.form();
         if (form instanceof ListType<?> list) {
             form = list.element();
-        } else if (form instanceof MapType<?> map) {
+        } else if (form instanceof MapOptionType<?> map) {
             form = map.element();
         }
         return (ScalarType<?>) form;

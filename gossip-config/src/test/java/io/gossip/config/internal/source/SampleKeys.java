@@ -3,11 +3,11 @@ package io.gossip.config.internal.source;
 
 import io.gossip.config.internal.key.ConfigKeyCatalog;
 import io.gossip.config.internal.type.AddressType;
-import io.gossip.config.internal.type.MapType;
+import io.gossip.config.internal.type.MapOptionType;
 import io.gossip.config.internal.type.PathType;
 import io.gossip.config.internal.type.TextType;
+import io.gossip.transport.option.ConfigKeyMetadata.Topic;
 import io.gossip.transport.option.Form;
-import io.gossip.transport.option.KeyMetadata.Topic;
 import io.gossip.transport.option.OptionTable;
 import java.util.Collection;
 import java.util.List;
@@ -40,8 +40,8 @@ public final class SampleKeys {
         table.define(Topic.NETWORK, "seeds", Form.list(address, "strings"))
                 .key("seed")
                 .live();
-        table.define(Topic.STATE, "set", new MapType<>(TextType.ANY)).live();
-        table.define(Topic.STATE, "type", new MapType<>(Form.truth())).fixed();
+        table.define(Topic.STATE, "set", new MapOptionType<>(TextType.ANY)).live();
+        table.define(Topic.STATE, "type", new MapOptionType<>(Form.truth())).fixed();
         table.define(Topic.GOSSIP, "intervalMillis", Form.millis(1, 60_000)).live();
         table.define(Topic.GOSSIP, "intervalMs", Form.whole(1, 60_000))
                 .alternativeTo("interval")

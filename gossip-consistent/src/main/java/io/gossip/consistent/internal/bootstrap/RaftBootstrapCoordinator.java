@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.bootstrap;
 
 import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
-import io.gossip.consistent.internal.group.RaftMemberHost;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.message.InitialVoters;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
@@ -30,7 +30,7 @@ public final class RaftBootstrapCoordinator {
 
     private final String self;
     private final RaftMemberSettings settings;
-    private final RaftMemberHost environment;
+    private final RaftMemberEnvironment environment;
     private final InitialVotersPaxos paxos;
     private final UnreachableGroupBootstrapGuard gate;
     private int ticks;
@@ -39,7 +39,7 @@ public final class RaftBootstrapCoordinator {
     public RaftBootstrapCoordinator(
             String self,
             RaftMemberSettings settings,
-            RaftMemberHost environment,
+            RaftMemberEnvironment environment,
             BiConsumer<String, RaftGroupMessage> sender) {
         this.self = self;
         this.settings = settings;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.bootstrap;
 
-import io.gossip.consistent.internal.group.RaftMemberHost;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import org.jspecify.annotations.Nullable;
 
@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * opens after a timeout. The timeout is counted in ticks, because a paused process receives nothing.
  */
 final class UnreachableGroupBootstrapGuard {
-    private final RaftMemberHost environment;
+    private final RaftMemberEnvironment environment;
     private final long timeoutMillis;
     private long waitedMillis;
     private boolean hasWarned;
 
-    UnreachableGroupBootstrapGuard(RaftMemberHost environment, long timeoutMillis) {
+    UnreachableGroupBootstrapGuard(RaftMemberEnvironment environment, long timeoutMillis) {
         this.timeoutMillis = timeoutMillis;
         this.environment = environment;
     }

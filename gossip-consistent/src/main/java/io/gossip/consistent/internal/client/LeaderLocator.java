@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.client;
 
-import io.gossip.consistent.internal.group.RaftMemberHost;
-import io.gossip.consistent.internal.routing.DirectOrRelayedRaftRoute;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.routing.RaftMessageRoute;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -23,17 +23,17 @@ final class LeaderLocator {
     private static final int TICKS_BETWEEN_DIRECT_PROBES = 10;
 
     private final String self;
-    private final RaftMemberHost environment;
-    private final Consumer<DirectOrRelayedRaftRoute> prober;
+    private final RaftMemberEnvironment environment;
+    private final Consumer<RaftMessageRoute> prober;
     private List<String> voters = List.of();
-    private @Nullable DirectOrRelayedRaftRoute leader;
+    private @Nullable RaftMessageRoute leader;
     private @Nullable String suspect;
     private int nextVoter;
     private int redirections;
     private int ticks;
     private boolean hasProbed;
 
-    LeaderLocator(String self, RaftMemberHost environment, Consumer<DirectOrRelayedRaftRoute> prober) {
+    LeaderLocator(String self, RaftMemberEnvironment environment, Consumer<RaftMessageRoute> prober) {
         this.self = self;
         this.environment = environment;
         this.prober = prober;
@@ -44,7 +44,7 @@ final class LeaderLocator {
     }
 
     @Nullable
-    DirectOrRelayedRaftRoute leader() {
+    RaftMessageRoute leader() {
         return leader;
     }
 
@@ -66,7 +66,7 @@ final class LeaderLocator {
     void probe() {
         if (leader == null && !hasProbed && !voters.isEmpty()) {
             hasProbed = true;
-            prober.accept(DirectOrRelayedRaftRoute.direct(voters.get(Math.floorMod(nextVoter++, voters.size()))));
+            prober.accept(RaftMessageRoute.direct(voters.get(Math.floorMod(nextVoter++, voters.size()))));
         }
     }
 
@@ -74,12 +74,12 @@ final class LeaderLocator {
         redirections = 0;
         hasProbed = false;
         if (++ticks % TICKS_BETWEEN_DIRECT_PROBES == 0 && leader != null && leader.relay() != null) {
-            prober.accept(DirectOrRelayedRaftRoute.direct(leader.member()));
+            prober.accept(RaftMessageRoute.direct(leader.member()));
         }
     }
 
     /** Notes that a member has responded as the leader. */
-    void confirmed(DirectOrRelayedRaftRoute from) {
+    void confirmed(RaftMessageRoute from) {
         if (leader == null || (from.relay() == null && from.member().equals(leader.member()))) {
             leader = from;
             suspect = null;
@@ -87,7 +87,7 @@ final class LeaderLocator {
     }
 
     /** Notes that a member has not served a request. {@code hint} is the leader that it named. */
-    void redirected(DirectOrRelayedRaftRoute from, @Nullable String hint) {
+    void redirected(RaftMessageRoute from, @Nullable String hint) {
         if (from.member().equals(hint)) {
             confirmed(from);
             return;
@@ -99,11 +99,11 @@ final class LeaderLocator {
             return;
         }
         if (!hint.equals(suspect)) {
-            leader = DirectOrRelayedRaftRoute.direct(hint);
+            leader = RaftMessageRoute.direct(hint);
         } else {
-            prober.accept(DirectOrRelayedRaftRoute.direct(hint));
+            prober.accept(RaftMessageRoute.direct(hint));
             if (from.relay() == null && canForward(from.member()) && canForward(hint)) {
-                prober.accept(new DirectOrRelayedRaftRoute(hint, from.member()));
+                prober.accept(new RaftMessageRoute(hint, from.member()));
             }
         }
     }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.client;
 
-import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +41,7 @@ public final class PagedMapReader {
         }
     }
 
-    private void add(CommandResponse page) {
+    private void add(StateMachineResponse page) {
         entries.putAll(page.entries());
         if (page.number() == 0) {
             result.complete(entries);
@@ -57,7 +57,7 @@ public final class PagedMapReader {
         });
     }
 
-    private void await(CompletableFuture<CommandResponse> response, Consumer<CommandResponse> action) {
+    private void await(CompletableFuture<StateMachineResponse> response, Consumer<StateMachineResponse> action) {
         response.thenAccept(action).whenComplete((done, failure) -> {
             if (failure != null) {
                 result.completeExceptionally(failure);

@@ -2,16 +2,16 @@
 package io.gossip.consistent.internal.client;
 
 import io.gossip.consistent.internal.group.RaftFailureMessages;
-import io.gossip.consistent.internal.group.RaftMemberHost;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.message.RaftGroupMessage.Outcome;
-import io.gossip.consistent.internal.routing.DirectOrRelayedRaftRoute;
+import io.gossip.consistent.internal.routing.RaftMessageRoute;
 import io.gossip.consistent.internal.state.ClientRequest;
-import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.StateMachineCommand;
 import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
+import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -62,7 +62,7 @@ public final class RaftGroupClient {
 
     /** One operation, from its submission to its outcome. */
     public static final class Call {
-        public final CompletableFuture<CommandResponse> response = new CompletableFuture<>();
+        public final CompletableFuture<StateMachineResponse> response = new CompletableFuture<>();
         private final long timeoutNanos;
         private StateMachineCommand command;
         private long startNanos;
@@ -72,7 +72,7 @@ public final class RaftGroupClient {
         private long number;
 
         private long session;
-        private @Nullable DirectOrRelayedRaftRoute route;
+        private @Nullable RaftMessageRoute route;
         private long sentNanos;
         private long backoffNanos = FIRST_BACKOFF_NANOS;
         private boolean isDue = true;
@@ -111,8 +111,8 @@ public final class RaftGroupClient {
     }
 
     private final String self;
-    private final RaftMemberHost environment;
-    private final BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> sender;
+    private final RaftMemberEnvironment environment;
+    private final BiConsumer<RaftMessageRoute, RaftGroupMessage> sender;
     private final ClientSessionLease lease;
     private final LongConsumer sessionListener;
     private final Supplier<String> bootstrapStatus;
@@ -140,8 +140,8 @@ public final class RaftGroupClient {
      */
     public RaftGroupClient(
             String self,
-            RaftMemberHost environment,
-            BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> sender,
+            RaftMemberEnvironment environment,
+            BiConsumer<RaftMessageRoute, RaftGroupMessage> sender,
             ClientSessionLease lease,
             LongConsumer sessionListener,
             Supplier<String> bootstrapStatus) {
@@ -170,7 +170,7 @@ public final class RaftGroupClient {
 
     /** Stops sending to or through a member that gossip has declared dead. */
     public void memberLost(String member) {
-        DirectOrRelayedRaftRoute route = locator.leader();
+        RaftMessageRoute route = locator.leader();
         if (route != null && (member.equals(route.member()) || member.equals(route.relay()))) {
             locator.suspectLeader();
         }
@@ -183,7 +183,7 @@ public final class RaftGroupClient {
 
     /** {@return the member that requests are sent to, or null if it is unknown} */
     public @Nullable String leader() {
-        DirectOrRelayedRaftRoute route = locator.leader();
+        RaftMessageRoute route = locator.leader();
         return route == null ? null : route.member();
     }
 
@@ -199,7 +199,7 @@ public final class RaftGroupClient {
 
     /** {@return whether the leader is responding through another member} */
     public boolean isForwarding() {
-        DirectOrRelayedRaftRoute route = locator.leader();
+        RaftMessageRoute route = locator.leader();
         return route != null && route.relay() != null && isResponsive();
     }
 
@@ -219,11 +219,11 @@ public final class RaftGroupClient {
     }
 
     /** Sends a call ahead of the queue. Only for calls without a session, of which few exist at a time. */
-    public CompletableFuture<CommandResponse> callUrgently(StateMachineCommand command) {
+    public CompletableFuture<StateMachineResponse> callUrgently(StateMachineCommand command) {
         Call call = new Call(command, TIMEOUT_NANOS, environment.nanoTime());
         call.number = nextNumber++;
         inFlight.put(call.number, call);
-        DirectOrRelayedRaftRoute route = locator.leader();
+        RaftMessageRoute route = locator.leader();
         if (route == null) {
             locator.probe();
         } else {
@@ -264,7 +264,7 @@ public final class RaftGroupClient {
             openSession();
             return session != 0;
         }
-        DirectOrRelayedRaftRoute route = locator.leader();
+        RaftMessageRoute route = locator.leader();
         if (route == null || windowCalls >= WINDOW_CALLS || windowCharacters >= WINDOW_CHARACTERS) {
             return false;
         }
@@ -279,7 +279,7 @@ public final class RaftGroupClient {
         return true;
     }
 
-    private void send(Call call, DirectOrRelayedRaftRoute route) {
+    private void send(Call call, RaftMessageRoute route) {
         long sessionToSend = call.command.verb().needsSession() ? call.session : session;
         call.sentNanos = environment.nanoTime();
         if (call.route == null) {
@@ -311,30 +311,30 @@ public final class RaftGroupClient {
     /** Sends the calls that are due, and those that were last sent to another member. */
     private void resend() {
         for (Call call : List.copyOf(inFlight.values())) {
-            DirectOrRelayedRaftRoute route = locator.leader();
+            RaftMessageRoute route = locator.leader();
             if (route != null && inFlight.containsKey(call.number) && (call.isDue || !isSentTo(call, route))) {
                 send(call, route);
             }
         }
     }
 
-    private static boolean isSentTo(Call call, DirectOrRelayedRaftRoute route) {
+    private static boolean isSentTo(Call call, RaftMessageRoute route) {
         return call.route != null && call.route.member().equals(route.member());
     }
 
-    public void replied(DirectOrRelayedRaftRoute from, RaftGroupMessage.Reply reply) {
+    public void replied(RaftMessageRoute from, RaftGroupMessage.Reply reply) {
         Call call = inFlight.get(reply.number());
         boolean isProbe = reply.number() == ClientRequest.PROBE_NUMBER;
         if (call == null && !isProbe) {
             return;
         }
-        DirectOrRelayedRaftRoute before = locator.leader();
+        RaftMessageRoute before = locator.leader();
         if (reply.outcome() == Outcome.RETRY || reply.outcome() == Outcome.DECLINED) {
             locator.redirected(from, reply.leader());
         } else {
             locator.confirmed(from);
         }
-        DirectOrRelayedRaftRoute after = locator.leader();
+        RaftMessageRoute after = locator.leader();
         boolean hasFoundLeader =
                 after != null && (before == null || !before.member().equals(after.member()));
         if (hasFoundLeader || (after != null && after.member().equals(from.member()))) {
@@ -351,8 +351,8 @@ public final class RaftGroupClient {
         fillWindow();
     }
 
-    private void settle(Call call, DirectOrRelayedRaftRoute from, RaftGroupMessage.Reply reply) {
-        CommandResponse response = reply.response();
+    private void settle(Call call, RaftMessageRoute from, RaftGroupMessage.Reply reply) {
+        StateMachineResponse response = reply.response();
         switch (reply.outcome()) {
             case SUCCESS -> {
                 if (response != null) {
@@ -373,7 +373,7 @@ public final class RaftGroupClient {
             case LOCK_HELD -> {
                 if (--call.openAttempts == 0) {
                     remove(call);
-                    call.response.complete(CommandResponse.of(false, 0));
+                    call.response.complete(StateMachineResponse.of(false, 0));
                 } else {
                     // Another attempt may still be queued at the leader, and only the log can decide.
                     windowCharacters -= call.command.length();
@@ -385,7 +385,7 @@ public final class RaftGroupClient {
         }
     }
 
-    private void completed(Call call, CommandResponse response) {
+    private void completed(Call call, StateMachineResponse response) {
         silentTicks = 0;
         if (call.command.verb().needsSession()) {
             unsettledCharacters += call.command.length() + response.length();
@@ -398,7 +398,7 @@ public final class RaftGroupClient {
     }
 
     /** {@return whether a response proves that the current session was alive after the call was first sent} */
-    private boolean confirmsSession(Call call, CommandResponse response) {
+    private boolean confirmsSession(Call call, StateMachineResponse response) {
         Verb verb = call.command.verb();
         boolean needsLiveSession = verb.needsSession() || (verb == Verb.KEEP_ALIVE && response.isDone());
         return needsLiveSession && session != 0 && call.firstSession == session;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PeerRaftRoleTable(Map<String, String> live, Set<String> gone) {
     /** {@return the members that were voters of a group when last heard, are not live, and may still be running} */
-    public static List<String> unreachableVoters(RaftMemberHost environment, @Nullable String group) {
+    public static List<String> unreachableVoters(RaftMemberEnvironment environment, @Nullable String group) {
         return new PeerRaftRoleTable(environment.unreachableMembers(), Set.of()).voters(group);
     }
 

@@ -4,11 +4,11 @@ package io.gossip.consistent.internal.locks;
 import io.gossip.consistent.internal.client.ClientSessionLease;
 import io.gossip.consistent.internal.client.RaftGroupClient;
 import io.gossip.consistent.internal.group.RaftFailureMessages;
-import io.gossip.consistent.internal.group.RaftMemberHost;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
-import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.transport.internal.timer.TimerHandle;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -45,7 +45,7 @@ public final class LockRequestTracker {
 
     private final RaftGroupClient client;
     private final ClientSessionLease lease;
-    private final RaftMemberHost environment;
+    private final RaftMemberEnvironment environment;
     private final Map<Long, LockRequest> waiting = new LinkedHashMap<>();
     private final Set<LockRequest> held = new LinkedHashSet<>();
 
@@ -58,7 +58,7 @@ public final class LockRequestTracker {
     private int ticks;
     private int openPolls;
 
-    public LockRequestTracker(RaftGroupClient client, ClientSessionLease lease, RaftMemberHost environment) {
+    public LockRequestTracker(RaftGroupClient client, ClientSessionLease lease, RaftMemberEnvironment environment) {
         this.client = client;
         this.lease = lease;
         this.environment = environment;
@@ -115,7 +115,7 @@ public final class LockRequestTracker {
             });
         }
 
-        private void completed(long inSession, CommandResponse response) {
+        private void completed(long inSession, StateMachineResponse response) {
             session = response.isDone() ? inSession : 0;
             if (isReleased) {
                 sendRelease();
@@ -253,7 +253,7 @@ public final class LockRequestTracker {
     }
 
     /** Handles the grants that are listed in the response to a session's keep-alive. */
-    public void keepAliveCompleted(long session, CommandResponse response) {
+    public void keepAliveCompleted(long session, StateMachineResponse response) {
         response.entries()
                 .forEach((request, token) -> granted(session, Long.parseLong(request), Long.parseLong(token)));
         if (lease.isFresh(environment.nanoTime())) {

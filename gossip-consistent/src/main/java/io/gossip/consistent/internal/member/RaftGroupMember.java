@@ -9,7 +9,7 @@ import io.gossip.consistent.internal.client.RaftGroupClient;
 import io.gossip.consistent.internal.group.PeerRaftRoleTable;
 import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
-import io.gossip.consistent.internal.group.RaftMemberHost;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.locks.HeldLock;
@@ -19,12 +19,12 @@ import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.message.RaftGroupMessage.Outcome;
 import io.gossip.consistent.internal.message.VoterEndpoint;
 import io.gossip.consistent.internal.recovery.QuorumRecoveryPolicy;
-import io.gossip.consistent.internal.routing.DirectOrRelayedRaftRoute;
+import io.gossip.consistent.internal.routing.RaftMessageRoute;
 import io.gossip.consistent.internal.routing.RaftMessageRouter;
-import io.gossip.consistent.internal.server.RaftServer;
-import io.gossip.consistent.internal.state.CommandResponse;
-import io.gossip.consistent.internal.state.SnapshotRecord;
+import io.gossip.consistent.internal.server.RaftReplicaServer;
 import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.gossip.consistent.internal.voters.VoterSpreadScorer;
 import io.gossip.transport.internal.timer.TimerHandle;
 import java.util.List;
@@ -54,7 +54,7 @@ public final class RaftGroupMember {
 
     private final String self;
     private final RaftMemberSettings settings;
-    private final RaftMemberHost environment;
+    private final RaftMemberEnvironment environment;
     private final RaftMessageRouter router;
     private final RaftBootstrapCoordinator bootstrap;
     private final QuorumRecoveryPolicy recovery;
@@ -64,7 +64,7 @@ public final class RaftGroupMember {
     private PeerRaftRoleTable peers = new PeerRaftRoleTable(Map.of(), Set.of());
     private @Nullable String group;
     private @Nullable String otherGroup;
-    private @Nullable RaftServer voter;
+    private @Nullable RaftReplicaServer voter;
     private long lastAdmission = -1;
 
     /** A bound on the tokens of this member's former group, until the leader of the new one has confirmed it; otherwise 0. */
@@ -74,7 +74,7 @@ public final class RaftGroupMember {
     private int ticks;
     private int unavailableTicks;
     private TimerHandle timer = TimerHandle.NONE;
-    private @Nullable RaftLeaveProgress gracefulLeave;
+    private @Nullable RaftLeaveTracker gracefulLeave;
     private boolean isStopped;
     private boolean hasLeaveTimedOut;
     private long refused;
@@ -83,7 +83,7 @@ public final class RaftGroupMember {
      * Creates a member. {@code self} must be a name that no member has had before, not even an earlier run of the same
      * program.
      */
-    public RaftGroupMember(String self, RaftMemberSettings settings, RaftMemberHost environment) {
+    public RaftGroupMember(String self, RaftMemberSettings settings, RaftMemberEnvironment environment) {
         this.self = self;
         this.settings = settings;
         this.environment = environment;
@@ -157,8 +157,8 @@ public final class RaftGroupMember {
         }
     }
 
-    private void received(DirectOrRelayedRaftRoute from, RaftGroupMessage message) {
-        RaftServer node = voter;
+    private void received(RaftMessageRoute from, RaftGroupMessage message) {
+        RaftReplicaServer node = voter;
         if (message instanceof RaftGroupMessage.Raft raft) {
             if (node != null
                     && node.self().admission() == raft.admission()
@@ -245,8 +245,8 @@ public final class RaftGroupMember {
 
     /** {@return whether the new group has maps or counters} */
     private boolean replaceGroup(boolean isAutomatic) {
-        RaftServer former = voter;
-        List<List<SnapshotRecord>> exportedState = former == null ? List.of() : former.stopAndExport();
+        RaftReplicaServer former = voter;
+        List<List<StateMachineSnapshotEntry>> exportedState = former == null ? List.of() : former.stopAndExport();
         int restarts = group == null
                 ? 0
                 : RaftGroupNameFormat.restarts(group); // a member always joins the latest group that it knows of
@@ -259,26 +259,27 @@ public final class RaftGroupMember {
         }
         return exportedState.stream()
                 .flatMap(List::stream)
-                .anyMatch(
-                        item -> item.kind() == SnapshotRecord.Kind.ENTRY || item.kind() == SnapshotRecord.Kind.COUNTER);
+                .anyMatch(item -> item.kind() == StateMachineSnapshotEntry.Kind.ENTRY
+                        || item.kind() == StateMachineSnapshotEntry.Kind.COUNTER);
     }
 
-    private void becomeVoter(InitialVoters initialVoters, long admission, List<List<SnapshotRecord>> exportedState) {
+    private void becomeVoter(
+            InitialVoters initialVoters, long admission, List<List<StateMachineSnapshotEntry>> exportedState) {
         joinGroup(initialVoters.group());
         if (admission <= lastAdmission || !initialVoters.group().equals(group) || gracefulLeave != null) {
             return; // starting the same voter twice would lose its votes and its log
         }
         lastAdmission = admission;
         stopVoting();
-        RaftServer node =
-                new RaftServer(initialVoters, new VoterEndpoint(self, admission), settings, environment, this::send);
+        RaftReplicaServer node = new RaftReplicaServer(
+                initialVoters, new VoterEndpoint(self, admission), settings, environment, this::send);
         node.start(exportedState);
         voter = node;
         publish();
     }
 
     private void stopVoting() {
-        RaftServer node = voter;
+        RaftReplicaServer node = voter;
         voter = null;
         if (node != null) {
             node.stop();
@@ -287,7 +288,7 @@ public final class RaftGroupMember {
     }
 
     private void publish() {
-        RaftServer node = voter;
+        RaftReplicaServer node = voter;
         String role = node == null || !node.votes()
                 ? ""
                 : self.equals(node.leader()) ? RaftGroupAnnouncement.LEADER : RaftGroupAnnouncement.VOTER;
@@ -313,7 +314,7 @@ public final class RaftGroupMember {
         } else {
             recoverIfDue(current);
         }
-        RaftServer node = voter;
+        RaftReplicaServer node = voter;
         if (node != null) {
             node.tick(members, peers.gone());
             if (node.isRemoved()) {
@@ -347,7 +348,7 @@ public final class RaftGroupMember {
     }
 
     private void sendKeepAlive() {
-        RaftServer node = voter;
+        RaftReplicaServer node = voter;
         long admission = node == null ? 0 : node.self().admission();
         long session = client.session();
         long floor = tokenFloor;
@@ -370,10 +371,10 @@ public final class RaftGroupMember {
     }
 
     private void send(String member, RaftGroupMessage message) {
-        send(DirectOrRelayedRaftRoute.direct(member), message);
+        send(RaftMessageRoute.direct(member), message);
     }
 
-    private void send(DirectOrRelayedRaftRoute route, RaftGroupMessage message) {
+    private void send(RaftMessageRoute route, RaftGroupMessage message) {
         if (!isStopped) {
             router.send(route, message);
         }
@@ -383,7 +384,7 @@ public final class RaftGroupMember {
      * Submits a command. The future fails with a {@link RejectedOperationException} or another {@link IllegalStateException} that gives
      * the reason.
      */
-    public CompletableFuture<CommandResponse> call(StateMachineCommand command) {
+    public CompletableFuture<StateMachineResponse> call(StateMachineCommand command) {
         return unlessUnavailable(() -> client.submit(command, RaftGroupClient.TIMEOUT_NANOS).response);
     }
 
@@ -427,7 +428,7 @@ public final class RaftGroupMember {
 
     /** {@return the group as this member sees it} */
     public LocalRaftGroupView view() {
-        RaftServer node = voter != null && voter.votes() ? voter : null;
+        RaftReplicaServer node = voter != null && voter.votes() ? voter : null;
         String leader = node == null ? peers.leader(group) : node.leader();
         if (leader == null && client.isForwarding()) {
             leader = client.leader();
@@ -453,12 +454,12 @@ public final class RaftGroupMember {
      * Releases this member's locks, hands its vote over, and stops. The future completes when the member has stopped.
      */
     public CompletableFuture<Void> leave() {
-        RaftLeaveProgress left = gracefulLeave;
+        RaftLeaveTracker left = gracefulLeave;
         if (left == null && isStopped) {
             return CompletableFuture.completedFuture(null);
         }
         if (left == null) {
-            left = new RaftLeaveProgress(environment.nanoTime(), locks.hasWatchedLocks());
+            left = new RaftLeaveTracker(environment.nanoTime(), locks.hasWatchedLocks());
             gracefulLeave = left;
             locks.failAll(RaftFailureMessages.LEFT);
             closeSessionIfDue();
@@ -474,7 +475,7 @@ public final class RaftGroupMember {
     private void closeSessionIfDue() {
         long session = client.session();
         if (gracefulLeave != null && gracefulLeave.startsClosing(session, environment.nanoTime())) {
-            client.submit(StateMachineCommand.endSession(session), RaftLeaveProgress.MAX_NANOS)
+            client.submit(StateMachineCommand.endSession(session), RaftLeaveTracker.MAX_NANOS)
                     .response
                     .thenAccept(ended -> {
                         client.endSession(session);

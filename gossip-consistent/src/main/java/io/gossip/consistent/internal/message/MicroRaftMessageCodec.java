@@ -4,7 +4,7 @@ package io.gossip.consistent.internal.message;
 import static io.gossip.consistent.internal.microraft.RaftModelFactoryProvider.FACTORY;
 
 import io.gossip.consistent.internal.state.RaftLogRequest;
-import io.gossip.consistent.internal.state.SnapshotRecord;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
@@ -37,7 +37,7 @@ final class MicroRaftMessageCodec {
 
     private MicroRaftMessageCodec() {}
 
-    static void write(ByteWriter out, RaftMessage message) {
+    static void write(RaftWireWriter out, RaftMessage message) {
         if (message instanceof AppendEntriesRequest request) {
             head(out, 0, message);
             out.number(request.getPreviousLogTerm());
@@ -98,14 +98,14 @@ final class MicroRaftMessageCodec {
         }
     }
 
-    private static void head(ByteWriter out, int code, RaftMessage message) {
+    private static void head(RaftWireWriter out, int code, RaftMessage message) {
         out.code(code);
         out.text(message.getGroupId().toString());
         writeVoter(out, message.getSender());
         out.number(message.getTerm());
     }
 
-    static RaftMessage read(ByteReader in) {
+    static RaftMessage read(RaftWireReader in) {
         int code = in.code();
         String group = in.text();
         VoterEndpoint sender = readVoter(in);
@@ -209,25 +209,25 @@ final class MicroRaftMessageCodec {
         };
     }
 
-    private static void writeVoter(ByteWriter out, RaftEndpoint endpoint) {
+    private static void writeVoter(RaftWireWriter out, RaftEndpoint endpoint) {
         VoterEndpoint voter = (VoterEndpoint) endpoint;
         out.text(voter.member());
         out.number(voter.admission());
     }
 
-    private static VoterEndpoint readVoter(ByteReader in) {
+    private static VoterEndpoint readVoter(RaftWireReader in) {
         return new VoterEndpoint(in.text(), in.number());
     }
 
-    private static void writeVoters(ByteWriter out, Collection<RaftEndpoint> voters) {
+    private static void writeVoters(RaftWireWriter out, Collection<RaftEndpoint> voters) {
         out.all(voters, voter -> writeVoter(out, voter));
     }
 
-    private static List<RaftEndpoint> readVoters(ByteReader in) {
+    private static List<RaftEndpoint> readVoters(RaftWireReader in) {
         return in.all(() -> readVoter(in));
     }
 
-    private static void writeLogEntry(ByteWriter out, LogEntry entry) {
+    private static void writeLogEntry(RaftWireWriter out, LogEntry entry) {
         out.number(entry.getTerm());
         out.number(entry.getIndex());
         Object operation = entry.getOperation();
@@ -247,15 +247,15 @@ final class MicroRaftMessageCodec {
     }
 
     @SuppressWarnings("unchecked") // the only lists in the log are chunks of snapshot records
-    private static void writeRecords(ByteWriter out, Object records) {
-        out.all((List<SnapshotRecord>) records, item -> StateMachineCodec.write(out, item));
+    private static void writeRecords(RaftWireWriter out, Object records) {
+        out.all((List<StateMachineSnapshotEntry>) records, item -> StateMachineCodec.write(out, item));
     }
 
-    private static List<SnapshotRecord> readRecords(ByteReader in) {
+    private static List<StateMachineSnapshotEntry> readRecords(RaftWireReader in) {
         return in.all(() -> StateMachineCodec.readRecord(in));
     }
 
-    private static LogEntry readLogEntry(ByteReader in) {
+    private static LogEntry readLogEntry(RaftWireReader in) {
         return FACTORY.createLogEntryBuilder()
                 .setTerm(in.smallNumber())
                 .setIndex(in.number())
@@ -263,7 +263,7 @@ final class MicroRaftMessageCodec {
                 .build();
     }
 
-    private static Object readOperation(ByteReader in) {
+    private static Object readOperation(RaftWireReader in) {
         int code = in.code();
         return switch (code) {
             case 0 -> StateMachineCodec.readEntry(in);
@@ -273,7 +273,7 @@ final class MicroRaftMessageCodec {
         };
     }
 
-    private static UpdateRaftGroupMembersOp readChange(ByteReader in) {
+    private static UpdateRaftGroupMembersOp readChange(RaftWireReader in) {
         return FACTORY.createUpdateRaftGroupMembersOpBuilder()
                 .setMembers(readVoters(in))
                 .setVotingMembers(readVoters(in))
@@ -282,13 +282,13 @@ final class MicroRaftMessageCodec {
                 .build();
     }
 
-    private static void writeView(ByteWriter out, RaftGroupMembersView view) {
+    private static void writeView(RaftWireWriter out, RaftGroupMembersView view) {
         out.number(view.getLogIndex());
         writeVoters(out, view.getMembers());
         writeVoters(out, view.getVotingMembers());
     }
 
-    private static RaftGroupMembersView readView(ByteReader in) {
+    private static RaftGroupMembersView readView(RaftWireReader in) {
         return FACTORY.createRaftGroupMembersViewBuilder()
                 .setLogIndex(in.number())
                 .setMembers(readVoters(in))
@@ -297,7 +297,7 @@ final class MicroRaftMessageCodec {
     }
 
     /** Snapshot chunks are kept as objects, and are encoded only here, when they are sent. */
-    private static void writeChunk(ByteWriter out, @Nullable SnapshotChunk chunk) {
+    private static void writeChunk(RaftWireWriter out, @Nullable SnapshotChunk chunk) {
         out.flag(chunk != null);
         if (chunk != null) {
             out.number(chunk.getTerm());
@@ -309,7 +309,7 @@ final class MicroRaftMessageCodec {
         }
     }
 
-    private static @Nullable SnapshotChunk readChunk(ByteReader in) {
+    private static @Nullable SnapshotChunk readChunk(RaftWireReader in) {
         return in.flag()
                 ? FACTORY.createSnapshotChunkBuilder()
                         .setTerm(in.smallNumber())

@@ -2,7 +2,7 @@
 package io.gossip.consistent.internal.message;
 
 import io.gossip.consistent.internal.state.ClientRequest;
-import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.microraft.model.message.RaftMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +55,7 @@ public sealed interface RaftGroupMessage {
             long number,
             Outcome outcome,
             @Nullable String leader,
-            @Nullable CommandResponse response) implements RaftGroupMessage {}
+            @Nullable StateMachineResponse response) implements RaftGroupMessage {}
 
     /**
      * The outcome of one attempt of a request. The ordinals are the codes on the wire, so new constants must be added

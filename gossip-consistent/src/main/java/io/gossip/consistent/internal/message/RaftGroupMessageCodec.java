@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.message;
 
-import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.state.StateMachineResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,12 +16,12 @@ public final class RaftGroupMessageCodec {
 
     /** {@return the encoded message} */
     public static byte[] write(RaftGroupMessage message) {
-        ByteWriter out = new ByteWriter();
+        RaftWireWriter out = new RaftWireWriter();
         write(out, message);
         return out.bytes();
     }
 
-    private static void write(ByteWriter out, RaftGroupMessage message) {
+    private static void write(RaftWireWriter out, RaftGroupMessage message) {
         if (message instanceof RaftGroupMessage.Raft raft) {
             out.code(0);
             out.number(raft.admission());
@@ -35,7 +35,7 @@ public final class RaftGroupMessageCodec {
             out.number(reply.number());
             out.code(reply.outcome().ordinal());
             out.textOrNull(reply.leader());
-            CommandResponse response = reply.response();
+            StateMachineResponse response = reply.response();
             out.flag(response != null);
             if (response != null) {
                 StateMachineCodec.write(out, response);
@@ -86,7 +86,7 @@ public final class RaftGroupMessageCodec {
 
     /** {@return the decoded message, or null if the bytes are malformed} */
     public static @Nullable RaftGroupMessage read(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
+        RaftWireReader in = new RaftWireReader(bytes);
         try {
             int code = in.code();
             RaftGroupMessage message = switch (code) {
@@ -110,7 +110,7 @@ public final class RaftGroupMessageCodec {
     }
 
     /** Reads one of the messages between a client and the leader, which are the only ones that can be forwarded. */
-    private static RaftGroupMessage readClientMessage(int code, ByteReader in) {
+    private static RaftGroupMessage readClientMessage(int code, RaftWireReader in) {
         return switch (code) {
             case 1 -> new RaftGroupMessage.Call(in.text(), StateMachineCodec.readRequest(in));
             case 2 ->
@@ -124,21 +124,21 @@ public final class RaftGroupMessageCodec {
         };
     }
 
-    private static void write(ByteWriter out, PaxosBallot ballot) {
+    private static void write(RaftWireWriter out, PaxosBallot ballot) {
         out.number(ballot.round());
         out.text(ballot.member());
     }
 
-    private static PaxosBallot readBallot(ByteReader in) {
+    private static PaxosBallot readBallot(RaftWireReader in) {
         return new PaxosBallot(in.number(), in.text());
     }
 
-    private static void write(ByteWriter out, InitialVoters initialVoters) {
+    private static void write(RaftWireWriter out, InitialVoters initialVoters) {
         out.text(initialVoters.group());
         out.all(initialVoters.members(), out::text);
     }
 
-    private static InitialVoters readInitialVoters(ByteReader in) {
+    private static InitialVoters readInitialVoters(RaftWireReader in) {
         return new InitialVoters(in.text(), in.all(in::text));
     }
 }

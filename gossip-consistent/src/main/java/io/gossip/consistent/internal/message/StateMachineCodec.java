@@ -2,10 +2,10 @@
 package io.gossip.consistent.internal.message;
 
 import io.gossip.consistent.internal.state.ClientRequest;
-import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.RaftLogRequest;
-import io.gossip.consistent.internal.state.SnapshotRecord;
 import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -13,11 +13,11 @@ import java.util.Map;
 @SuppressWarnings("EnumOrdinal") // the ordinals are the codes on the wire
 final class StateMachineCodec {
     private static final StateMachineCommand.Verb[] VERBS = StateMachineCommand.Verb.values();
-    private static final SnapshotRecord.Kind[] KINDS = SnapshotRecord.Kind.values();
+    private static final StateMachineSnapshotEntry.Kind[] KINDS = StateMachineSnapshotEntry.Kind.values();
 
     private StateMachineCodec() {}
 
-    static void write(ByteWriter out, ClientRequest request) {
+    static void write(RaftWireWriter out, ClientRequest request) {
         out.number(request.session());
         out.number(request.number());
         out.number(request.settledBelow());
@@ -30,7 +30,7 @@ final class StateMachineCodec {
         out.number(command.number());
     }
 
-    static ClientRequest readRequest(ByteReader in) {
+    static ClientRequest readRequest(RaftWireReader in) {
         return new ClientRequest(
                 in.number(),
                 in.number(),
@@ -39,16 +39,16 @@ final class StateMachineCodec {
                         in.code(VERBS), in.text(), in.text(), in.textOrNull(), in.textOrNull(), in.number()));
     }
 
-    static void write(ByteWriter out, RaftLogRequest entry) {
+    static void write(RaftWireWriter out, RaftLogRequest entry) {
         out.number(entry.timeMillis());
         write(out, entry.request());
     }
 
-    static RaftLogRequest readEntry(ByteReader in) {
+    static RaftLogRequest readEntry(RaftWireReader in) {
         return new RaftLogRequest(in.number(), readRequest(in));
     }
 
-    static void write(ByteWriter out, CommandResponse response) {
+    static void write(RaftWireWriter out, StateMachineResponse response) {
         out.flag(response.isDone());
         out.number(response.number());
         out.textOrNull(response.text());
@@ -58,16 +58,16 @@ final class StateMachineCodec {
         });
     }
 
-    static CommandResponse readResponse(ByteReader in) {
+    static StateMachineResponse readResponse(RaftWireReader in) {
         boolean isDone = in.flag();
         long number = in.number();
         String text = in.textOrNull();
         Map<String, String> entries = new LinkedHashMap<>();
         in.all(() -> entries.put(in.text(), in.text()));
-        return new CommandResponse(isDone, number, text, entries);
+        return new StateMachineResponse(isDone, number, text, entries);
     }
 
-    static void write(ByteWriter out, SnapshotRecord item) {
+    static void write(RaftWireWriter out, StateMachineSnapshotEntry item) {
         out.code(item.kind().ordinal());
         out.text(item.name());
         out.text(item.key());
@@ -76,7 +76,8 @@ final class StateMachineCodec {
         out.number(item.second());
     }
 
-    static SnapshotRecord readRecord(ByteReader in) {
-        return new SnapshotRecord(in.code(KINDS), in.text(), in.text(), in.textOrNull(), in.number(), in.number());
+    static StateMachineSnapshotEntry readRecord(RaftWireReader in) {
+        return new StateMachineSnapshotEntry(
+                in.code(KINDS), in.text(), in.text(), in.textOrNull(), in.number(), in.number());
     }
 }

@@ -97,7 +97,7 @@ public final class MicroRaftNodeAdapter {
     private final Wiring wiring;
     private final AcceleratedRaftClock clock;
     private final Random random;
-    private final RaftTaskExecutor tasks;
+    private final InlineRaftNodeExecutor tasks;
     private final RaftNode node;
     private final RaftState state;
     private final LogCompactor compactor;
@@ -119,7 +119,7 @@ public final class MicroRaftNodeAdapter {
         this.wiring = wiring;
         this.clock = new AcceleratedRaftClock(wiring.nanoTime());
         this.random = new Random(wiring.randomSeed());
-        this.tasks = new RaftTaskExecutor(wiring.timers(), this::delayMillis, wiring.bugs());
+        this.tasks = new InlineRaftNodeExecutor(wiring.timers(), this::delayMillis, wiring.bugs());
         Adapter adapter = new Adapter();
         this.node = RaftNode.newBuilder()
                 .setGroupId(group)

@@ -2,7 +2,7 @@
 package io.gossip.consistent.internal.node;
 
 import io.gossip.common.internal.keys.RaftGroupAnnouncement;
-import io.gossip.consistent.internal.group.MemberLocationAndCapabilities;
+import io.gossip.consistent.internal.group.GossipedRaftMemberProfile;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
@@ -34,8 +34,7 @@ final class GossipRaftMemberTracker {
 
     private static final int MAX_REMOVED = 1_000;
 
-    private static final MemberLocationAndCapabilities UNKNOWN =
-            new MemberLocationAndCapabilities("", "", false, false);
+    private static final GossipedRaftMemberProfile UNKNOWN = new GossipedRaftMemberProfile("", "", false, false);
 
     /** The peer port of a member. */
     record Address(NodeIdentity member, int port) {}
@@ -216,12 +215,11 @@ final class GossipRaftMemberTracker {
         return unreachable;
     }
 
-    MemberLocationAndCapabilities describe(String name) {
+    GossipedRaftMemberProfile describe(String name) {
         Member member = members.getOrDefault(name, removed.get(name));
         return member == null
                 ? UNKNOWN
-                : new MemberLocationAndCapabilities(
-                        member.zone, member.host, member.supportsRaftV2, member.wasRestarted);
+                : new GossipedRaftMemberProfile(member.zone, member.host, member.supportsRaftV2, member.wasRestarted);
     }
 
     /** {@return whether a member that may still be running has announced a group} */

@@ -13,12 +13,12 @@ import java.util.concurrent.RejectedExecutionException;
 /** Connects a member's {@link SingletonScheduler} to gossip. Confined to the node's context, except for {@link #execute}. */
 public final class SingletonGossipAdapter {
     private final GossipNode node;
-    private final RaftMemberGossipAdapter environment;
+    private final GossipNodeRaftMemberRunner environment;
     private final SingletonScheduler scheduler;
     private boolean isObserving;
     private boolean isRefreshDue;
 
-    public SingletonGossipAdapter(GossipNode node, RaftMemberGossipAdapter environment) {
+    public SingletonGossipAdapter(GossipNode node, GossipNodeRaftMemberRunner environment) {
         this.node = node;
         this.environment = environment;
         this.scheduler = new SingletonScheduler(node.self(), environment.member(), environment, this::announce);

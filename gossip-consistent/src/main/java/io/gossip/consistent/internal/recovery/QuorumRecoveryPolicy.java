@@ -2,12 +2,12 @@
 package io.gossip.consistent.internal.recovery;
 
 import io.gossip.consistent.internal.client.RaftGroupClient;
-import io.gossip.consistent.internal.group.MemberLocationAndCapabilities;
+import io.gossip.consistent.internal.group.GossipedRaftMemberProfile;
 import io.gossip.consistent.internal.group.PeerRaftRoleTable;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
-import io.gossip.consistent.internal.group.RaftMemberHost;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
-import io.gossip.consistent.internal.server.RaftServer;
+import io.gossip.consistent.internal.server.RaftReplicaServer;
 import io.gossip.consistent.internal.voters.VoterChangeRules;
 import java.util.Collection;
 import java.util.List;
@@ -47,14 +47,14 @@ public final class QuorumRecoveryPolicy {
 
     private final String self;
     private final RaftMemberSettings settings;
-    private final RaftMemberHost environment;
+    private final RaftMemberEnvironment environment;
 
     /** Counted in ticks, because a paused process receives nothing. */
     private long leaderlessMillis;
 
     private long majorityMillis;
 
-    public QuorumRecoveryPolicy(String self, RaftMemberSettings settings, RaftMemberHost environment) {
+    public QuorumRecoveryPolicy(String self, RaftMemberSettings settings, RaftMemberEnvironment environment) {
         this.self = self;
         this.settings = settings;
         this.environment = environment;
@@ -68,8 +68,8 @@ public final class QuorumRecoveryPolicy {
      * {@return the recovery that is due now} Must be called every {@link RaftMemberSettings#TICK_MILLIS} while this member
      * belongs to a group.
      */
-    public Kind tick(String group, @Nullable RaftServer node, PeerRaftRoleTable peers, RaftGroupClient client) {
-        RaftServer voter = node != null && node.votes() ? node : null;
+    public Kind tick(String group, @Nullable RaftReplicaServer node, PeerRaftRoleTable peers, RaftGroupClient client) {
+        RaftReplicaServer voter = node != null && node.votes() ? node : null;
         boolean isLeaderless = voter == null || voter.leader() == null;
         boolean seesLeader =
                 !isLeaderless || peers.leader(group) != null || (client.session() != 0 && client.isResponsive());
@@ -93,11 +93,11 @@ public final class QuorumRecoveryPolicy {
         if (member == null || peers.live().containsKey(member)) {
             return false;
         }
-        MemberLocationAndCapabilities info = environment.describe(member);
+        GossipedRaftMemberProfile info = environment.describe(member);
         return info.wasRestarted() && info.supportsRaftV2();
     }
 
-    private boolean isMyTurn(String group, @Nullable RaftServer node, PeerRaftRoleTable peers) {
+    private boolean isMyTurn(String group, @Nullable RaftReplicaServer node, PeerRaftRoleTable peers) {
         // Waiting for at least a lease lets the locks of a group that has really ended run out.
         long timeoutMillis = Math.max(settings.recoveryTimeoutMillis(), settings.leaseMillis());
         long overdueMillis = Math.min(leaderlessMillis - timeoutMillis, majorityMillis - MAJORITY_MILLIS);

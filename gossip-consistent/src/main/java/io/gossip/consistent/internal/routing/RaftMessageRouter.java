@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.routing;
 
-import io.gossip.consistent.internal.group.RaftMemberHost;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
 import java.util.function.BiConsumer;
@@ -11,22 +11,22 @@ import java.util.function.BiConsumer;
  */
 public final class RaftMessageRouter {
     private final String self;
-    private final RaftMemberHost environment;
-    private final BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> receiver;
+    private final RaftMemberEnvironment environment;
+    private final BiConsumer<RaftMessageRoute, RaftGroupMessage> receiver;
 
     /** Creates a router. {@code receiver} is given each message for this member, with the route back to its sender. */
     public RaftMessageRouter(
-            String self, RaftMemberHost environment, BiConsumer<DirectOrRelayedRaftRoute, RaftGroupMessage> receiver) {
+            String self, RaftMemberEnvironment environment, BiConsumer<RaftMessageRoute, RaftGroupMessage> receiver) {
         this.self = self;
         this.environment = environment;
         this.receiver = receiver;
     }
 
     /** Sends a message. One for this member is delivered before the call returns. */
-    public void send(DirectOrRelayedRaftRoute route, RaftGroupMessage message) {
+    public void send(RaftMessageRoute route, RaftGroupMessage message) {
         String relay = route.relay();
         if (route.member().equals(self)) {
-            receiver.accept(DirectOrRelayedRaftRoute.direct(self), message);
+            receiver.accept(RaftMessageRoute.direct(self), message);
         } else if (relay == null) {
             environment.send(route.member(), RaftGroupMessageCodec.write(message));
         } else {
@@ -42,9 +42,9 @@ public final class RaftMessageRouter {
                     forward.target(),
                     RaftGroupMessageCodec.write(new RaftGroupMessage.Forwarded(from, forward.message())));
         } else if (message instanceof RaftGroupMessage.Forwarded forwarded) {
-            receiver.accept(new DirectOrRelayedRaftRoute(forwarded.origin(), from), forwarded.message());
+            receiver.accept(new RaftMessageRoute(forwarded.origin(), from), forwarded.message());
         } else if (message != null) {
-            receiver.accept(DirectOrRelayedRaftRoute.direct(from), message);
+            receiver.accept(RaftMessageRoute.direct(from), message);
         }
     }
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.server;
 
-import io.gossip.consistent.internal.group.RaftMemberHost;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
  * expire early.
  */
 final class EntryExpiryClock {
-    private final RaftMemberHost environment;
+    private final RaftMemberEnvironment environment;
     private final BooleanSupplier isElected;
     private boolean isSet;
 
@@ -26,7 +26,7 @@ final class EntryExpiryClock {
     private long anchorNanos;
     private long observedMillis;
 
-    EntryExpiryClock(RaftMemberHost environment, BooleanSupplier isElected) {
+    EntryExpiryClock(RaftMemberEnvironment environment, BooleanSupplier isElected) {
         this.isElected = isElected;
         this.environment = environment;
     }

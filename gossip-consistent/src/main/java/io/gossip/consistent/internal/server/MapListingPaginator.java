@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.server;
 
-import io.gossip.consistent.internal.group.RaftMemberHost;
-import io.gossip.consistent.internal.state.CommandResponse;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.state.RaftStateMachine;
 import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -40,17 +40,17 @@ final class MapListingPaginator {
     }
 
     private final RaftStateMachine state;
-    private final RaftMemberHost environment;
+    private final RaftMemberEnvironment environment;
     private final Map<Long, Listing> open = new HashMap<>();
 
-    MapListingPaginator(RaftStateMachine state, RaftMemberHost environment) {
+    MapListingPaginator(RaftStateMachine state, RaftMemberEnvironment environment) {
         this.state = state;
         this.environment = environment;
     }
 
     /** {@return the first page, or null if too many listings are open} */
     @Nullable
-    CommandResponse first(StateMachineCommand command) {
+    StateMachineResponse first(StateMachineCommand command) {
         boolean isFull = open.size() >= MAX_OPEN;
         if (isFull && state.size(command.name()) > PAGE_BYTES / BYTES_PER_ENTRY) {
             return null;
@@ -69,15 +69,15 @@ final class MapListingPaginator {
     }
 
     /** {@return a later page, or a response without text if the listing was dropped} */
-    CommandResponse next(StateMachineCommand command) {
+    StateMachineResponse next(StateMachineCommand command) {
         Listing listing = open.get(command.number());
         long offset = command.pageOffset();
         return listing == null || offset < 0 || offset > listing.keys.size()
-                ? CommandResponse.of(false, 0)
+                ? StateMachineResponse.of(false, 0)
                 : page(command.number(), listing, (int) offset);
     }
 
-    private CommandResponse page(long id, Listing listing, int offset) {
+    private StateMachineResponse page(long id, Listing listing, int offset) {
         Map<String, String> entries = new LinkedHashMap<>();
         int end = offset;
         for (long bytes = 0; end < listing.keys.size() && bytes < PAGE_BYTES; end++) {
@@ -91,7 +91,7 @@ final class MapListingPaginator {
             listing.usedNanos = environment.nanoTime();
             open.put(id, listing);
         }
-        return new CommandResponse(true, isLast ? 0 : id, offset == 0 ? null : PAGE_MARKER, entries);
+        return new StateMachineResponse(true, isLast ? 0 : id, offset == 0 ? null : PAGE_MARKER, entries);
     }
 
     private static long bytes(String key, String value) {

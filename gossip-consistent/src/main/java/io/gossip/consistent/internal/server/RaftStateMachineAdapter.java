@@ -2,11 +2,11 @@
 package io.gossip.consistent.internal.server;
 
 import io.gossip.consistent.internal.microraft.MicroRaftNodeAdapter;
-import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.RaftStateMachine;
-import io.gossip.consistent.internal.state.SnapshotRecord;
 import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ final class RaftStateMachineAdapter implements MicroRaftNodeAdapter.Host {
 
     @Override
     public @Nullable Object apply(long index, Object operation) {
-        CommandResponse response = null;
+        StateMachineResponse response = null;
         if (operation instanceof RaftLogRequest entry) {
             response = state.apply(index, entry);
         } else {
@@ -48,8 +48,8 @@ final class RaftStateMachineAdapter implements MicroRaftNodeAdapter.Host {
     }
 
     @SuppressWarnings("unchecked") // the codec reads no other lists
-    private static List<SnapshotRecord> records(Object chunk) {
-        return (List<SnapshotRecord>) chunk;
+    private static List<StateMachineSnapshotEntry> records(Object chunk) {
+        return (List<StateMachineSnapshotEntry>) chunk;
     }
 
     @Override

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.singleton;
 
-import io.gossip.consistent.internal.group.RaftMemberHost;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.core.engine.ReservedKeys;
@@ -66,7 +66,7 @@ final class SingletonCandidate {
     private final SingletonStopTimeouts limits;
     private final LongFunction<SingletonInstance> launcher;
     private final RaftGroupMember member;
-    private final RaftMemberHost environment;
+    private final RaftMemberEnvironment environment;
     private final Consumer<Optional<String>> announcer;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private @Nullable CompletableFuture<HeldLock> request;
@@ -91,7 +91,7 @@ final class SingletonCandidate {
             SingletonStopTimeouts limits,
             LongFunction<SingletonInstance> launcher,
             RaftGroupMember member,
-            RaftMemberHost environment,
+            RaftMemberEnvironment environment,
             Consumer<Optional<String>> announcer) {
         this.name = name;
         this.self = self;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.singleton;
 
-import io.gossip.consistent.internal.group.RaftMemberHost;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
@@ -33,7 +33,7 @@ public final class SingletonScheduler {
 
     private final NodeIdentity self;
     private final RaftGroupMember member;
-    private final RaftMemberHost environment;
+    private final RaftMemberEnvironment environment;
     private final BiConsumer<String, Optional<String>> announcer;
     private final Map<String, SingletonCandidate> candidates = new LinkedHashMap<>();
     private SingletonSuccessionPlan plan = new SingletonSuccessionPlan(List.of());
@@ -46,7 +46,7 @@ public final class SingletonScheduler {
     public SingletonScheduler(
             NodeIdentity self,
             RaftGroupMember member,
-            RaftMemberHost environment,
+            RaftMemberEnvironment environment,
             BiConsumer<String, Optional<String>> announcer) {
         this.self = self;
         this.member = member;

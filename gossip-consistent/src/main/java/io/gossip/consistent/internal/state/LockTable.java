@@ -113,15 +113,15 @@ final class LockTable {
         return tokens;
     }
 
-    void snapshot(Consumer<SnapshotRecord> records) {
+    void snapshot(Consumer<StateMachineSnapshotEntry> records) {
         queues.forEach((lock, queue) -> queue.forEach(request -> {
             String token = Long.toString(token(lock, request.session, request.number));
-            records.accept(new SnapshotRecord(
-                    SnapshotRecord.Kind.LOCK_REQUEST, lock, token, null, request.session, request.number));
+            records.accept(new StateMachineSnapshotEntry(
+                    StateMachineSnapshotEntry.Kind.LOCK_REQUEST, lock, token, null, request.session, request.number));
         }));
     }
 
-    void restore(SnapshotRecord request) {
+    void restore(StateMachineSnapshotEntry request) {
         add(new LockRequest(request.name(), request.number(), request.second()), Long.parseLong(request.key()));
     }
 }

@@ -44,7 +44,7 @@ public final class RaftStateMachine {
     private static final class Session {
         private final String member;
         private final long leaseMillis;
-        private final TreeMap<Long, CommandResponse> responses = new TreeMap<>();
+        private final TreeMap<Long, StateMachineResponse> responses = new TreeMap<>();
         private long settledBelow;
 
         Session(String member, long leaseMillis, long settledBelow) {
@@ -104,7 +104,7 @@ public final class RaftStateMachine {
      * @param index the index of the entry, which is greater than all earlier ones
      * @return the response, or null if the session has ended and the entry had no effect
      */
-    public @Nullable CommandResponse apply(long index, RaftLogRequest entry) {
+    public @Nullable StateMachineResponse apply(long index, RaftLogRequest entry) {
         if (offset == 0) {
             offset = entry.timeMillis() * INDEXES_PER_MILLI;
         }
@@ -112,7 +112,7 @@ public final class RaftStateMachine {
         return applyAt(lastIndex, entry);
     }
 
-    private @Nullable CommandResponse applyAt(long index, RaftLogRequest entry) {
+    private @Nullable StateMachineResponse applyAt(long index, RaftLogRequest entry) {
         nowMillis = Math.max(nowMillis, entry.timeMillis()); // a new leader's clock may be behind
         maps.expire(nowMillis);
         ClientRequest request = entry.request();
@@ -124,53 +124,55 @@ public final class RaftStateMachine {
         return switch (command.verb()) {
             case OPEN_SESSION -> {
                 sessions.put(index, new Session(command.name(), command.number(), 0));
-                yield CommandResponse.of(true, index);
+                yield StateMachineResponse.of(true, index);
             }
             case END_SESSION -> {
                 if (sessions.remove(command.number()) != null) {
                     locks.releaseAll(command.number(), index);
                 }
-                yield CommandResponse.DONE;
+                yield StateMachineResponse.DONE;
             }
-            default -> CommandResponse.DONE;
+            default -> StateMachineResponse.DONE;
         };
     }
 
-    private CommandResponse applyOnce(long index, ClientRequest request, Session session) {
-        CommandResponse known = session.responses.get(request.number());
+    private StateMachineResponse applyOnce(long index, ClientRequest request, Session session) {
+        StateMachineResponse known = session.responses.get(request.number());
         if (known != null) {
             return known;
         }
         if (request.number() < session.settledBelow) {
-            return CommandResponse.DONE; // a late duplicate, whose response the client ignores
+            return StateMachineResponse.DONE; // a late duplicate, whose response the client ignores
         }
         session.settleBelow(request.settledBelow());
-        CommandResponse response = perform(index, request);
+        StateMachineResponse response = perform(index, request);
         session.responses.put(request.number(), response);
         return response;
     }
 
-    private CommandResponse perform(long index, ClientRequest request) {
+    private StateMachineResponse perform(long index, ClientRequest request) {
         StateMachineCommand command = request.command();
         String name = command.name();
         return switch (command.verb()) {
             case PUT, PUT_IF_ABSENT, PUT_IF_PRESENT, PUT_IF_EQUAL -> maps.put(command, nowMillis);
             case CLEAR -> {
                 maps.clear(name);
-                yield CommandResponse.DONE;
+                yield StateMachineResponse.DONE;
             }
-            case ADD -> CommandResponse.of(true, setCounter(name, counters.getOrDefault(name, 0L) + command.number()));
+            case ADD ->
+                StateMachineResponse.of(true, setCounter(name, counters.getOrDefault(name, 0L) + command.number()));
             case SET_IF_EQUAL -> {
                 boolean isEqual = Long.toString(counters.getOrDefault(name, 0L)).equals(command.expected());
                 if (isEqual) {
                     setCounter(name, command.number());
                 }
-                yield CommandResponse.of(isEqual, 0);
+                yield StateMachineResponse.of(isEqual, 0);
             }
-            case ACQUIRE -> CommandResponse.of(true, locks.acquire(name, request.session(), command.number(), index));
+            case ACQUIRE ->
+                StateMachineResponse.of(true, locks.acquire(name, request.session(), command.number(), index));
             case RELEASE -> {
                 locks.release(name, request.session(), command.number(), index);
-                yield CommandResponse.DONE;
+                yield StateMachineResponse.DONE;
             }
             case GET, SIZE, ENTRIES, GET_COUNTER, LOCK_STATUS, KEEP_ALIVE, OPEN_SESSION, END_SESSION, TICK ->
                 throw new IllegalArgumentException(
@@ -186,23 +188,23 @@ public final class RaftStateMachine {
     }
 
     /** {@return the response to a read-only command} */
-    public CommandResponse read(ClientRequest request) {
+    public StateMachineResponse read(ClientRequest request) {
         StateMachineCommand command = request.command();
         String name = command.name();
         return switch (command.verb()) {
-            case GET -> CommandResponse.ofText(true, maps.get(name, command.key()));
-            case SIZE -> CommandResponse.of(true, maps.size(name));
+            case GET -> StateMachineResponse.ofText(true, maps.get(name, command.key()));
+            case SIZE -> StateMachineResponse.of(true, maps.size(name));
             case ENTRIES -> {
                 Map<String, String> entries = new LinkedHashMap<>();
                 maps.forEach(name, entries::put);
-                yield new CommandResponse(true, 0, null, entries);
+                yield new StateMachineResponse(true, 0, null, entries);
             }
-            case GET_COUNTER -> CommandResponse.of(true, counters.getOrDefault(name, 0L));
-            case LOCK_STATUS -> CommandResponse.of(true, locks.token(name, request.session(), command.number()));
+            case GET_COUNTER -> StateMachineResponse.of(true, counters.getOrDefault(name, 0L));
+            case LOCK_STATUS -> StateMachineResponse.of(true, locks.token(name, request.session(), command.number()));
             default -> {
                 long held = command.heldLocks();
                 Map<String, String> tokens = held < 0 ? Map.of() : locks.tokensUnlessCountIs(request.session(), held);
-                yield new CommandResponse(sessions.containsKey(request.session()), 0, null, tokens);
+                yield new StateMachineResponse(sessions.containsKey(request.session()), 0, null, tokens);
             }
         };
     }
@@ -263,8 +265,9 @@ public final class RaftStateMachine {
     }
 
     /** {@return a chunk that sets the time, and makes all later tokens greater than {@code floor}} */
-    public static List<SnapshotRecord> raiseTokens(long timeMillis, long floor) {
-        return List.of(new SnapshotRecord(SnapshotRecord.Kind.TIME, "", "", null, timeMillis, floor));
+    public static List<StateMachineSnapshotEntry> raiseTokens(long timeMillis, long floor) {
+        return List.of(
+                new StateMachineSnapshotEntry(StateMachineSnapshotEntry.Kind.TIME, "", "", null, timeMillis, floor));
     }
 
     /** {@return the lease with which a session was opened, or 0 if 0.2.0 opened it or took a snapshot of it} */
@@ -302,41 +305,41 @@ public final class RaftStateMachine {
      *
      * @param timeMillis the time at which the new group continues
      */
-    public List<List<SnapshotRecord>> exportedState(long timeMillis) {
-        List<SnapshotRecord> all = new ArrayList<>(raiseTokens(timeMillis, tokenBound()));
+    public List<List<StateMachineSnapshotEntry>> exportedState(long timeMillis) {
+        List<StateMachineSnapshotEntry> all = new ArrayList<>(raiseTokens(timeMillis, tokenBound()));
         addValues(all);
         addSessions(all);
         return chunks(all);
     }
 
     /** Applies a log entry that holds a chunk of a {@link #exportedState} or of {@link #raiseTokens}. */
-    public void importChunk(long index, List<SnapshotRecord> chunk) {
+    public void importChunk(long index, List<StateMachineSnapshotEntry> chunk) {
         restore(chunk);
         lastIndex = offset + index;
     }
 
-    private void addValues(List<SnapshotRecord> all) {
+    private void addValues(List<StateMachineSnapshotEntry> all) {
         maps.snapshot(all::add);
-        counters.forEach(
-                (name, value) -> all.add(new SnapshotRecord(SnapshotRecord.Kind.COUNTER, name, "", null, value, 0)));
+        counters.forEach((name, value) -> all.add(
+                new StateMachineSnapshotEntry(StateMachineSnapshotEntry.Kind.COUNTER, name, "", null, value, 0)));
     }
 
     /** {@return the whole state in chunks, which are equal on all replicas and unaffected by later entries} */
-    public List<List<SnapshotRecord>> snapshot() {
-        List<SnapshotRecord> all = new ArrayList<>();
-        all.add(new SnapshotRecord(SnapshotRecord.Kind.TIME, "", "", null, nowMillis, offset));
+    public List<List<StateMachineSnapshotEntry>> snapshot() {
+        List<StateMachineSnapshotEntry> all = new ArrayList<>();
+        all.add(new StateMachineSnapshotEntry(StateMachineSnapshotEntry.Kind.TIME, "", "", null, nowMillis, offset));
         addValues(all);
         addSessions(all);
         return chunks(all);
     }
 
-    private void addSessions(List<SnapshotRecord> all) {
+    private void addSessions(List<StateMachineSnapshotEntry> all) {
         sessions.forEach((number, session) -> {
             String lease = Long.toString(session.leaseMillis);
-            all.add(new SnapshotRecord(
-                    SnapshotRecord.Kind.SESSION, session.member, lease, null, number, session.settledBelow));
-            session.responses.forEach((request, response) -> all.add(new SnapshotRecord(
-                    SnapshotRecord.Kind.RESPONSE,
+            all.add(new StateMachineSnapshotEntry(
+                    StateMachineSnapshotEntry.Kind.SESSION, session.member, lease, null, number, session.settledBelow));
+            session.responses.forEach((request, response) -> all.add(new StateMachineSnapshotEntry(
+                    StateMachineSnapshotEntry.Kind.RESPONSE,
                     "",
                     Boolean.toString(response.isDone()),
                     response.text(),
@@ -346,8 +349,8 @@ public final class RaftStateMachine {
         locks.snapshot(all::add);
     }
 
-    private static List<List<SnapshotRecord>> chunks(List<SnapshotRecord> all) {
-        List<List<SnapshotRecord>> chunks = new ArrayList<>();
+    private static List<List<StateMachineSnapshotEntry>> chunks(List<StateMachineSnapshotEntry> all) {
+        List<List<StateMachineSnapshotEntry>> chunks = new ArrayList<>();
         int begin = 0;
         int length = 0;
         for (int i = 0; i < all.size(); i++) {
@@ -362,7 +365,7 @@ public final class RaftStateMachine {
     }
 
     /** Replaces the state with a snapshot that was taken at a log index. */
-    public void install(long index, List<List<SnapshotRecord>> chunks) {
+    public void install(long index, List<List<StateMachineSnapshotEntry>> chunks) {
         offset = 0;
         maps = new ReplicatedMapTable();
         locks = newLocks();
@@ -373,8 +376,8 @@ public final class RaftStateMachine {
         lastIndex = offset + index;
     }
 
-    private void restore(List<SnapshotRecord> chunk) {
-        for (SnapshotRecord item : chunk) {
+    private void restore(List<StateMachineSnapshotEntry> chunk) {
+        for (StateMachineSnapshotEntry item : chunk) {
             switch (item.kind()) {
                 case TIME -> {
                     nowMillis = item.number();
@@ -391,7 +394,7 @@ public final class RaftStateMachine {
                 case RESPONSE ->
                     restored.responses.put(
                             item.number(),
-                            new CommandResponse(
+                            new StateMachineResponse(
                                     Boolean.parseBoolean(item.key()), item.second(), item.text(), Map.of()));
             }
         }

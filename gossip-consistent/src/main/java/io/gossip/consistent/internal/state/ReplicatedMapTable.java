@@ -82,7 +82,7 @@ final class ReplicatedMapTable {
                 || (command.verb() == Verb.PUT_IF_EQUAL && former != null && former.equals(command.expected()));
     }
 
-    CommandResponse put(StateMachineCommand command, long nowMillis) {
+    StateMachineResponse put(StateMachineCommand command, long nowMillis) {
         String former = get(command.name(), command.key());
         boolean matches = matches(command, former);
         if (matches) {
@@ -91,7 +91,7 @@ final class ReplicatedMapTable {
             long expiresAtMillis = ttlMillis == 0 ? 0 : nowMillis + ttlMillis;
             set(command.name(), command.key(), text == null ? null : new Value(text, expiresAtMillis));
         }
-        return CommandResponse.ofText(matches, former);
+        return StateMachineResponse.ofText(matches, former);
     }
 
     void clear(String map) {
@@ -122,12 +122,12 @@ final class ReplicatedMapTable {
         }
     }
 
-    void snapshot(Consumer<SnapshotRecord> listener) {
-        maps.forEach((map, entries) -> entries.forEach((key, value) -> listener.accept(
-                new SnapshotRecord(SnapshotRecord.Kind.ENTRY, map, key, value.text, value.expiresAtMillis, 0))));
+    void snapshot(Consumer<StateMachineSnapshotEntry> listener) {
+        maps.forEach((map, entries) -> entries.forEach((key, value) -> listener.accept(new StateMachineSnapshotEntry(
+                StateMachineSnapshotEntry.Kind.ENTRY, map, key, value.text, value.expiresAtMillis, 0))));
     }
 
-    void restore(SnapshotRecord entry) {
+    void restore(StateMachineSnapshotEntry entry) {
         String text = entry.text();
         set(entry.name(), entry.key(), text == null ? null : new Value(text, entry.number()));
     }

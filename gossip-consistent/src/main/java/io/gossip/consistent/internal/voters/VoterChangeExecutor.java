@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.voters;
 
-import io.gossip.consistent.internal.group.RaftMemberHost;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.message.VoterEndpoint;
 import io.gossip.consistent.internal.microraft.MembershipChangeStarter;
 import io.gossip.consistent.internal.microraft.MicroRaftNodeAdapter;
@@ -26,7 +26,7 @@ public final class VoterChangeExecutor {
 
     private final MicroRaftNodeAdapter raft;
     private final MembershipChangeStarter changes;
-    private final RaftMemberHost environment;
+    private final RaftMemberEnvironment environment;
     private final VoterChangeRules rules;
     private final Runnable review;
     private final Set<String> leaving = new HashSet<>();
@@ -43,7 +43,7 @@ public final class VoterChangeExecutor {
     public VoterChangeExecutor(
             MicroRaftNodeAdapter raft,
             int wantedVoters,
-            RaftMemberHost environment,
+            RaftMemberEnvironment environment,
             Runnable review,
             Runnable afterChange) {
         this.raft = raft;

@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.internal.group.MemberLocationAndCapabilities;
+import io.gossip.consistent.internal.group.GossipedRaftMemberProfile;
 import io.gossip.consistent.internal.message.InitialVoters;
 import io.gossip.consistent.internal.message.PaxosBallot;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** At most one value is chosen, although all members propose at once and messages are lost, delayed and reordered. */
 class InitialVotersPaxosTest {
     private static final VoterSpreadScorer ANYWHERE =
-            new VoterSpreadScorer(member -> new MemberLocationAndCapabilities("", member, true, false));
+            new VoterSpreadScorer(member -> new GossipedRaftMemberProfile("", member, true, false));
 
     private record Envelope(String from, String to, RaftGroupMessage message) {}
 

@@ -11,8 +11,8 @@ import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +37,7 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
         increment(client);
         countCallsOf(client);
 
-        List<CompletableFuture<CommandResponse>> burst = IntStream.range(0, 10_000)
+        List<CompletableFuture<StateMachineResponse>> burst = IntStream.range(0, 10_000)
                 .mapToObj(i -> client.member.call(StateMachineCommand.add("counter", 1)))
                 .toList();
 
@@ -53,10 +53,10 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
         HeldLock held = await(client.member.acquire("lock", 1_000));
         world.delayMessagesTo(client, 400);
 
-        List<CompletableFuture<CommandResponse>> burst = IntStream.range(0, 12_000)
+        List<CompletableFuture<StateMachineResponse>> burst = IntStream.range(0, 12_000)
                 .mapToObj(i -> client.member.call(StateMachineCommand.add("counter", 1)))
                 .toList();
-        CompletableFuture<CommandResponse> other = put(world.leader(), "key", "value");
+        CompletableFuture<StateMachineResponse> other = put(world.leader(), "key", "value");
         world.run(100);
         assertThat(other).isCompleted();
         world.run(7_000);

@@ -4,10 +4,10 @@ package io.gossip.consistent.internal.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.state.ClientRequest;
-import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.RaftLogRequest;
-import io.gossip.consistent.internal.state.SnapshotRecord;
 import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.RaftModelFactory;
@@ -52,7 +52,7 @@ class RaftGroupMessageCodecTest {
                                 6,
                                 RaftGroupMessage.Outcome.SUCCESS,
                                 null,
-                                new CommandResponse(true, -1, "text", Map.of("key", "value"))),
+                                new StateMachineResponse(true, -1, "text", Map.of("key", "value"))),
                         new RaftGroupMessage.LockGranted(1, 2, 3),
                         new RaftGroupMessage.Forward("b", new RaftGroupMessage.Call("group", REQUEST)),
                         new RaftGroupMessage.Forwarded("a", new RaftGroupMessage.LockGranted(1, 2, 3))));
@@ -105,8 +105,8 @@ class RaftGroupMessageCodecTest {
                                 .setSnapshotChunkIndex(2)
                                 .setSnapshotChunkCount(3)
                                 .setGroupMembersView(view)
-                                .setOperation(List.of(
-                                        new SnapshotRecord(SnapshotRecord.Kind.ENTRY, "map", "key", "value", 0, 0)))
+                                .setOperation(List.of(new StateMachineSnapshotEntry(
+                                        StateMachineSnapshotEntry.Kind.ENTRY, "map", "key", "value", 0, 0)))
                                 .build())
                         .setSnapshottedMembers(VOTERS)
                         .setGroupMembersView(view)
@@ -155,7 +155,7 @@ class RaftGroupMessageCodecTest {
                 .isEqualTo(
                         "[GET, SIZE, ENTRIES, GET_COUNTER, LOCK_STATUS, KEEP_ALIVE, OPEN_SESSION, END_SESSION, TICK, PUT,"
                                 + " PUT_IF_ABSENT, PUT_IF_PRESENT, PUT_IF_EQUAL, CLEAR, ADD, SET_IF_EQUAL, ACQUIRE, RELEASE]");
-        assertThat(Arrays.toString(SnapshotRecord.Kind.values()))
+        assertThat(Arrays.toString(StateMachineSnapshotEntry.Kind.values()))
                 .isEqualTo("[TIME, ENTRY, COUNTER, LOCK_REQUEST, SESSION, RESPONSE]");
         assertThat(Arrays.toString(RaftGroupMessage.Outcome.values()))
                 .isEqualTo("[SUCCESS, RETRY, SESSION_ENDED, DECLINED, STATE_FULL, LOCK_HELD]");

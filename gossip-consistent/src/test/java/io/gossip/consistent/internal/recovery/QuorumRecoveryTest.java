@@ -9,8 +9,8 @@ import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +31,7 @@ class QuorumRecoveryTest extends SimulatedGroupTestBase {
         for (int round = 1; round <= 6; round++) {
             Machine victim = machines.remove(world.random.nextInt(2));
             // If the victim leads, the survivor has this entry but does not know that it is committed.
-            CompletableFuture<CommandResponse> last = victim.member.call(StateMachineCommand.add("counter", 1));
+            CompletableFuture<StateMachineResponse> last = victim.member.call(StateMachineCommand.add("counter", 1));
             last.thenRun(() -> world.partition(List.of(victim)));
             assertThat(await(last).number()).isEqualTo(2L * round - 1);
             world.kill(victim);

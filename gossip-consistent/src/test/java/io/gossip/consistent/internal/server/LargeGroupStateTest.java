@@ -10,9 +10,9 @@ import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
-import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.StateMachineCommand;
 import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
+import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotRequest;
 import java.util.List;
@@ -53,7 +53,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         start(1, limited(1_000_000), 3);
         Machine client = follower();
 
-        List<CompletableFuture<CommandResponse>> puts = IntStream.range(0, 12)
+        List<CompletableFuture<StateMachineResponse>> puts = IntStream.range(0, 12)
                 .mapToObj(i -> put(client, "key " + i, LARGE))
                 .toList();
         world.run(2_000);

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.StateMachineCommand;
 import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
+import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -70,7 +70,7 @@ public abstract class SimulatedGroupTestBase {
         return await(machine.member.call(StateMachineCommand.add("counter", 1))).number();
     }
 
-    protected static CompletableFuture<CommandResponse> put(Machine machine, String key, @Nullable String value) {
+    protected static CompletableFuture<StateMachineResponse> put(Machine machine, String key, @Nullable String value) {
         return machine.member.call(StateMachineCommand.put(Verb.PUT, "map", key, null, value, 0));
     }
 

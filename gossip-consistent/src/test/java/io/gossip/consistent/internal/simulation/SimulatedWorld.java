@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.simulation;
 
-import io.gossip.consistent.internal.group.MemberLocationAndCapabilities;
-import io.gossip.consistent.internal.group.RaftMemberHost;
+import io.gossip.consistent.internal.group.GossipedRaftMemberProfile;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
@@ -81,7 +81,7 @@ public final class SimulatedWorld {
     }
 
     /** One process. */
-    public final class Machine implements RaftMemberHost {
+    public final class Machine implements RaftMemberEnvironment {
         public final String name;
         final String zone;
         final String host;
@@ -167,12 +167,12 @@ public final class SimulatedWorld {
         }
 
         @Override
-        public MemberLocationAndCapabilities describe(String member) {
+        public GossipedRaftMemberProfile describe(String member) {
             Machine other = everStarted.get(member);
             if (other == null) {
-                return new MemberLocationAndCapabilities("", "", false, false);
+                return new GossipedRaftMemberProfile("", "", false, false);
             }
-            return new MemberLocationAndCapabilities(
+            return new GossipedRaftMemberProfile(
                     other.zone, other.host, other.supportsRaftV2, hasHeardSuccessorOf(other));
         }
 

@@ -19,23 +19,23 @@ class RaftStateMachineTest {
     private long nowMillis = 1_000;
     private long nextNumber = 1;
 
-    private CommandResponse applyAsLeader(StateMachineCommand command) {
+    private StateMachineResponse applyAsLeader(StateMachineCommand command) {
         return Objects.requireNonNull(state.apply(++index, RaftLogRequest.byLeader(nowMillis, command)));
     }
 
-    private CommandResponse submit(long session, StateMachineCommand command) {
+    private StateMachineResponse submit(long session, StateMachineCommand command) {
         return apply(new ClientRequest(session, nextNumber, nextNumber++, command));
     }
 
-    private CommandResponse apply(ClientRequest request) {
+    private StateMachineResponse apply(ClientRequest request) {
         return Objects.requireNonNull(state.apply(++index, new RaftLogRequest(nowMillis, request)));
     }
 
-    private CommandResponse read(long session, StateMachineCommand command) {
+    private StateMachineResponse read(long session, StateMachineCommand command) {
         return state.read(new ClientRequest(session, 0, 0, command));
     }
 
-    private CommandResponse put(
+    private StateMachineResponse put(
             long session, Verb verb, @Nullable String expected, @Nullable String value, long ttlMillis) {
         return submit(session, StateMachineCommand.put(verb, "map", "key", expected, value, ttlMillis));
     }
@@ -47,7 +47,7 @@ class RaftStateMachineTest {
 
         assertThat(put(session, Verb.PUT_IF_PRESENT, null, "0", 0).isDone()).isFalse();
         assertThat(put(session, Verb.PUT_IF_ABSENT, null, "1", 0).isDone()).isTrue();
-        assertThat(put(session, Verb.PUT_IF_ABSENT, null, "2", 0)).isEqualTo(CommandResponse.ofText(false, "1"));
+        assertThat(put(session, Verb.PUT_IF_ABSENT, null, "2", 0)).isEqualTo(StateMachineResponse.ofText(false, "1"));
         assertThat(put(session, Verb.PUT_IF_EQUAL, "2", "3", 0).isDone()).isFalse();
         assertThat(put(session, Verb.PUT_IF_EQUAL, "1", null, 0).isDone()).isTrue();
         assertThat(read(0, StateMachineCommand.get("map", "key")).text()).isNull();
@@ -93,7 +93,8 @@ class RaftStateMachineTest {
         assertThat(read(a, StateMachineCommand.lockStatus("lock", 2)).number()).isGreaterThan(second);
         assertThat(read(b, StateMachineCommand.lockStatus("lock", 1)).number()).isEqualTo(-1);
         submit(a, StateMachineCommand.release("lock", 2));
-        assertThat(state.snapshot().get(0)).noneMatch(item -> item.kind() == SnapshotRecord.Kind.LOCK_REQUEST);
+        assertThat(state.snapshot().get(0))
+                .noneMatch(item -> item.kind() == StateMachineSnapshotEntry.Kind.LOCK_REQUEST);
     }
 
     @Test
@@ -135,10 +136,10 @@ class RaftStateMachineTest {
                 .isEqualTo(4);
         assertThat(other.isHeld("lock")).as("until its lease ends").isTrue();
         other.apply(1, RaftLogRequest.byLeader(nowMillis, StateMachineCommand.endSession(session)));
-        CommandResponse opened =
+        StateMachineResponse opened =
                 other.apply(1, RaftLogRequest.byLeader(nowMillis, StateMachineCommand.openSession("b", 5_000)));
         assertThat(opened).isNotNull();
-        CommandResponse acquired = other.apply(
+        StateMachineResponse acquired = other.apply(
                 2,
                 new RaftLogRequest(
                         nowMillis, new ClientRequest(opened.number(), 1, 1, StateMachineCommand.acquire("lock", 1))));
@@ -157,7 +158,7 @@ class RaftStateMachineTest {
         apply(add);
         submit(session, StateMachineCommand.acquire("lock", 1));
         submit(session, StateMachineCommand.acquire("lock", 2));
-        List<List<SnapshotRecord>> snapshot = state.snapshot();
+        List<List<StateMachineSnapshotEntry>> snapshot = state.snapshot();
         assertThat(snapshot).hasSizeGreaterThan(3);
 
         RaftStateMachine other = new RaftStateMachine((member, owner, requestId, token) -> {});
@@ -183,10 +184,10 @@ class RaftStateMachineTest {
 
         nowMillis += 2;
         RaftStateMachine next = new RaftStateMachine((member, owner, requestId, given) -> {});
-        CommandResponse opened =
+        StateMachineResponse opened =
                 next.apply(1, RaftLogRequest.byLeader(nowMillis, StateMachineCommand.openSession("b", 5_000)));
         assertThat(opened).isNotNull();
-        CommandResponse acquired = next.apply(
+        StateMachineResponse acquired = next.apply(
                 2,
                 new RaftLogRequest(
                         nowMillis, new ClientRequest(opened.number(), 1, 1, StateMachineCommand.acquire("lock", 1))));

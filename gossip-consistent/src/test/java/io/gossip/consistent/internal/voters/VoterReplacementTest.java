@@ -8,8 +8,8 @@ import io.gossip.consistent.internal.message.VoterEndpoint;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
-import io.gossip.consistent.internal.state.CommandResponse;
 import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.microraft.MembershipChangeMode;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.message.AppendEntriesRequest;
@@ -43,7 +43,7 @@ class VoterReplacementTest {
         List<Machine> machines =
                 Stream.of("a", "b", "c", "d", "e").map(world::start).toList();
         world.run(4_000);
-        List<CompletableFuture<CommandResponse>> sessions = incrementAtEach(machines);
+        List<CompletableFuture<StateMachineResponse>> sessions = incrementAtEach(machines);
         world.run(1_000);
         assertThat(sessions).allMatch(VoterReplacementTest::succeeded);
         Machine leaving = machines.stream()
@@ -54,7 +54,7 @@ class VoterReplacementTest {
         world.beforeSend((sender, message) -> partition(world, sender, message));
         CompletableFuture<Void> left = leaving.member.leave();
         world.runUntil(() -> leaders.size() == 2, 5_000);
-        List<CompletableFuture<CommandResponse>> puts = machines.stream()
+        List<CompletableFuture<StateMachineResponse>> puts = machines.stream()
                 .map(machine -> machine.member.call(StateMachineCommand.put(
                         StateMachineCommand.Verb.PUT_IF_ABSENT, "map", "key", null, machine.name, 0)))
                 .toList();
@@ -64,7 +64,7 @@ class VoterReplacementTest {
 
         world.heal();
         world.run(10_000);
-        List<CompletableFuture<CommandResponse>> later = incrementAtEach(
+        List<CompletableFuture<StateMachineResponse>> later = incrementAtEach(
                 machines.stream().filter(machine -> machine != leaving).toList());
         world.run(2_000);
         assertThat(later).allMatch(VoterReplacementTest::succeeded);
@@ -96,13 +96,13 @@ class VoterReplacementTest {
         }
     }
 
-    private static List<CompletableFuture<CommandResponse>> incrementAtEach(List<Machine> machines) {
+    private static List<CompletableFuture<StateMachineResponse>> incrementAtEach(List<Machine> machines) {
         return machines.stream()
                 .map(machine -> machine.member.call(StateMachineCommand.add("counter", 1)))
                 .toList();
     }
 
-    private static boolean succeeded(CompletableFuture<CommandResponse> response) {
+    private static boolean succeeded(CompletableFuture<StateMachineResponse> response) {
         return response.isDone()
                 && !response.isCompletedExceptionally()
                 && response.join().isDone();

@@ -11,7 +11,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
-import io.gossip.core.internal.membership.SourceAddressTrustPolicy;
+import io.gossip.core.internal.membership.SourceAddressTrustTracker;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.membership.UnverifiedMemberLimiter;
 import io.gossip.core.reconcile.Digest;
@@ -75,7 +75,7 @@ public final class MemberAdmissionPolicy {
             long heartbeat,
             Digest digest,
             GossipAddress source,
-            SourceAddressTrustPolicy.Level level,
+            SourceAddressTrustTracker.Level level,
             long nowNanos) {
         if (nodeIdBytes(identity) > MAX_NODE_ID_BYTES) {
             counters.oversizedNodeIds++;
@@ -91,7 +91,7 @@ public final class MemberAdmissionPolicy {
                 return null;
             }
         }
-        if (level == SourceAddressTrustPolicy.Level.TRUSTED) {
+        if (level == SourceAddressTrustTracker.Level.TRUSTED) {
             return admit(identity, TrackedMember.Origin.VERIFIED, heartbeat, nowNanos);
         }
         if (isDirect && hasCapacityForSender(source, nowNanos)) {

@@ -4,7 +4,7 @@ package io.gossip.core.internal.admission;
 import io.gossip.core.admission.TokenBucket;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.internal.membership.SourceAddressTrustPolicy;
+import io.gossip.core.internal.membership.SourceAddressTrustTracker;
 import java.util.function.Supplier;
 
 /**
@@ -19,10 +19,10 @@ public final class ReplyAmplificationLimiter {
     private static final int FREE_REPLY_FACTOR = 3;
 
     private final Supplier<GossipConfig> config;
-    private final SourceAddressTrustPolicy trust;
+    private final SourceAddressTrustTracker trust;
     private final TokenBucket allowance;
 
-    public ReplyAmplificationLimiter(Supplier<GossipConfig> config, SourceAddressTrustPolicy trust) {
+    public ReplyAmplificationLimiter(Supplier<GossipConfig> config, SourceAddressTrustTracker trust) {
         this.config = config;
         this.trust = trust;
         this.allowance = new TokenBucket(config.get().replyLimitBytes());

@@ -7,9 +7,9 @@ import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.admission.SolicitedResponseFilter;
 import io.gossip.core.internal.effects.EffectBuffer;
-import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
-import io.gossip.core.internal.membership.SourceAddressTrustPolicy;
+import io.gossip.core.internal.membership.SourceAddressTrustTracker;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
@@ -79,7 +79,7 @@ public final class CatchUpDriver {
     public void roundBegins() {
         round++;
         int maxBytes = members.config().maxDatagramBytes();
-        bytesLeft = DATAGRAMS_PER_ROUND * (WireConstantsAndAccessors.MAX_DATAGRAM_BYTES / maxBytes) * maxBytes;
+        bytesLeft = DATAGRAMS_PER_ROUND * (GossipWireFormat.MAX_DATAGRAM_BYTES / maxBytes) * maxBytes;
         retries.roundBegins();
         if (!transfers.isEmpty()) {
             transfers.values().removeIf(transfer -> transfer.isAbandoned(round));
@@ -244,6 +244,6 @@ public final class CatchUpDriver {
     }
 
     private boolean isVerified(GossipAddress peer) {
-        return members.trust.of(peer) == SourceAddressTrustPolicy.Level.TRUSTED;
+        return members.trust.of(peer) == SourceAddressTrustTracker.Level.TRUSTED;
     }
 }

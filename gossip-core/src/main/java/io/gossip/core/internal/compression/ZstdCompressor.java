@@ -2,16 +2,16 @@
 package io.gossip.core.internal.compression;
 
 import com.github.luben.zstd.ZstdCompressCtx;
-import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Compresses one block into one zstd frame that has a content size and no checksum. */
 public final class ZstdCompressor {
     /** The worst-case compressed length of one block, as {@code ZSTD_COMPRESSBOUND} computes it. */
-    public static final int BLOCK_BOUND = WireConstantsAndAccessors.BLOCK_BYTES
-            + (WireConstantsAndAccessors.BLOCK_BYTES >> 8)
-            + (((128 << 10) - WireConstantsAndAccessors.BLOCK_BYTES) >> 11);
+    public static final int BLOCK_BOUND = GossipWireFormat.BLOCK_BYTES
+            + (GossipWireFormat.BLOCK_BYTES >> 8)
+            + (((128 << 10) - GossipWireFormat.BLOCK_BYTES) >> 11);
 
     /**
      * The compressor for deltas. Its output is slightly smaller than at chitchat's level 3, and takes 10 to 15 % less

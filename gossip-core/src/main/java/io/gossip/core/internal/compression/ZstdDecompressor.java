@@ -4,7 +4,7 @@ package io.gossip.core.internal.compression;
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
-import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ public final class ZstdDecompressor {
 
     private static final ThreadLocal<ZstdDecompressor> THREAD_INSTANCE = ThreadLocal.withInitial(ZstdDecompressor::new);
 
-    private final byte[] content = new byte[WireConstantsAndAccessors.MAX_BLOCK_BYTES];
+    private final byte[] content = new byte[GossipWireFormat.MAX_BLOCK_BYTES];
     private final @Nullable PureJavaZstd fallback = ZstdImplementationSelector.isNative() ? null : new PureJavaZstd();
     private @Nullable ZstdDecompressCtx context;
 
@@ -60,7 +60,7 @@ public final class ZstdDecompressor {
         int end = from + length;
         for (int at = from; at < end; ) {
             if (end - at < Integer.BYTES) return false;
-            int magic = WireConstantsAndAccessors.i32(source, at);
+            int magic = GossipWireFormat.i32(source, at);
             if (magic != FRAME_MAGIC && !isSkippable(magic)) return false;
             long frameBytes = Zstd.findFrameCompressedSize(source, at, end - at);
             if (frameBytes <= 0 || frameBytes > end - at) return false;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.heartbeat;
 
-import io.gossip.core.internal.slots.SlotArraySizing;
+import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -143,7 +143,7 @@ public final class HeartbeatValidator {
      */
     public void start(int member, long heartbeat) {
         if (member >= accepted.length) {
-            grow(SlotArraySizing.capacityFor(member));
+            grow(SlotArrayGrowthPolicy.capacityFor(member));
         }
         accepted[member] = heartbeat;
         floor[member] = 0;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.heartbeat;
 
-import io.gossip.core.internal.slots.SlotArraySizing;
+import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
 import java.util.Arrays;
 
 /**
@@ -32,7 +32,7 @@ final class MeanHeartbeatIncrements {
     /** Initializes or resets a slot. It must be called before any other method for that slot. */
     void start(int member) {
         if (member >= scaledMeans.length) {
-            scaledMeans = Arrays.copyOf(scaledMeans, SlotArraySizing.capacityFor(member));
+            scaledMeans = Arrays.copyOf(scaledMeans, SlotArrayGrowthPolicy.capacityFor(member));
         }
         scaledMeans[member] = INITIAL * SCALE;
     }

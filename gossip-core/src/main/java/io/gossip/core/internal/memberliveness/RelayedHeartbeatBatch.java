@@ -2,9 +2,9 @@
 package io.gossip.core.internal.memberliveness;
 
 import io.gossip.core.internal.heartbeat.HeartbeatValidator;
-import io.gossip.core.internal.membership.AcceptedAndRelayedHeartbeats;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
-import io.gossip.core.internal.slots.SlotArraySizing;
+import io.gossip.core.internal.membership.ValidatedHeartbeatTable;
+import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
 import io.gossip.core.state.ClusterState;
 
 /**
@@ -34,7 +34,7 @@ public final class RelayedHeartbeatBatch {
     public static RelayedHeartbeatBatch begin(int capacity) {
         RelayedHeartbeatBatch batch = OF_THREAD.get();
         if (batch.slots.length < capacity) {
-            batch.slots = new int[SlotArraySizing.capacityFor(capacity)];
+            batch.slots = new int[SlotArrayGrowthPolicy.capacityFor(capacity)];
             batch.heartbeats = new long[batch.slots.length];
         }
         batch.size = 0;
@@ -65,7 +65,7 @@ public final class RelayedHeartbeatBatch {
     }
 
     /** Accepts the small increases, moves them to the front, and returns their number. */
-    private int tryAcceptSmallRise(AcceptedAndRelayedHeartbeats known, long nowNanos) {
+    private int tryAcceptSmallRise(ValidatedHeartbeatTable known, long nowNanos) {
         int risen = 0;
         for (int i = 0; i < size; i++) {
             if (known.tryAcceptSmallRise(slots[i], heartbeats[i], nowNanos)) {
@@ -75,7 +75,7 @@ public final class RelayedHeartbeatBatch {
         return risen;
     }
 
-    private void relay(AcceptedAndRelayedHeartbeats known, int count, long nowNanos) {
+    private void relay(ValidatedHeartbeatTable known, int count, long nowNanos) {
         for (int i = 0; i < count; i++) {
             known.relay(slots[i], heartbeats[i], nowNanos);
         }

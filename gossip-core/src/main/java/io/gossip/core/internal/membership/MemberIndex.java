@@ -3,7 +3,7 @@ package io.gossip.core.internal.membership;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.slots.SlotArraySizing;
+import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
 import io.gossip.core.state.ClusterState;
 import io.gossip.core.state.NodeState;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public final class MemberIndex {
     public void add(TrackedMember member) {
         int slot = member.slot();
         if (slot >= bySlot.length) {
-            grow(SlotArraySizing.capacityFor(slot));
+            grow(SlotArrayGrowthPolicy.capacityFor(slot));
         }
         byIdentity.put(member.identity(), member);
         bySlot[slot] = member;

@@ -32,20 +32,20 @@ public final class MemberLifecycleRegistry {
 
     public final ClusterState cluster;
     public final NodeState self;
-    public final SourceAddressTrustPolicy trust = new SourceAddressTrustPolicy(this::config);
+    public final SourceAddressTrustTracker trust = new SourceAddressTrustTracker(this::config);
     public final UnverifiedMemberLimiter unverified;
     public final DeadNodeMemory deadNodes;
     public final MemberIndex index;
     public final PhiAccrualDetector detector;
-    public final AcceptedAndRelayedHeartbeats heartbeats;
-    public final EvictedMemberStateTracker evicted = new EvictedMemberStateTracker(this);
+    public final ValidatedHeartbeatTable heartbeats;
+    public final MemberKeyEvictor evicted = new MemberKeyEvictor(this);
     public final DigestSenderIdentifier sender;
 
     private Hearing hearing;
 
     private GossipConfig config;
     private final EffectBuffer effects;
-    private final MembersByNodeIdLookup nodeIds;
+    private final SameNodeIdFinder nodeIds;
     private long digestVersion;
     private long livenessVersion;
     private long listingVersion;
@@ -58,9 +58,9 @@ public final class MemberLifecycleRegistry {
                 config.sharedInstances() == null ? new ClusterState() : new ClusterState(config.sharedInstances());
         this.self = cluster.create(config.self());
         this.index = new MemberIndex(cluster);
-        this.nodeIds = new MembersByNodeIdLookup(cluster, index);
+        this.nodeIds = new SameNodeIdFinder(cluster, index);
         this.detector = new PhiAccrualDetector(config.detector());
-        this.heartbeats = new AcceptedAndRelayedHeartbeats(cluster, config);
+        this.heartbeats = new ValidatedHeartbeatTable(cluster, config);
         this.unverified = new UnverifiedMemberLimiter(this::config);
         this.sender = new DigestSenderIdentifier(index, unverified);
         this.deadNodes = new DeadNodeMemory(config.deadNodeMemory());

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * index and emit an event. The public mutators record per-member progress of a single feature, and affect nothing else.
  */
 public final class TrackedMember {
-    /** The way in which a member became known. It decides which sources may update the member; see {@link SourceAddressTrustPolicy}. */
+    /** The way in which a member became known. It decides which sources may update the member; see {@link SourceAddressTrustTracker}. */
     public enum Origin {
         /** A live member or a seed node listed it, or its direct heartbeats made it live. */
         VERIFIED,

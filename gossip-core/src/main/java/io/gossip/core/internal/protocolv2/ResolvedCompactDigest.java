@@ -2,7 +2,7 @@
 package io.gossip.core.internal.protocolv2;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.slots.SlotArraySizing;
+import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
 import io.gossip.core.reconcile.Bucket;
 import io.gossip.core.reconcile.Buckets;
 import io.gossip.core.reconcile.Digest;
@@ -34,7 +34,7 @@ public final class ResolvedCompactDigest {
         static Scratch of(int members) {
             Scratch room = SCRATCH.get();
             if (room.positions.length < members) {
-                room = new Scratch(SlotArraySizing.capacityFor(members));
+                room = new Scratch(SlotArrayGrowthPolicy.capacityFor(members));
                 SCRATCH.set(room);
             }
             return room;

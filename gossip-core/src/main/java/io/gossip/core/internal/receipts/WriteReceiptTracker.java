@@ -6,7 +6,7 @@ import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.Input;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.eagerpush.EagerPush;
+import io.gossip.core.internal.eagerpush.EagerUpdatePusher;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
@@ -59,7 +59,7 @@ public final class WriteReceiptTracker {
     private final MemberLifecycleRegistry members;
     private final OutgoingMessageEncoder outgoing;
     private final ProtocolNegotiator versions;
-    private final EagerPush push;
+    private final EagerUpdatePusher push;
     private final EffectBuffer effects;
 
     /**
@@ -74,7 +74,7 @@ public final class WriteReceiptTracker {
             MemberLifecycleRegistry members,
             OutgoingMessageEncoder outgoing,
             ProtocolNegotiator versions,
-            EagerPush push,
+            EagerUpdatePusher push,
             EffectBuffer effects) {
         this.members = members;
         this.outgoing = outgoing;

@@ -6,7 +6,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.protocolv2.CompactHandshakeDigestFactory;
@@ -50,7 +50,7 @@ public final class OutgoingMessageEncoder {
     private final EngineCounters counters;
     private final RandomGenerator random;
     private final DatagramWriter writer;
-    private final FullDigestWriter digest;
+    private final V0V1DigestWriter digest;
     private final CompactHandshakeDigestFactory compact;
     private final DeltaBuilder deltas = new DeltaBuilder();
     private final DeltaContentPolicy policy;
@@ -70,7 +70,7 @@ public final class OutgoingMessageEncoder {
         this.counters = counters;
         this.random = random;
         this.writer = DatagramWriter.borrowing(members.config().maxDatagramBytes());
-        this.digest = new FullDigestWriter(members, effects, counters, random, needsFullDigests);
+        this.digest = new V0V1DigestWriter(members, effects, counters, random, needsFullDigests);
         this.compact = new CompactHandshakeDigestFactory(members, effects, counters, random);
         this.policy = new DeltaContentPolicy(members, counters);
         this.paths = new PeerPathMtuTable(members, effects, counters, describeKey);
@@ -194,7 +194,7 @@ public final class OutgoingMessageEncoder {
     }
 
     private static int digestCapacity(int maxBytes) {
-        return maxBytes - WireConstantsAndAccessors.HEADER_BYTES - EMPTY_DELTA_BYTES;
+        return maxBytes - GossipWireFormat.HEADER_BYTES - EMPTY_DELTA_BYTES;
     }
 
     private byte[] compactAnswer(@Nullable Digest own, ResolvedCompactDigest peer, GossipAddress target, int maxBytes) {

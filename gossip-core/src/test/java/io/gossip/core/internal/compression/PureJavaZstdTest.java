@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdCompressCtx;
-import io.gossip.core.internal.encoding.WireConstantsAndAccessors;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -18,11 +18,11 @@ class PureJavaZstdTest {
     private final long seed = Long.getLong("gossip.randomSeed", 1);
     private final Random random = new Random(seed);
     private final PureJavaZstd java = new PureJavaZstd();
-    private final byte[] content = new byte[WireConstantsAndAccessors.MAX_BLOCK_BYTES];
+    private final byte[] content = new byte[GossipWireFormat.MAX_BLOCK_BYTES];
 
     /** Returns up to one block of text, zeros and random bytes. Half of the results are short. */
     private byte[] block() {
-        int length = 1 + random.nextInt(random.nextBoolean() ? 300 : WireConstantsAndAccessors.BLOCK_BYTES);
+        int length = 1 + random.nextInt(random.nextBoolean() ? 300 : GossipWireFormat.BLOCK_BYTES);
         int kinds = 1 + random.nextInt(3);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         while (out.size() < length) {
@@ -42,7 +42,7 @@ class PureJavaZstdTest {
 
     @Test
     void eachImplementationReadsWhatTheOtherWrites() {
-        assertThat(ZstdCompressor.BLOCK_BOUND).isEqualTo(Zstd.compressBound(WireConstantsAndAccessors.BLOCK_BYTES));
+        assertThat(ZstdCompressor.BLOCK_BOUND).isEqualTo(Zstd.compressBound(GossipWireFormat.BLOCK_BYTES));
         byte[] target = new byte[3 + ZstdCompressor.BLOCK_BOUND];
         for (int i = 0; i < 500; i++) {
             byte[] block = block();

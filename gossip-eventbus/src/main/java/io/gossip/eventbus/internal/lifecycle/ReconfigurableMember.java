@@ -13,7 +13,7 @@ import io.gossip.eventbus.ServiceTypes;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.Reconfiguration;
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.store.NotStoredException;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> changes are confined to the verticle's context. The options can be read from any thread.
  */
 public final class ReconfigurableMember {
-    private static final System.Logger LOGGER = LoggerProvider.of(ReconfigurableMember.class);
+    private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(ReconfigurableMember.class);
 
     private final GossipNode node;
     private final boolean ownsNode;

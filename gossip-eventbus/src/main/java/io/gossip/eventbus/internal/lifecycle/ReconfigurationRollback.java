@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.lifecycle;
 
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.vertx.core.Future;
 import java.util.function.Supplier;
 
 /** Undoes the first of two configuration changes if the second one fails. */
 public final class ReconfigurationRollback {
-    private static final System.Logger LOGGER = LoggerProvider.of(ReconfigurationRollback.class);
+    private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(ReconfigurationRollback.class);
 
     private ReconfigurationRollback() {}
 

@@ -18,7 +18,7 @@ import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.gossip.transport.store.StoreHealth;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -112,7 +112,7 @@ public final class NodeMeters {
         return node.withState(sampler).map(first -> {
             NodeMeters meters = new NodeMeters(registry, node, first);
             meters.register();
-            TimerHandle timer = CancellableVertxTimers.setPeriodic(vertx, PERIOD_MILLIS, tick -> {
+            TimerHandle timer = TimerHandleFactory.setPeriodic(vertx, PERIOD_MILLIS, tick -> {
                 node.withState(sampler).onSuccess(latest -> meters.sample = latest);
                 node.group().ifPresent(part -> part.status().onSuccess(meters::updateGroupStatus));
                 node.withState(SingletonCandidateAnnouncement::readAll).onSuccess(meters.singletonMeters::update);

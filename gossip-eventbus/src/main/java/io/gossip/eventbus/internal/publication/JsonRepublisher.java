@@ -5,7 +5,7 @@ import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.internal.inprocess.LocalOnlyDeliveryOptions;
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.function.Consumer;
@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * worker thread encodes them in order.
  */
 public final class JsonRepublisher implements Consumer<ClusterPublication> {
-    private static final System.Logger LOGGER = LoggerProvider.of(JsonRepublisher.class);
+    private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(JsonRepublisher.class);
 
     private final Vertx vertx;
     private final Context context;

@@ -237,7 +237,7 @@ public final class InProcessGossipServiceClient implements GossipService {
                 result.timeout(seconds, TimeUnit.SECONDS)
                         .recover(failure -> Future.failedFuture(
                                 failure instanceof TimeoutException
-                                        ? ServiceExceptionFactory.unavailable("the node did not respond within "
+                                        ? ReplyExceptionFactory.unavailable("the node did not respond within "
                                                 + seconds + " s, so the outcome of a write is unknown: check for a"
                                                 + " blocked event loop or a stalled disk")
                                         : failure))
@@ -296,7 +296,7 @@ public final class InProcessGossipServiceClient implements GossipService {
     /** Maps a missing handler and a reply timeout to 503. */
     private Throwable withCode(Throwable failure) {
         return failure instanceof ReplyException reply && reply.failureType() != ReplyFailure.RECIPIENT_FAILURE
-                ? ServiceExceptionFactory.unavailable("no node responds at the event bus address " + addresses.service()
+                ? ReplyExceptionFactory.unavailable("no node responds at the event bus address " + addresses.service()
                         + ": deploy a GossipVerticle with the address prefix '" + addresses.prefix() + "'")
                 : failure;
     }

@@ -57,7 +57,7 @@ final class JsonPaginator {
         @Nullable String nodeId = request.textOrNull("node_id");
         return page(request, (picture, page) -> {
             MemberPicture member = (nodeId == null ? picture.member(picture.self()) : picture.member(nodeId))
-                    .orElseThrow(() -> ServiceExceptionFactory.notFound("no member has the node id '" + nodeId
+                    .orElseThrow(() -> ReplyExceptionFactory.notFound("no member has the node id '" + nodeId
                             + "'; check it against the member list, or retry if the member has just started"));
             return keysPage(member, prefix, reserved, page);
         });
@@ -74,7 +74,7 @@ final class JsonPaginator {
         }
         PageCursor at = PageCursor.parse(request.text("page"));
         ClusterPicture picture = pinned.find(at.readerId())
-                .orElseThrow(() -> ServiceExceptionFactory.notFound(
+                .orElseThrow(() -> ReplyExceptionFactory.notFound(
                         "page '" + at + "' has expired or does not exist: start over with the first page"));
         return Future.succeededFuture(render(picture, at, new Page(at.member(), at.entry(), bytes), renderer));
     }
@@ -94,7 +94,7 @@ final class JsonPaginator {
     private static int pageBytes(JsonRequestBody request) {
         long bytes = request.integerOr("page_bytes", DEFAULT_PAGE_BYTES);
         if (bytes < MIN_PAGE_BYTES || bytes > MAX_PAGE_BYTES) {
-            throw ServiceExceptionFactory.badRequest(
+            throw ReplyExceptionFactory.badRequest(
                     "\"page_bytes\" must be between " + MIN_PAGE_BYTES + " and " + MAX_PAGE_BYTES + ", was " + bytes);
         }
         return (int) bytes;

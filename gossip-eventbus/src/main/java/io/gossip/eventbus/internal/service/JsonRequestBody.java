@@ -15,7 +15,7 @@ final class JsonRequestBody {
 
     JsonRequestBody(@Nullable Object body) {
         if (!(body instanceof JsonObject json)) {
-            throw ServiceExceptionFactory.badRequest("the request must be a JSON object with the field \"action\"");
+            throw ReplyExceptionFactory.badRequest("the request must be a JSON object with the field \"action\"");
         }
         this.body = json;
     }
@@ -45,7 +45,7 @@ final class JsonRequestBody {
         if (value instanceof Integer || value instanceof Long) {
             return ((Number) value).longValue();
         }
-        throw ServiceExceptionFactory.badRequest("\"" + field + "\" must be an integer, was " + value);
+        throw ReplyExceptionFactory.badRequest("\"" + field + "\" must be an integer, was " + value);
     }
 
     long unsigned(String field) {
@@ -68,7 +68,7 @@ final class JsonRequestBody {
         try {
             return reader.get();
         } catch (IllegalArgumentException malformed) {
-            throw ServiceExceptionFactory.badRequest(ServiceExceptionFactory.messageOf(malformed));
+            throw ReplyExceptionFactory.badRequest(ReplyExceptionFactory.messageOf(malformed));
         }
     }
 }

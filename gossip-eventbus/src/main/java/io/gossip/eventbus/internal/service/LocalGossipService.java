@@ -151,8 +151,8 @@ public final class LocalGossipService implements GossipService {
                 .orElseGet(
                         () -> Future.failedFuture(
                                 "this member does not use consistent data; send the request to a member that has expectedMembers set"))
-                .recover(failure -> Future.failedFuture(
-                        ServiceExceptionFactory.of(422, ServiceExceptionFactory.messageOf(failure))));
+                .recover(failure ->
+                        Future.failedFuture(ReplyExceptionFactory.of(422, ReplyExceptionFactory.messageOf(failure))));
     }
 
     /** Samples the values for the meters. This also works after the node has left. */
@@ -178,7 +178,7 @@ public final class LocalGossipService implements GossipService {
             MemberPicture member = member(nodeId);
             KeyMutation entry = member.entry(key)
                     .filter(found -> ImmutableSortedKeyTable.isVisible(found, true))
-                    .orElseThrow(() -> ServiceExceptionFactory.notFound("member " + member.identity() + " has no key '"
+                    .orElseThrow(() -> ReplyExceptionFactory.notFound("member " + member.identity() + " has no key '"
                             + key + "'; check the name, or retry if another member has just written it"));
             return new KeyList(member.identity(), List.of(entry));
         });
@@ -247,13 +247,13 @@ public final class LocalGossipService implements GossipService {
     @Override
     public Future<Set<NodeIdentity>> awaitKnown(long version, Duration timeout) {
         if (timeout.compareTo(MIN_AWAIT_TIMEOUT) < 0 || timeout.compareTo(MAX_AWAIT_TIMEOUT) > 0) {
-            return failed(ServiceExceptionFactory.badRequest(
+            return failed(ReplyExceptionFactory.badRequest(
                     "the timeout must be between 1 ms and " + MAX_AWAIT_TIMEOUT.toSeconds() + " s, was " + timeout));
         }
         return call(access -> {
                     long latest = member(null).maxVersion();
                     if (Long.compareUnsigned(version, latest) > 0) {
-                        throw ServiceExceptionFactory.badRequest("version " + Long.toUnsignedString(version)
+                        throw ReplyExceptionFactory.badRequest("version " + Long.toUnsignedString(version)
                                 + " has not been written yet, the latest is " + Long.toUnsignedString(latest)
                                 + "; pass the version from the reply to a write on this member");
                     }
@@ -316,7 +316,7 @@ public final class LocalGossipService implements GossipService {
         }
         if (!running.ownsNode()) {
             return failed(
-                    ServiceExceptionFactory.of(
+                    ReplyExceptionFactory.of(
                             422,
                             "cannot leave, because the verticle did not start this node: close the node, or the Vert.x instance of its cluster manager"));
         }
@@ -335,7 +335,7 @@ public final class LocalGossipService implements GossipService {
             return failed(leftError());
         }
         if (local.currentUpdate().isEmpty()) {
-            return failed(ServiceExceptionFactory.unavailable(
+            return failed(ReplyExceptionFactory.unavailable(
                     "the node is starting; retry when its GossipVerticle has been deployed"));
         }
         return (configured.isEmpty() ? node.<T>withState(function) : node.<T>configure(configured, function))
@@ -343,11 +343,11 @@ public final class LocalGossipService implements GossipService {
     }
 
     private static Throwable leftError() {
-        return ServiceExceptionFactory.unavailable("the node has left the cluster; restart it, or use another member");
+        return ReplyExceptionFactory.unavailable("the node has left the cluster; restart it, or use another member");
     }
 
     private static <T extends @Nullable Object> Future<T> failed(Throwable failure) {
-        return Future.failedFuture(ServiceExceptionFactory.of(failure));
+        return Future.failedFuture(ReplyExceptionFactory.of(failure));
     }
 
     /** Returns the shared snapshot, which matches the node's state between two protocol steps. */
@@ -359,7 +359,7 @@ public final class LocalGossipService implements GossipService {
     private MemberPicture member(@Nullable String nodeId) {
         ClusterPicture picture = latest();
         return (nodeId == null ? picture.member(picture.self()) : picture.member(nodeId))
-                .orElseThrow(() -> ServiceExceptionFactory.notFound("no member has the node id '" + nodeId
+                .orElseThrow(() -> ReplyExceptionFactory.notFound("no member has the node id '" + nodeId
                         + "'; check it against the member list, or retry if the member has just started"));
     }
 
@@ -379,7 +379,7 @@ public final class LocalGossipService implements GossipService {
             }
             WriteResult result = change.apply(access);
             if (result.outcome() == WriteResult.Outcome.ABSENT) {
-                throw ServiceExceptionFactory.notFound(
+                throw ReplyExceptionFactory.notFound(
                         "there is no key '" + key
                                 + "' to change on this member; check the name, or send the request to the member that owns the key");
             }
@@ -401,7 +401,7 @@ public final class LocalGossipService implements GossipService {
                     ? "there is no key '" + key + "'"
                     : "key '" + key + "' has version " + Long.toUnsignedString(version) + " of generation "
                             + Long.toUnsignedString(generation);
-            throw ServiceExceptionFactory.of(
+            throw ReplyExceptionFactory.of(
                     412, present + ", so the write condition does not hold: read the key again and retry");
         }
     }
@@ -418,7 +418,7 @@ public final class LocalGossipService implements GossipService {
         try {
             return running.types().service(type, shard, host);
         } catch (IllegalArgumentException invalid) {
-            throw ServiceExceptionFactory.badRequest(ServiceExceptionFactory.messageOf(invalid));
+            throw ReplyExceptionFactory.badRequest(ReplyExceptionFactory.messageOf(invalid));
         }
     }
 
@@ -431,12 +431,12 @@ public final class LocalGossipService implements GossipService {
 
     private static @Nullable Void remove(ClusterAccess access, NodeIdentity member) {
         if (access.node(member).isEmpty()) {
-            throw ServiceExceptionFactory.notFound(
+            throw ReplyExceptionFactory.notFound(
                     "cannot remove " + member
                             + ", because it is not in the member list; it is already removed, or its node id, generation or address is wrong");
         }
         if (!access.remove(member)) {
-            throw ServiceExceptionFactory.of(
+            throw ReplyExceptionFactory.of(
                     422, "only dead or left members can be removed, " + member + " is live: stop it first");
         }
         return null;

@@ -18,7 +18,7 @@ record PageCursor(long readerId, int member, int entry) {
     static PageCursor parse(String text) {
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
-            throw ServiceExceptionFactory.badRequest(
+            throw ReplyExceptionFactory.badRequest(
                     "\"page\" must be the \"next\" value of the previous page, was '" + text + "'");
         }
         return new PageCursor(

@@ -3,7 +3,7 @@ package io.gossip.eventbus.internal.service;
 
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class PaginationSnapshotCache {
         readers.values().forEach(reader -> pinned.put(reader.picture.sequence(), reader.picture));
         ClusterPicture shared = pinned.getOrDefault(picture.sequence(), picture);
         if (readers.size() >= MAX_READERS || (shared == picture && pinned.size() >= MAX_SNAPSHOTS)) {
-            throw ServiceExceptionFactory.unavailable("too many paginated reads (limits: " + MAX_READERS + " readers, "
+            throw ReplyExceptionFactory.unavailable("too many paginated reads (limits: " + MAX_READERS + " readers, "
                     + MAX_SNAPSHOTS + " snapshots): retry later");
         }
         keep(++last, shared);
@@ -73,7 +73,7 @@ public final class PaginationSnapshotCache {
     private void keep(long readerId, ClusterPicture picture) {
         readers.put(
                 readerId,
-                new Reader(picture, CancellableVertxTimers.setTimer(vertx, IDLE_MILLIS, () -> release(readerId))));
+                new Reader(picture, TimerHandleFactory.setTimer(vertx, IDLE_MILLIS, () -> release(readerId))));
     }
 
     private record Reader(ClusterPicture picture, TimerHandle timer) {}

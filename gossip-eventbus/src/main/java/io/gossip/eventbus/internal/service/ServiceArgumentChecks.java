@@ -12,14 +12,14 @@ final class ServiceArgumentChecks {
     /** Rejects an empty key. The protocol allows it, but in a request it is almost certainly a mistake. */
     static void requireKey(String key) {
         if (text("key", key).isEmpty()) {
-            throw ServiceExceptionFactory.badRequest("\"key\" must not be empty");
+            throw ReplyExceptionFactory.badRequest("\"key\" must not be empty");
         }
     }
 
     /** Rejects null, which callers without null checking can still pass. */
     static String text(String name, @Nullable String value) {
         if (value == null) {
-            throw ServiceExceptionFactory.badRequest("\"" + name + "\" must be a string, was null");
+            throw ReplyExceptionFactory.badRequest("\"" + name + "\" must be a string, was null");
         }
         return value;
     }
@@ -29,10 +29,10 @@ final class ServiceArgumentChecks {
         try {
             address = GossipAddress.parse(text);
         } catch (IllegalArgumentException malformed) {
-            throw ServiceExceptionFactory.badRequest(ServiceExceptionFactory.messageOf(malformed));
+            throw ReplyExceptionFactory.badRequest(ReplyExceptionFactory.messageOf(malformed));
         }
         if (address.isWildcard() || address.port() == 0) {
-            throw ServiceExceptionFactory.badRequest(
+            throw ReplyExceptionFactory.badRequest(
                     "\"address\" must not be a wildcard address or have port 0, was " + address);
         }
         return address;
@@ -41,7 +41,7 @@ final class ServiceArgumentChecks {
     /** Parses an HTTP address to advertise, and rejects one that others cannot connect to. */
     static HttpAddress httpAddress(String text) {
         return HttpAddress.parse(text)
-                .orElseThrow(() -> ServiceExceptionFactory.badRequest(
+                .orElseThrow(() -> ReplyExceptionFactory.badRequest(
                         "\"address\" must be HOST:PORT or https://HOST:PORT, without a wildcard address or port 0, was '"
                                 + text + "'"));
     }

@@ -3,7 +3,7 @@ package io.gossip.eventbus.internal.view;
 
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -36,7 +36,7 @@ final class PendingAwaitTracker {
         } else {
             waiters.add(waiter);
             long millis = (timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout : MAX_TIMEOUT).toMillis();
-            waiter.timer = CancellableVertxTimers.setTimer(vertx, millis, () -> timeOut(waiter, millis));
+            waiter.timer = TimerHandleFactory.setTimer(vertx, millis, () -> timeOut(waiter, millis));
             check(waiter, current.get());
         }
     }

@@ -9,7 +9,7 @@ import io.gossip.messaging.frame.FrameReader;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.transport.ByteStream;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
@@ -47,7 +47,7 @@ public final class FrameConnection {
     private final FrameReader reader = new FrameReader();
     private final Listener listener;
     private final Supplier<MessagingLimitsSnapshot> limits;
-    private final FrameWriteBatch batch = new FrameWriteBatch();
+    private final OutgoingFrameBuffer batch = new OutgoingFrameBuffer();
     private TimerHandle aliveTimer = TimerHandle.NONE;
     private boolean isFlushDue;
     private long waitingBytes;
@@ -99,8 +99,7 @@ public final class FrameConnection {
 
     // A one-shot timer, because the timeout can be reconfigured.
     private TimerHandle nextCheck() {
-        return CancellableVertxTimers.setTimer(
-                vertx, limits.get().silenceMillis() / CHECKS_PER_TIMEOUT, this::checkAlive);
+        return TimerHandleFactory.setTimer(vertx, limits.get().silenceMillis() / CHECKS_PER_TIMEOUT, this::checkAlive);
     }
 
     /** Returns the underlying stream. */
@@ -266,7 +265,7 @@ public final class FrameConnection {
     // timeout would also disconnect slow readers and break large frames.
     private void closeSocket() {
         socket.close();
-        TimerHandle force = CancellableVertxTimers.setTimer(vertx, LINGER_MILLIS, socket::abort);
+        TimerHandle force = TimerHandleFactory.setTimer(vertx, LINGER_MILLIS, socket::abort);
         socket.closeHandler(nothing -> force.cancel());
         socket.resume(); // discards any further input
     }

@@ -5,7 +5,7 @@ import io.gossip.messaging.frame.Frame;
 import io.gossip.transport.ByteStream;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
@@ -129,7 +129,7 @@ public final class ReconnectingLink implements FrameConnection.Listener {
         if (wait == 0) {
             connect();
         } else {
-            retryTimer = CancellableVertxTimers.setTimer(vertx, wait, () -> {
+            retryTimer = TimerHandleFactory.setTimer(vertx, wait, () -> {
                 retryTimer = TimerHandle.NONE;
                 connect();
             });

@@ -6,8 +6,8 @@ import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
-import io.gossip.messaging.internal.metrics.CounterType;
 import io.gossip.messaging.internal.metrics.MessageCounters;
+import io.gossip.messaging.internal.metrics.MessagingCounter;
 import io.vertx.core.Context;
 import io.vertx.core.streams.ReadStream;
 import java.util.ArrayList;
@@ -125,7 +125,7 @@ public final class ReliableReceiver<T> {
             onGap(source);
         } else if (data.kind() == Frame.Kind.REPLY) {
             accept(source, data);
-            counters.increment(CounterType.ACKS_SENT);
+            counters.increment(MessagingCounter.ACKS_SENT);
             acknowledge(source, data.sequence());
             replies.accept(data);
         } else if (isShared && stream.isFull()) {
@@ -141,11 +141,11 @@ public final class ReliableReceiver<T> {
     private void accept(Source source, Frame.Data data) {
         source.highest = data.sequence();
         source.hasGap = false;
-        counters.increment(CounterType.DATA_RECEIVED);
+        counters.increment(MessagingCounter.DATA_RECEIVED);
     }
 
     private void onDuplicate(Source source, Frame.Data data, boolean acksBackedUp) {
-        counters.increment(CounterType.REPEATED);
+        counters.increment(MessagingCounter.REPEATED);
         if (!acksBackedUp && !source.undelivered.contains(data.sequence())) {
             acknowledge(source, data.sequence());
         }
@@ -194,7 +194,7 @@ public final class ReliableReceiver<T> {
         Source source = sources.get(message.source());
         if (source != null) {
             source.undelivered.remove(message.sequence());
-            counters.increment(CounterType.ACKS_SENT);
+            counters.increment(MessagingCounter.ACKS_SENT);
             acknowledge(source, message.sequence());
         }
     }

@@ -9,31 +9,31 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** The values of an endpoint's counters. They may be read from any thread. */
 public final class MessageCounters {
-    private final Map<CounterType, LongAdder> sums = new EnumMap<>(CounterType.class);
+    private final Map<MessagingCounter, LongAdder> sums = new EnumMap<>(MessagingCounter.class);
 
     /** Creates counters that are all 0. */
     public MessageCounters() {
-        Arrays.stream(CounterType.values()).forEach(count -> sums.put(count, new LongAdder()));
+        Arrays.stream(MessagingCounter.values()).forEach(count -> sums.put(count, new LongAdder()));
     }
 
-    public void increment(CounterType type) {
+    public void increment(MessagingCounter type) {
         add(type, 1);
     }
 
-    public void add(CounterType type, long amount) {
+    public void add(MessagingCounter type, long amount) {
         adder(type).add(amount);
     }
 
-    public long sum(CounterType type) {
+    public long sum(MessagingCounter type) {
         return adder(type).sum();
     }
 
-    private LongAdder adder(CounterType type) {
+    private LongAdder adder(MessagingCounter type) {
         return Objects.requireNonNull(sums.get(type));
     }
 
     /** Returns the number of sent messages that are neither acknowledged nor failed. */
     public long unconfirmed() {
-        return sum(CounterType.DATA_SENT) - sum(CounterType.ACKS_RECEIVED) - sum(CounterType.GIVEN_UP);
+        return sum(MessagingCounter.DATA_SENT) - sum(MessagingCounter.ACKS_RECEIVED) - sum(MessagingCounter.GIVEN_UP);
     }
 }

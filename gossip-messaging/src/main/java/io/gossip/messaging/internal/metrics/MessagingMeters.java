@@ -27,10 +27,10 @@ public final class MessagingMeters {
             String clusterId,
             String nodeId,
             MessageCounters counters,
-            Set<CounterType> counts) {
+            Set<MessagingCounter> counts) {
         this.registry = registry;
         tags = Tags.of("cluster", clusterId, "node", nodeId);
-        for (CounterType count : counts) {
+        for (MessagingCounter count : counts) {
             meters.add(FunctionCounter.builder(count.meter, counters, all -> all.sum(count))
                     .description(count.description)
                     .tags(tags.and(count.tag, count.value))

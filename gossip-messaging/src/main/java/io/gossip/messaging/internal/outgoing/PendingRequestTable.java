@@ -3,7 +3,7 @@ package io.gossip.messaging.internal.outgoing;
 
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -30,7 +30,7 @@ public final class PendingRequestTable {
         Pending(long sequence, Set<PeerId> asked, Duration timeout) {
             this.sequence = sequence;
             this.missing = new HashSet<>(asked);
-            timer = CancellableVertxTimers.setTimer(vertx, timeout.toMillis(), this::finish);
+            timer = TimerHandleFactory.setTimer(vertx, timeout.toMillis(), this::finish);
         }
 
         void settle() {

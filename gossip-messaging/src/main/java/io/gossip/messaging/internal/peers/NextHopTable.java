@@ -29,7 +29,7 @@ public record NextHopTable(Map<HostPort, Set<PeerId>> peersByNextHop, Set<HostPo
      * @param addresses the connected addresses and their aliases
      */
     public static NextHopTable ofMember(
-            List<HostPort> configured, Collection<AdvertisedPeer> peers, ProxyAddressAliasDetector addresses) {
+            List<HostPort> configured, Collection<AdvertisedPeer> peers, ProxyAddressAliasTable addresses) {
         Map<HostPort, Set<PeerId>> peersByNextHop = new LinkedHashMap<>();
         List<HostPort> own = addresses.preferred(configured);
         Set<HostPort> persistentAddresses = new LinkedHashSet<>(own);
@@ -59,7 +59,7 @@ public record NextHopTable(Map<HostPort, Set<PeerId>> peersByNextHop, Set<HostPo
      * @param addresses the known aliases, including those of this proxy
      */
     public static NextHopTable ofProxy(
-            HostPort self, Collection<AdvertisedPeer> peers, ProxyAddressAliasDetector addresses) {
+            HostPort self, Collection<AdvertisedPeer> peers, ProxyAddressAliasTable addresses) {
         Set<HostPort> persistentAddresses = new LinkedHashSet<>();
         for (AdvertisedPeer peer : peers) {
             if (peer.advertisement().isProxy()) {

@@ -40,7 +40,7 @@ class NextHopTableTest {
 
     @Test
     void triesAllProxiesWhileNoneAnswers() {
-        NextHopTable routes = NextHopTable.ofMember(List.of(), List.of(BEHIND), new ProxyAddressAliasDetector());
+        NextHopTable routes = NextHopTable.ofMember(List.of(), List.of(BEHIND), new ProxyAddressAliasTable());
 
         assertThat(routes.peersByNextHop()).isEqualTo(Map.of(P1, Set.of(BEHIND.id())));
         assertThat(routes.persistentAddresses()).containsExactly(P1, P2);
@@ -63,10 +63,10 @@ class NextHopTableTest {
 
     @Test
     void aProxyConnectsToTheOtherProxiesButNotToItself() {
-        assertThat(NextHopTable.ofProxy(P1, List.of(PLAIN, BEHIND, FIRST, SECOND), new ProxyAddressAliasDetector())
+        assertThat(NextHopTable.ofProxy(P1, List.of(PLAIN, BEHIND, FIRST, SECOND), new ProxyAddressAliasTable())
                         .persistentAddresses())
                 .containsExactly(P2);
-        assertThat(NextHopTable.ofProxy(P1, List.of(PLAIN), new ProxyAddressAliasDetector())
+        assertThat(NextHopTable.ofProxy(P1, List.of(PLAIN), new ProxyAddressAliasTable())
                         .persistentAddresses())
                 .isEmpty();
     }
@@ -75,7 +75,7 @@ class NextHopTableTest {
     void mergesAliasesIntoOneRoute() {
         HostPort name = HostPort.parse("proxy", "p1.example:1");
         AdvertisedPeer byName = peer("by name", 3, false, name);
-        ProxyAddressAliasDetector aliases = open(FIRST, name, FIRST, P1);
+        ProxyAddressAliasTable aliases = open(FIRST, name, FIRST, P1);
         aliases.failed(name); // because the proxy keeps only the newest connection
 
         NextHopTable routes = NextHopTable.ofMember(List.of(), List.of(BEHIND, byName), aliases);
@@ -91,7 +91,7 @@ class NextHopTableTest {
     @Test
     void proxyDoesNotConnectToItsOwnAlias() {
         HostPort name = HostPort.parse("proxy", "p1.example:1");
-        ProxyAddressAliasDetector aliases = open(FIRST, P1);
+        ProxyAddressAliasTable aliases = open(FIRST, P1);
         aliases.answered(name, FIRST.id());
 
         assertThat(NextHopTable.ofProxy(P1, List.of(peer("by name", 3, false, name)), aliases)
@@ -99,15 +99,15 @@ class NextHopTableTest {
                 .isEmpty();
     }
 
-    private static ProxyAddressAliasDetector open(AdvertisedPeer first, HostPort at) {
-        ProxyAddressAliasDetector aliases = new ProxyAddressAliasDetector();
+    private static ProxyAddressAliasTable open(AdvertisedPeer first, HostPort at) {
+        ProxyAddressAliasTable aliases = new ProxyAddressAliasTable();
         aliases.opened(at, first.id());
         return aliases;
     }
 
-    private static ProxyAddressAliasDetector open(
+    private static ProxyAddressAliasTable open(
             AdvertisedPeer first, HostPort at, AdvertisedPeer second, HostPort secondAt) {
-        ProxyAddressAliasDetector aliases = open(first, at);
+        ProxyAddressAliasTable aliases = open(first, at);
         aliases.opened(secondAt, second.id());
         return aliases;
     }

@@ -61,7 +61,7 @@ final class CrashVerifier {
     private final PeerPortConnection.Network network;
     private final TimerScheduler timers;
     private final LongSupplier nanoTime;
-    private final LivenessNeighbourRing ring;
+    private final LivenessMemberTracker ring;
     private final Consumer<GossipAddress> synSender;
     private final Predicate<NodeIdentity> isConnected;
     private final CrashListener listener;
@@ -75,7 +75,7 @@ final class CrashVerifier {
             PeerPortConnection.Network network,
             TimerScheduler timers,
             LongSupplier nanoTime,
-            LivenessNeighbourRing ring,
+            LivenessMemberTracker ring,
             Consumer<GossipAddress> synSender,
             Predicate<NodeIdentity> isConnected,
             CrashListener listener) {

@@ -67,7 +67,7 @@ public final class TcpConnectionCrashDetector {
     private final LongSupplier nanoTime;
     private final RandomGenerator random;
     private final Node node;
-    private final LivenessNeighbourRing ring;
+    private final LivenessMemberTracker ring;
     private final CrashVerifier verifier;
     private final Deque<String> reportedCrashes = new ArrayDeque<>();
     private final Set<Incoming> incoming = new HashSet<>();
@@ -88,7 +88,7 @@ public final class TcpConnectionCrashDetector {
         this.nanoTime = nanoTime;
         this.random = random;
         this.node = node;
-        this.ring = new LivenessNeighbourRing(self);
+        this.ring = new LivenessMemberTracker(self);
         this.verifier =
                 new CrashVerifier(network, timers, nanoTime, ring, node::sendSyn, this::isConnected, this::gone);
     }
@@ -155,7 +155,7 @@ public final class TcpConnectionCrashDetector {
         neighbourJustCrashed = false;
         if (witnessed) {
             reportedCrashes.addFirst(member.toString());
-            if (reportedCrashes.size() > LivenessNeighbourRing.MAX_REPORTED) {
+            if (reportedCrashes.size() > LivenessMemberTracker.MAX_REPORTED) {
                 reportedCrashes.removeLast();
             }
             node.write(ReservedKeys.GONE, String.join("\n", reportedCrashes));

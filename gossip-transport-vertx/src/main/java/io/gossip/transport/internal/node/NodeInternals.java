@@ -4,10 +4,10 @@ package io.gossip.transport.internal.node;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupPart;
-import io.gossip.transport.internal.address.ClusterManagerAddressHints;
+import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.PeerStreamConnector;
-import io.gossip.transport.internal.vertx.CallbackThreadDispatcher;
+import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.invoke.MethodHandles;
@@ -33,7 +33,7 @@ public abstract class NodeInternals {
         NodeInternals of(GossipNode node);
 
         Future<GossipNode> startEmbedded(
-                Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressHints);
+                Vertx vertx, GossipNodeOptions options, NodeAddressSelectionInputs addressHints);
 
         long maxStateBytes(GossipNodeOptions options);
     }
@@ -56,7 +56,7 @@ public abstract class NodeInternals {
 
     /** Starts a node over UDP, without initial keys, in an environment that affects the choice of its address. */
     public static Future<GossipNode> startEmbedded(
-            Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressHints) {
+            Vertx vertx, GossipNodeOptions options, NodeAddressSelectionInputs addressHints) {
         return initializedProvider().startEmbedded(vertx, options, addressHints);
     }
 
@@ -75,7 +75,7 @@ public abstract class NodeInternals {
     }
 
     /** Returns the source of promises and executors that keep the caller's code off a dedicated event loop. */
-    public abstract CallbackThreadDispatcher callbacks();
+    public abstract CallerContextDispatcher callbacks();
 
     /**
      * Opens the message channel of the peer port, which is used on the node's context. Fails if the node has no peer

@@ -141,7 +141,7 @@ public final class BestEffortPeerChannel {
         @Nullable
         PeerPortConnection connection;
 
-        private @Nullable NettyPeerConnection open;
+        private @Nullable NettyPeerPortConnection open;
         private long waitingBytes;
         private boolean isClosed;
 
@@ -156,7 +156,7 @@ public final class BestEffortPeerChannel {
 
         @Override
         public void identified(NodeIdentity other) {
-            if (other.equals(target) && connection instanceof NettyPeerConnection established) {
+            if (other.equals(target) && connection instanceof NettyPeerPortConnection established) {
                 open = established;
                 waiting.forEach(this::send);
                 waiting.clear();
@@ -172,7 +172,7 @@ public final class BestEffortPeerChannel {
         }
 
         void send(byte[] message) {
-            NettyPeerConnection established = open;
+            NettyPeerPortConnection established = open;
             if (established == null) {
                 if (!isClosed && waitingBytes < MAX_BACKLOG_BYTES) {
                     waiting.add(message);

@@ -137,7 +137,7 @@ public final class PeerPortConnectionManager implements PeerPortConnection.Netwo
                 PeerStreamOpenAttempt attempt = new PeerStreamOpenAttempt(context, peer, streamAcceptor);
                 GossipAddress target = GossipAddress.of(peer.gossipAddress().ip(), port);
                 attempt.begin(open(
-                        NettyPeerConnection.outgoing(context, self, attempt, attempt),
+                        NettyPeerPortConnection.outgoing(context, self, attempt, attempt),
                         target,
                         GreetingFrame.Purpose.STREAM));
             }
@@ -177,7 +177,7 @@ public final class PeerPortConnectionManager implements PeerPortConnection.Netwo
     }
 
     private static boolean isLivenessConnection(Channel incoming) {
-        NettyPeerConnection connection = incoming.pipeline().get(NettyPeerConnection.class);
+        NettyPeerPortConnection connection = incoming.pipeline().get(NettyPeerPortConnection.class);
         return connection != null && connection.hasListener();
     }
 
@@ -189,7 +189,7 @@ public final class PeerPortConnectionManager implements PeerPortConnection.Netwo
         }
         accepted.add(channel);
         channel.closeFuture().addListener(closed -> accepted.remove(channel));
-        NettyPeerConnection connection = NettyPeerConnection.incoming(context, self, current, this::receive);
+        NettyPeerPortConnection connection = NettyPeerPortConnection.incoming(context, self, current, this::receive);
         connection.addTo(channel);
         security.incoming(channel);
         var deadline = channel.eventLoop()
@@ -209,7 +209,7 @@ public final class PeerPortConnectionManager implements PeerPortConnection.Netwo
     public PeerPortConnection connect(
             GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnection.Listener listener) {
         return open(
-                NettyPeerConnection.outgoing(context, self, listener, (other, channel, peer) -> channel.close()),
+                NettyPeerPortConnection.outgoing(context, self, listener, (other, channel, peer) -> channel.close()),
                 target,
                 purpose);
     }
@@ -220,7 +220,7 @@ public final class PeerPortConnectionManager implements PeerPortConnection.Netwo
     }
 
     private PeerPortConnection open(
-            NettyPeerConnection connection, GossipAddress target, GreetingFrame.Purpose purpose) {
+            NettyPeerPortConnection connection, GossipAddress target, GreetingFrame.Purpose purpose) {
         new Bootstrap()
                 .group(context.eventLoop())
                 .channelFactory(context.tcpChannelFactory())

@@ -34,7 +34,7 @@ public final class PeriodicSeedRefresher {
     private Map<HostPort, Set<GossipAddress>> known;
 
     private List<HostPort> configured;
-    private final @Nullable SeedSourceTimeoutGuard seedPoller;
+    private final @Nullable FaultTolerantSeedFetcher seedPoller;
 
     /** Numbers the lookups, so that the result of a superseded one is dropped. */
     private long lookups;
@@ -53,7 +53,7 @@ public final class PeriodicSeedRefresher {
 
     public PeriodicSeedRefresher(
             List<String> seedNodes,
-            @Nullable SeedSourceTimeoutGuard seedPoller,
+            @Nullable FaultTolerantSeedFetcher seedPoller,
             HostResolver resolver,
             TimerScheduler timers,
             Logger logger,
@@ -74,7 +74,7 @@ public final class PeriodicSeedRefresher {
 
     private static Map<HostPort, Set<GossipAddress>> known(
             List<HostPort> configured,
-            @Nullable SeedSourceTimeoutGuard seedPoller,
+            @Nullable FaultTolerantSeedFetcher seedPoller,
             Map<HostPort, Set<GossipAddress>> before) {
         List<HostPort> all = new ArrayList<>(configured);
         if (seedPoller != null) {

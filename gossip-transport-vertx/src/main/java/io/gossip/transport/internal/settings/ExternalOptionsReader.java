@@ -10,7 +10,7 @@ import io.gossip.config.internal.source.RawSetting;
 import io.gossip.config.internal.text.CredentialRedactor;
 import io.gossip.config.internal.text.ErrorText;
 import io.gossip.config.internal.text.UnquotingTextSplitter;
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.option.OptionTable;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 public final class ExternalOptionsReader {
     private static final String PROPERTY_PREFIX = "gossip.";
     private static final String FILE_KEY = "config";
-    private static final System.Logger LOG = LoggerProvider.of(ExternalOptionsReader.class);
+    private static final System.Logger LOG = VertxAwareLoggerFactory.of(ExternalOptionsReader.class);
 
     private final ConfigKeyCatalog keys;
 

@@ -8,7 +8,7 @@ public final class CancellableSubscriptionExecutor implements Executor {
     private final Executor caller;
     private volatile boolean hasEnded;
 
-    public CancellableSubscriptionExecutor(CallbackThreadDispatcher callbacks) {
+    public CancellableSubscriptionExecutor(CallerContextDispatcher callbacks) {
         caller = callbacks.executor();
     }
 

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 
 /**
  * An event loop outside the pool of Vert.x, for a node whose heartbeats must not depend on the application. A node that is started
- * on it keeps application code off the loop with {@link CallbackThreadDispatcher}.
+ * on it keeps application code off the loop with {@link CallerContextDispatcher}.
  *
  * <p>Vert.x closes the resources of its own contexts before it undeploys verticles, whose last messages still need the node. So the
  * context of this loop has a {@link CloseFuture} that is never closed: the owner stops the node and then calls {@link #close}.
@@ -36,7 +36,7 @@ public final class DedicatedEventLoop {
     private final VertxInternal vertx;
     private final EventLoopGroup group;
     private final ContextInternal context;
-    private final CallbackThreadDispatcher callbacks;
+    private final CallerContextDispatcher callbacks;
     private final Promise<Void> terminated = Promise.promise();
 
     /** Creates a loop with the Netty transport of {@code vertx}. If it is not closed earlier, it ends when Vert.x has ended. */
@@ -46,14 +46,14 @@ public final class DedicatedEventLoop {
         ThreadFactory threads = DedicatedEventLoop::newThread;
         group = this.vertx.transport().eventLoopGroup(Transport.IO_EVENT_LOOP_GROUP, 1, threads, IO_RATIO);
         EventLoop loop = group.next();
-        callbacks = CallbackThreadDispatcher.awayFrom(loop, this.vertx);
+        callbacks = CallerContextDispatcher.awayFrom(loop, this.vertx);
         context = this.vertx
                 .contextBuilder()
                 .withThreadingModel(ThreadingModel.EVENT_LOOP)
                 .withEventLoop(loop)
                 .withCloseFuture(new CloseFuture())
                 .build();
-        context.put(CallbackThreadDispatcher.class, callbacks);
+        context.put(CallerContextDispatcher.class, callbacks);
         GenericFutureListener<io.netty.util.concurrent.Future<Object>> withVertx = ended -> shutDown();
         this.vertx.nettyEventLoopGroup().terminationFuture().addListener(withVertx);
         group.terminationFuture().addListener(ended -> {

@@ -84,7 +84,7 @@ public final class NettyChannelContextBridge {
 
     /** Runs the task once, on this context. */
     public TimerHandle setTimer(long delayMillis, Runnable task) {
-        return CancellableVertxTimers.setTimer(context, delayMillis, task);
+        return TimerHandleFactory.setTimer(context, delayMillis, task);
     }
 
     /** Adds a hook that runs when the owner of this context closes. */

@@ -32,12 +32,12 @@ public final class NodeEventLoopContext implements TimerScheduler, GossipRoundSc
     private final VertxInternal vertx;
     private final ContextInternal context;
     private final CloseFuture parent;
-    private final CallbackThreadDispatcher callbacks;
+    private final CallerContextDispatcher callbacks;
     private @Nullable Closeable hook;
     private @Nullable ContextInternal application;
 
     private NodeEventLoopContext(
-            VertxInternal vertx, ContextInternal context, CloseFuture parent, CallbackThreadDispatcher callbacks) {
+            VertxInternal vertx, ContextInternal context, CloseFuture parent, CallerContextDispatcher callbacks) {
         this.vertx = vertx;
         this.context = context;
         this.parent = parent;
@@ -57,10 +57,10 @@ public final class NodeEventLoopContext implements TimerScheduler, GossipRoundSc
         }
         CloseFuture parent = caller != null && ofThisVertx ? caller.closeFuture() : owner.closeFuture();
         return new NodeEventLoopContext(
-                owner, builder.build(), parent, CallbackThreadDispatcher.of(ofThisVertx ? caller : null));
+                owner, builder.build(), parent, CallerContextDispatcher.of(ofThisVertx ? caller : null));
     }
 
-    public CallbackThreadDispatcher callbacks() {
+    public CallerContextDispatcher callbacks() {
         return callbacks;
     }
 
@@ -91,7 +91,7 @@ public final class NodeEventLoopContext implements TimerScheduler, GossipRoundSc
     }
 
     /**
-     * Runs a task like {@link #run}, and returns its result where a {@link CallbackThreadDispatcher#promise} completes. Fails
+     * Runs a task like {@link #run}, and returns its result where a {@link CallerContextDispatcher#promise} completes. Fails
      * if the event loop has ended.
      */
     public <T extends @Nullable Object> Future<T> call(Callable<Future<T>> task) {
@@ -132,7 +132,7 @@ public final class NodeEventLoopContext implements TimerScheduler, GossipRoundSc
 
     @Override
     public TimerHandle setTimer(long delayMillis, Runnable task) {
-        return CancellableVertxTimers.setTimer(context, delayMillis, task);
+        return TimerHandleFactory.setTimer(context, delayMillis, task);
     }
 
     /**

@@ -25,7 +25,7 @@ class PeriodicSeedRefresherTest {
 
     private final Map<String, Future<List<byte[]>>> answers = new HashMap<>();
     private final List<String> lookups = new ArrayList<>();
-    private @Nullable SeedSourceTimeoutGuard seedPoller;
+    private @Nullable FaultTolerantSeedFetcher seedPoller;
     private final ManualTimers timers = new ManualTimers();
     private final RecordingLogger logger = new RecordingLogger();
     private final List<Set<GossipAddress>> reported = new ArrayList<>();
@@ -204,7 +204,7 @@ class PeriodicSeedRefresherTest {
 
         timers.fire();
         timers.fire();
-        assertThat(timers.delays()).containsExactly(SeedSourceTimeoutGuard.TIMEOUT_MILLIS);
+        assertThat(timers.delays()).containsExactly(FaultTolerantSeedFetcher.TIMEOUT_MILLIS);
         timers.fire();
         assertThat(reported).containsExactly(Set.of(address("10.0.0.8:1")));
         assertThat(logger.lines).singleElement().asString().contains("WARNING", "down");
@@ -223,7 +223,7 @@ class PeriodicSeedRefresherTest {
     }
 
     private void supply(List<Future<List<String>>> results) {
-        seedPoller = new SeedSourceTimeoutGuard(results.iterator()::next, timers, logger);
+        seedPoller = new FaultTolerantSeedFetcher(results.iterator()::next, timers, logger);
     }
 
     private PeriodicSeedRefresher refresh(long refreshMillis, String... seedNodes) {

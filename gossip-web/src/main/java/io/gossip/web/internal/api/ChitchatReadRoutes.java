@@ -10,14 +10,14 @@ import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
 import io.gossip.web.internal.cluster.ConditionalReadHandler;
 import io.gossip.web.internal.cluster.HeartbeatSnapshot;
-import io.gossip.web.internal.cluster.SnapshotTracker;
-import io.gossip.web.internal.dashboard.DashboardPage;
+import io.gossip.web.internal.cluster.LocalNodeViewTracker;
+import io.gossip.web.internal.dashboard.DashboardResources;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.CoalescingRenderer;
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.rendering.JsonEncoder;
 import io.gossip.web.internal.rendering.MemberFragmentCache;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
+import io.gossip.web.internal.rendering.Utf8JsonWriter;
 import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
@@ -32,19 +32,19 @@ import java.util.List;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class ChitchatReadRoutes {
-    private final SnapshotTracker cluster;
+    private final LocalNodeViewTracker cluster;
     private final ConditionalReadHandler reads;
     private final CachedNodeQuery<HeartbeatSnapshot> heartbeats;
     private final ChitchatStateRenderer stateRenderer = new ChitchatStateRenderer();
     private final MemberFragmentCache<byte[]> fragments =
-            new MemberFragmentCache<>(member -> JsonEncoder.bytes(json(member)));
+            new MemberFragmentCache<>(member -> Utf8JsonWriter.bytes(json(member)));
     private final CoalescingRenderer<ChitchatStateRenderer.Source, ChitchatStateRenderer.Documents> states;
     private final CoalescingRenderer<ClusterPicture, RenderedJsonDocument> liveMembers;
     private final CoalescingRenderer<ClusterPicture, RenderedJsonDocument> allMembers;
 
     public ChitchatReadRoutes(
             Vertx vertx,
-            SnapshotTracker cluster,
+            LocalNodeViewTracker cluster,
             ConditionalReadHandler reads,
             CachedNodeQuery<HeartbeatSnapshot> heartbeats) {
         this.cluster = cluster;
@@ -59,7 +59,7 @@ public final class ChitchatReadRoutes {
     public void addTo(ResourceRouter resources) {
         resources.add(HttpResource.at("/")
                 .read(this::state)
-                .redirect(DashboardPage::isBrowserNavigation, DashboardPage::redirect));
+                .redirect(DashboardResources::isBrowserNavigation, DashboardResources::redirect));
         resources.add(HttpResource.at("/members").read(this::members));
     }
 

@@ -11,10 +11,10 @@ import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.cluster.HeartbeatSnapshot;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.rendering.JsonEncoder;
 import io.gossip.web.internal.rendering.MemberFragmentCache;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
 import io.gossip.web.internal.rendering.SharedResponseChunks;
+import io.gossip.web.internal.rendering.Utf8JsonWriter;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.util.List;
@@ -57,7 +57,7 @@ final class ChitchatStateRenderer {
     private static SharedResponseChunks clusterState(Source source, List<Fragment> nodes) {
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append("{\"cluster_id\":");
-        target.append(JsonEncoder.bytes(source.picture().clusterId()));
+        target.append(Utf8JsonWriter.bytes(source.picture().clusterId()));
         target.append(",\"cluster_state\":{\"node_states\":[");
         for (int i = 0; i < nodes.size(); i++) {
             target.append(i == 0 ? "{\"chitchat_id\":" : ",{\"chitchat_id\":");
@@ -67,7 +67,7 @@ final class ChitchatStateRenderer {
             target.append(nodes.get(i).rest());
         }
         target.append("],\"seed_addrs\":");
-        target.append(JsonEncoder.bytes(new JsonArray(
+        target.append(Utf8JsonWriter.bytes(new JsonArray(
                 source.seedNodes().stream().map(GossipAddress::toString).toList())));
         target.append("}");
         return target.finish();
@@ -90,22 +90,22 @@ final class ChitchatStateRenderer {
 
     private static Fragment fragment(MemberPicture member) {
         ChunkedBodyBuilder rest = new ChunkedBodyBuilder();
-        JsonEncoder.write(rest, json -> keyValues(json, member.entries()));
+        Utf8JsonWriter.write(rest, json -> keyValues(json, member.entries()));
         rest.append(",\"max_version\":" + Long.toUnsignedString(member.maxVersion()) + ",\"last_gc_version\":"
                 + Long.toUnsignedString(member.lastGcVersion()) + "}");
         return new Fragment(
-                JsonEncoder.bytes(JsonFieldCodec.identity(member.identity())),
-                JsonEncoder.bytes(member.identity().nodeId()),
+                Utf8JsonWriter.bytes(JsonFieldCodec.identity(member.identity())),
+                Utf8JsonWriter.bytes(member.identity().nodeId()),
                 rest.finish());
     }
 
     private static void keyValues(JsonGenerator json, List<KeyMutation> entries) throws IOException {
         json.writeStartObject();
         for (KeyMutation entry : entries) {
-            json.writeFieldName(JsonEncoder.wellFormed(entry.key()));
+            json.writeFieldName(Utf8JsonWriter.wellFormed(entry.key()));
             json.writeStartObject();
-            JsonEncoder.text(json, "value", entry.value());
-            JsonEncoder.unsigned(json, "version", entry.version());
+            Utf8JsonWriter.text(json, "value", entry.value());
+            Utf8JsonWriter.unsigned(json, "version", entry.version());
             json.writeStringField("status", StatusName.of(entry.status()));
             json.writeEndObject();
         }

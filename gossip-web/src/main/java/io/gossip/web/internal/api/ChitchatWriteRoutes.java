@@ -2,7 +2,7 @@
 package io.gossip.web.internal.api;
 
 import io.gossip.eventbus.WriteReply;
-import io.gossip.web.internal.cluster.WritePreconditionHandler;
+import io.gossip.web.internal.cluster.ConditionalKeyWriter;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
@@ -17,10 +17,10 @@ import java.util.Optional;
 
 /** Serves the chitchat-compatible writes {@code /set_kv} and {@code /update_service}, which change this member only. */
 public final class ChitchatWriteRoutes {
-    private final WritePreconditionHandler writes;
+    private final ConditionalKeyWriter writes;
     private final boolean setKeyByGet;
 
-    public ChitchatWriteRoutes(WritePreconditionHandler writes, boolean setKeyByGet) {
+    public ChitchatWriteRoutes(ConditionalKeyWriter writes, boolean setKeyByGet) {
         this.writes = writes;
         this.setKeyByGet = setKeyByGet;
     }

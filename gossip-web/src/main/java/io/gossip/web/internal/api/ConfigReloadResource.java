@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.store.NotStoredException;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpProblemException;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class ConfigReloadResource {
-    private static final System.Logger LOGGER = LoggerProvider.of(ConfigReloadResource.class);
+    private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(ConfigReloadResource.class);
 
     private final @Nullable Supplier<Future<JsonObject>> reloader;
     private boolean inProgress;

@@ -7,9 +7,9 @@ import io.gossip.eventbus.StatusName;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.rendering.JsonEncoder;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
 import io.gossip.web.internal.rendering.SharedResponseChunks;
+import io.gossip.web.internal.rendering.Utf8JsonWriter;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -51,13 +51,13 @@ final class KeyListRenderer implements Function<KeyListRenderer.Source, Rendered
     private SharedResponseChunks write(MemberPicture member) {
         KeyQuery.Result found = query.in(member);
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
-        JsonEncoder.write(target, json -> {
+        Utf8JsonWriter.write(target, json -> {
             json.writeStartObject();
             json.writeFieldName("node");
             json.writeRawValue(JsonFieldCodec.identity(member.identity()).encode());
             json.writeArrayFieldStart("keys");
             for (KeyMutation entry : found.entries()) {
-                JsonEncoder.entry(json, entry.key(), entry.value(), entry.version(), StatusName.of(entry.status()));
+                Utf8JsonWriter.entry(json, entry.key(), entry.value(), entry.version(), StatusName.of(entry.status()));
             }
             json.writeEndArray();
             json.writeBooleanField("more", found.more());

@@ -9,8 +9,8 @@ import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.WriteReply;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.eventbus.internal.snapshot.ImmutableSortedKeyTable;
+import io.gossip.web.internal.cluster.ConditionalKeyWriter;
 import io.gossip.web.internal.cluster.ConditionalReadHandler;
-import io.gossip.web.internal.cluster.WritePreconditionHandler;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.QueryDocumentCache;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
@@ -38,10 +38,10 @@ public final class KeyResources {
     private static final int MAX_LIMIT = 10_000;
 
     private final ConditionalReadHandler reads;
-    private final WritePreconditionHandler writes;
+    private final ConditionalKeyWriter writes;
     private final QueryDocumentCache<MemberQuery, KeyListRenderer.Source> lists;
 
-    public KeyResources(Vertx vertx, ConditionalReadHandler reads, WritePreconditionHandler writes) {
+    public KeyResources(Vertx vertx, ConditionalReadHandler reads, ConditionalKeyWriter writes) {
         this.reads = reads;
         this.writes = writes;
         lists = new QueryDocumentCache<>(

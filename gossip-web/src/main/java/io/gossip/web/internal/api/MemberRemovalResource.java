@@ -6,7 +6,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
-import io.gossip.web.internal.cluster.SnapshotTracker;
+import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.EntityTagCondition;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
@@ -23,10 +23,10 @@ import java.util.Optional;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class MemberRemovalResource {
-    private final SnapshotTracker cluster;
+    private final LocalNodeViewTracker cluster;
     private final GossipService service;
 
-    public MemberRemovalResource(SnapshotTracker cluster, GossipService service) {
+    public MemberRemovalResource(LocalNodeViewTracker cluster, GossipService service) {
         this.cluster = cluster;
         this.service = service;
     }

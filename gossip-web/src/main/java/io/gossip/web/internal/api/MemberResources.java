@@ -7,7 +7,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.cluster.ConditionalReadHandler;
-import io.gossip.web.internal.cluster.SnapshotTracker;
+import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.rendering.CoalescingRenderer;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.QueryDocumentCache;
@@ -38,7 +38,7 @@ import java.util.Optional;
 public final class MemberResources {
     private static final List<String> STATES = List.of("all", "live", "dead", "left");
 
-    private final SnapshotTracker cluster;
+    private final LocalNodeViewTracker cluster;
     private final ConditionalReadHandler reads;
     private final MemberSummaryRenderer summaries = new MemberSummaryRenderer();
     private final CoalescingRenderer<Source, RenderedJsonDocument> clusterSummary;
@@ -55,7 +55,7 @@ public final class MemberResources {
         }
     }
 
-    public MemberResources(Vertx vertx, SnapshotTracker cluster, ConditionalReadHandler reads) {
+    public MemberResources(Vertx vertx, LocalNodeViewTracker cluster, ConditionalReadHandler reads) {
         this.cluster = cluster;
         this.reads = reads;
         clusterSummary = new CoalescingRenderer<>(vertx, MemberResources::summary);

@@ -8,9 +8,9 @@ import io.gossip.eventbus.HttpAddress;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.EntityTag;
-import io.gossip.web.internal.rendering.JsonEncoder;
 import io.gossip.web.internal.rendering.MemberFragmentCache;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
+import io.gossip.web.internal.rendering.Utf8JsonWriter;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
@@ -29,7 +29,7 @@ final class MemberSummaryRenderer {
     static final String ONE = "member";
 
     private final MemberFragmentCache<byte[]> fragments =
-            new MemberFragmentCache<>(member -> JsonEncoder.bytes(json(member)));
+            new MemberFragmentCache<>(member -> Utf8JsonWriter.bytes(json(member)));
 
     /**
      * A filter over members. An empty component matches all members.
@@ -55,7 +55,7 @@ final class MemberSummaryRenderer {
         List<byte[]> members = fragments.of(picture);
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append("{\"sequence\":" + Long.toUnsignedString(picture.sequence()) + ",\"cluster_id\":");
-        target.append(JsonEncoder.bytes(picture.clusterId()));
+        target.append(Utf8JsonWriter.bytes(picture.clusterId()));
         target.append(",\"members\":");
         target.appendArray(members, i -> filter.matches(picture.members().get(i)));
         target.append("}");

@@ -10,8 +10,8 @@ import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
 import io.gossip.web.internal.rendering.CoalescingRenderer;
-import io.gossip.web.internal.rendering.JsonEncoder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
+import io.gossip.web.internal.rendering.Utf8JsonWriter;
 import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
@@ -59,7 +59,7 @@ public final class NodeDiagnosticsResource {
     }
 
     private static Buffer vitals(NodeStatus status) {
-        return Buffer.buffer(JsonEncoder.bytes(
+        return Buffer.buffer(Utf8JsonWriter.bytes(
                 NodeStatusJsonWriter.header(status).put("members", NodeStatusJsonWriter.vitals(status))));
     }
 

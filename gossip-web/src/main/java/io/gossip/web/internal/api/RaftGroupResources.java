@@ -6,7 +6,7 @@ import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
-import io.gossip.web.internal.cluster.SnapshotTracker;
+import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
@@ -26,11 +26,11 @@ import java.util.Optional;
  */
 public final class RaftGroupResources {
     private final GossipService service;
-    private final SnapshotTracker cluster;
+    private final LocalNodeViewTracker cluster;
     private final CachedNodeQuery<Optional<GroupStatus>> statuses;
 
     public RaftGroupResources(
-            GossipService service, SnapshotTracker cluster, CachedNodeQuery<Optional<GroupStatus>> statuses) {
+            GossipService service, LocalNodeViewTracker cluster, CachedNodeQuery<Optional<GroupStatus>> statuses) {
         this.service = service;
         this.cluster = cluster;
         this.statuses = statuses;

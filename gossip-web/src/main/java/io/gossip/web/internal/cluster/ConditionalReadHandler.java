@@ -22,12 +22,12 @@ import java.util.function.Supplier;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class ConditionalReadHandler {
-    private final SnapshotTracker cluster;
+    private final LocalNodeViewTracker cluster;
     private final LongPollRegistry longPolls;
     private final SlowClientEvictingBodySender writers;
 
     public ConditionalReadHandler(
-            SnapshotTracker cluster, LongPollRegistry longPolls, SlowClientEvictingBodySender writers) {
+            LocalNodeViewTracker cluster, LongPollRegistry longPolls, SlowClientEvictingBodySender writers) {
         this.cluster = cluster;
         this.longPolls = longPolls;
         this.writers = writers;

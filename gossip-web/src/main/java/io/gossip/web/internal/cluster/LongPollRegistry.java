@@ -4,7 +4,7 @@ package io.gossip.web.internal.cluster;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.CancellableVertxTimers;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
@@ -55,7 +55,7 @@ public final class LongPollRegistry implements SnapshotListener {
         }
         Poll poll = new Poll(isUnchanged, respond);
         pending.add(poll);
-        poll.timer = CancellableVertxTimers.setTimer(vertx, millis, () -> {
+        poll.timer = TimerHandleFactory.setTimer(vertx, millis, () -> {
             poll.timedOut = true;
             poll.completeIfDue();
         });

@@ -4,7 +4,7 @@ package io.gossip.web.internal.cluster;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
 
-/** Receives changes of the snapshot that a {@link SnapshotTracker} holds. It is called on the tracker's context. */
+/** Receives changes of the snapshot that a {@link LocalNodeViewTracker} holds. It is called on the tracker's context. */
 public interface SnapshotListener {
     /**
      * Called with a snapshot that does not continue the previous one: the first snapshot, or one after a reset.

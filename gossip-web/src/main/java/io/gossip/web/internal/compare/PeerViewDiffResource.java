@@ -5,7 +5,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
-import io.gossip.web.internal.cluster.SnapshotTracker;
+import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
@@ -37,13 +37,13 @@ public final class PeerViewDiffResource {
     private static final int MAX_KEYS = 2_000;
 
     private final Vertx vertx;
-    private final SnapshotTracker cluster;
+    private final LocalNodeViewTracker cluster;
     private final boolean enabled;
     private final PeerHttpClient client;
     private final Map<DiffRequest, Future<JsonObject>> cache = new HashMap<>();
 
     /** Creates the resource. If {@code enabled} is false, it responds with 403. */
-    public PeerViewDiffResource(Vertx vertx, SnapshotTracker cluster, boolean enabled) {
+    public PeerViewDiffResource(Vertx vertx, LocalNodeViewTracker cluster, boolean enabled) {
         this.enabled = enabled;
         this.vertx = vertx;
         this.cluster = cluster;
@@ -115,14 +115,14 @@ public final class PeerViewDiffResource {
 
     private Future<JsonObject> members(ValidatedPeerHttpAddress address) {
         return client.get(address, "/api/v1/members", MAX_VIEW_BYTES)
-                .compose(view -> compareWith(picture -> MemberViewDiffCalculator.ofMembers(picture, view)));
+                .compose(view -> compareWith(picture -> ClusterViewDiffCalculator.ofMembers(picture, view)));
     }
 
     private Future<JsonObject> keys(ValidatedPeerHttpAddress address, String nodeId) {
         String uri = "/api/v1/keys?reserved=true&limit=" + MAX_KEYS + "&node_id="
                 + URLEncoder.encode(nodeId, StandardCharsets.UTF_8);
         return client.get(address, uri, MAX_VIEW_BYTES)
-                .compose(view -> compareWith(picture -> MemberViewDiffCalculator.ofKeys(
+                .compose(view -> compareWith(picture -> ClusterViewDiffCalculator.ofKeys(
                         picture.member(nodeId)
                                 .filter(member -> JsonFieldCodec.identity(member.identity())
                                         .equals(view.getValue("node")))

@@ -6,7 +6,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.transport.HostPort;
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import java.net.InetAddress;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class HttpAddressAdvertiser {
-    private static final System.Logger LOGGER = LoggerProvider.of(HttpAddressAdvertiser.class);
+    private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(HttpAddressAdvertiser.class);
 
     private static final long WITHDRAWAL_SECONDS = 1;
 

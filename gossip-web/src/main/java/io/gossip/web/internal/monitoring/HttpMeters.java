@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.monitoring;
 
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> confined to one context; meters are read on any thread.
  */
 public final class HttpMeters {
-    private static final System.Logger LOGGER = LoggerProvider.of(HttpMeters.class);
+    private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(HttpMeters.class);
     private static final String STREAMS = "gossip.http.streams";
     private static final Set<HttpMethod> METHODS = Set.of(
             HttpMethod.GET,

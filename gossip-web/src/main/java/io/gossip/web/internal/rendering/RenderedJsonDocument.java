@@ -12,7 +12,7 @@ import io.vertx.core.json.JsonObject;
 public record RenderedJsonDocument(EntityTag tag, SharedResponseChunks body) {
     public static RenderedJsonDocument of(EntityTag tag, JsonObject json) {
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
-        target.append(JsonEncoder.bytes(json));
+        target.append(Utf8JsonWriter.bytes(json));
         return new RenderedJsonDocument(tag, target.finish());
     }
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.rendering;
 
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Collections;
@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class SlowClientEvictingBodySender {
-    private static final System.Logger LOGGER = LoggerProvider.of(SlowClientEvictingBodySender.class);
+    private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(SlowClientEvictingBodySender.class);
     public static final long CHECK_MILLIS = 5_000;
     static final int STALL_SECONDS = 30;
     static final int BASE_TIMEOUT_SECONDS = 60;

@@ -13,7 +13,7 @@ public final class UncachedJsonResponder {
 
     /** Sends a JSON object. */
     public static void send(RoutingContext context, JsonObject body) {
-        send(context, Buffer.buffer(JsonEncoder.bytes(body)));
+        send(context, Buffer.buffer(Utf8JsonWriter.bytes(body)));
     }
 
     /** Sends encoded JSON, or only the headers for HEAD. The status of the response is left unchanged. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.routing;
 
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HttpProblemException extends RuntimeException {
     private static final long serialVersionUID = 1L;
-    private static final System.Logger LOGGER = LoggerProvider.of(HttpProblemException.class);
+    private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(HttpProblemException.class);
     private static final Set<Integer> SERVICE_ERROR_CODES = Set.of(400, 403, 404, 412, 413, 422, 503, 507);
 
     private final int status;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.security;
 
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.security.TlsKeyPair;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> confined to one context; files are read on worker threads.
  */
 public final class CertificateReloader {
-    private static final System.Logger LOGGER = LoggerProvider.of(CertificateReloader.class);
+    private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(CertificateReloader.class);
     private static final long PERIOD_MILLIS = 10_000;
 
     private final Vertx vertx;

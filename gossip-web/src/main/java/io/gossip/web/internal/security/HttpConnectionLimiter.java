@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.security;
 
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.ext.web.RoutingContext;
 import java.util.HashSet;
@@ -16,7 +16,7 @@ import java.util.Set;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class HttpConnectionLimiter {
-    private static final System.Logger LOGGER = LoggerProvider.of(HttpConnectionLimiter.class);
+    private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(HttpConnectionLimiter.class);
 
     private final int descriptorLimit;
     private final Map<HttpConnection, Boolean> open = new LinkedHashMap<>(); // true while the connection is idle

@@ -3,7 +3,7 @@ package io.gossip.web.internal.sse;
 
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
-import io.gossip.transport.internal.logging.LoggerProvider;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.web.internal.cluster.SnapshotListener;
 import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.gossip.web.internal.routing.HttpProblemException;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class EventStreamBroadcaster implements SnapshotListener {
-    private static final System.Logger LOGGER = LoggerProvider.of(EventStreamBroadcaster.class);
+    private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(EventStreamBroadcaster.class);
     private static final int MAX_BATCH_SIZE = 256;
 
     private final Vertx vertx;

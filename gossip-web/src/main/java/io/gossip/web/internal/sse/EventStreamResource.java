@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.sse;
 
-import io.gossip.web.internal.cluster.SnapshotTracker;
+import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.routing.AcceptHeaderCheck;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
@@ -21,10 +21,10 @@ public final class EventStreamResource {
     private static final String LAST_EVENT_ID = "last_event_id";
     private static final String PAST = "past";
 
-    private final SnapshotTracker cluster;
+    private final LocalNodeViewTracker cluster;
     private final EventStreamBroadcaster streams;
 
-    public EventStreamResource(SnapshotTracker cluster, EventStreamBroadcaster streams) {
+    public EventStreamResource(LocalNodeViewTracker cluster, EventStreamBroadcaster streams) {
         this.cluster = cluster;
         this.streams = streams;
     }

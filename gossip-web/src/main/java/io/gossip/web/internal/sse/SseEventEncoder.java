@@ -5,8 +5,8 @@ import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
-import io.gossip.web.internal.rendering.JsonEncoder;
 import io.gossip.web.internal.rendering.SharedResponseChunks;
+import io.gossip.web.internal.rendering.Utf8JsonWriter;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 
@@ -49,7 +49,7 @@ final class SseEventEncoder {
     private static SharedResponseChunks event(String name, String id, JsonObject data) {
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append(("event: " + name + "\n" + id + "data: ").getBytes(StandardCharsets.US_ASCII));
-        target.append(JsonEncoder.bytes(data));
+        target.append(Utf8JsonWriter.bytes(data));
         target.append("\n\n".getBytes(StandardCharsets.US_ASCII));
         return target.finish();
     }

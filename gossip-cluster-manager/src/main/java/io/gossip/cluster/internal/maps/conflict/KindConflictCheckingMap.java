@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.conflict;
 
-import io.gossip.transport.internal.vertx.CallbackThreadDispatcher;
+import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.shareddata.AsyncMap;
@@ -23,10 +23,10 @@ import java.util.function.Supplier;
 public final class KindConflictCheckingMap<K, V> implements AsyncMap<K, V> {
     private final AsyncMap<K, V> map;
     private final Supplier<Optional<String>> conflict;
-    private final CallbackThreadDispatcher callbacks;
+    private final CallerContextDispatcher callbacks;
 
     public KindConflictCheckingMap(
-            AsyncMap<K, V> map, Supplier<Optional<String>> conflict, CallbackThreadDispatcher callbacks) {
+            AsyncMap<K, V> map, Supplier<Optional<String>> conflict, CallerContextDispatcher callbacks) {
         this.map = map;
         this.conflict = conflict;
         this.callbacks = callbacks;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.fallback;
 
-import io.gossip.cluster.internal.maps.replication.MapReplica;
-import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
-import io.gossip.cluster.internal.maps.replication.ReplicaClockAndNetwork;
-import io.gossip.cluster.internal.maps.store.EntryStore;
+import io.gossip.cluster.internal.maps.replication.MapReplicator;
+import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
+import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.MapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.core.identity.NodeIdentity;
@@ -36,12 +36,12 @@ public final class GossipKeyMapMirror {
     /** Writing a gossip key costs about as much as visiting this many entries. */
     private static final int VISITS_PER_WRITE = 10;
 
-    private final MemberReplicationInfo self;
-    private final Collection<MemberReplicationInfo> others;
-    private final EntryStore store;
-    private final MapReplica replica;
-    private final ReplicaClockAndNetwork clock;
-    private final StoreGossipReconciler entries;
+    private final ReplicationMemberTracker self;
+    private final Collection<ReplicationMemberTracker> others;
+    private final LocalMapEntryStore store;
+    private final MapReplicator replica;
+    private final MapReplicatorEnvironment clock;
+    private final MapEntryGossipReconciler entries;
 
     private Set<NodeIdentity> readers = Set.of();
     private Set<NodeIdentity> present = Set.of();
@@ -62,25 +62,25 @@ public final class GossipKeyMapMirror {
      */
     public GossipKeyMapMirror(
             NodeIdentity identity,
-            Collection<MemberReplicationInfo> others,
-            EntryStore store,
-            MapReplica replica,
-            ReplicaClockAndNetwork clock,
+            Collection<ReplicationMemberTracker> others,
+            LocalMapEntryStore store,
+            MapReplicator replica,
+            MapReplicatorEnvironment clock,
             LongSupplier budgetBytes) {
-        this.self = new MemberReplicationInfo(identity, clock.nowMillis());
+        this.self = new ReplicationMemberTracker(identity, clock.nowMillis());
         this.self.setLive(true, clock.nowMillis());
         this.others = others;
         this.store = store;
         this.replica = replica;
         this.clock = clock;
-        this.entries = new StoreGossipReconciler(self, store, replica, clock, budgetBytes);
+        this.entries = new MapEntryGossipReconciler(self, store, replica, clock, budgetBytes);
         // Members that cannot coordinate start at different buckets, and so mostly publish different entries.
         this.cursor = new MapKey(identity.nodeId(), "").bucket();
     }
 
     /** Applies a change of any gossip key of another member. */
-    public void keyChanged(MemberReplicationInfo publisher, String gossipKey, @Nullable String value) {
-        MapKey key = MapEntryGossipKey.parseKey(gossipKey);
+    public void keyChanged(ReplicationMemberTracker publisher, String gossipKey, @Nullable String value) {
+        MapKey key = GossipEncodedMapEntry.parseKey(gossipKey);
         if (key != null) {
             entries.changed(publisher, key, value);
             hasProgress = true;
@@ -95,12 +95,12 @@ public final class GossipKeyMapMirror {
     }
 
     /** Imports all entries that a member publishes. */
-    public void importAll(MemberReplicationInfo publisher) {
+    public void importAll(ReplicationMemberTracker publisher) {
         entries.importAll(publisher);
     }
 
     /** Forgets which entries a member publishes; the imported ones stay in the store. */
-    public void forget(MemberReplicationInfo publisher) {
+    public void forget(ReplicationMemberTracker publisher) {
         entries.forget(publisher);
     }
 
@@ -109,7 +109,7 @@ public final class GossipKeyMapMirror {
         List<NodeIdentity> unreachable = replica.status().unreachablePeers();
         Set<NodeIdentity> nowPresent = new HashSet<>(Set.of(self.identity()));
         Set<NodeIdentity> nowReaders = new HashSet<>();
-        for (MemberReplicationInfo member : others) {
+        for (ReplicationMemberTracker member : others) {
             if (member.isPresent()) {
                 nowPresent.add(member.identity());
                 if (!member.replicates()
@@ -132,12 +132,12 @@ public final class GossipKeyMapMirror {
         readers = nowReaders;
         present = nowPresent;
         if (entries.retryRejectedImports()) {
-            others.stream().filter(MemberReplicationInfo::isPresent).forEach(entries::importAll);
+            others.stream().filter(ReplicationMemberTracker::isPresent).forEach(entries::importAll);
         }
     }
 
     private void startScan() {
-        bucketsLeft = EntryStore.BUCKETS;
+        bucketsLeft = LocalMapEntryStore.BUCKETS;
         omittedInScan = 0;
     }
 
@@ -151,7 +151,7 @@ public final class GossipKeyMapMirror {
     }
 
     /** {@return whether this member has the share of the entries that an unreachable member could publish} */
-    public boolean isServedBy(MemberReplicationInfo member) {
+    public boolean isServedBy(ReplicationMemberTracker member) {
         return readers.contains(member.identity()) && member.hasPublishedFor(self.identity(), present);
     }
 
@@ -170,11 +170,11 @@ public final class GossipKeyMapMirror {
         return entries.hasRejectedImport();
     }
 
-    /** {@return the value for {@link MemberReplicationInfo#PUBLISHED_KEY}} */
+    /** {@return the value for {@link ReplicationMemberTracker#PUBLISHED_KEY}} */
     public Optional<String> publishedValue() {
         return servedReaders.isEmpty()
                 ? Optional.empty()
-                : Optional.of(MemberReplicationInfo.publishedValue(omitted, servedView, servedReaders));
+                : Optional.of(ReplicationMemberTracker.publishedValue(omitted, servedView, servedReaders));
     }
 
     /**
@@ -206,17 +206,17 @@ public final class GossipKeyMapMirror {
         OrphanedEntryPublisherSelector selector =
                 new OrphanedEntryPublisherSelector(self.identity(), others, publishingPeers());
         for (int work = 0; work < VISITS_PER_STEP && bucketsLeft > 0; bucketsLeft--) {
-            cursor = (cursor + 1) % EntryStore.BUCKETS;
+            cursor = (cursor + 1) % LocalMapEntryStore.BUCKETS;
             Set<MapKey> keys = new HashSet<>(entries.publishedKeys(cursor));
             if (isActive()) {
                 store.bucket(cursor).forEach(entry -> keys.add(entry.key()));
             }
             for (MapKey key : keys) {
-                StoreGossipReconciler.Result result = isActive()
+                MapEntryGossipReconciler.Result result = isActive()
                         ? entries.reconcile(key, selector, isComplete, gossip)
                         : entries.withdraw(key, gossip);
-                omittedInScan += result == StoreGossipReconciler.Result.OMITTED ? 1 : 0;
-                work += result == StoreGossipReconciler.Result.UNCHANGED ? 1 : VISITS_PER_WRITE;
+                omittedInScan += result == MapEntryGossipReconciler.Result.OMITTED ? 1 : 0;
+                work += result == MapEntryGossipReconciler.Result.UNCHANGED ? 1 : VISITS_PER_WRITE;
             }
         }
         if (bucketsLeft == 0) {
@@ -229,7 +229,7 @@ public final class GossipKeyMapMirror {
 
     /** {@return the peers that are in sync with this member and serve one of its readers too} */
     private List<NodeIdentity> publishingPeers() {
-        Set<MemberReplicationInfo> served = others.stream()
+        Set<ReplicationMemberTracker> served = others.stream()
                 .filter(member -> readers.contains(member.identity()))
                 .collect(Collectors.toSet());
         return replica.status().synchronizedPeers().stream()

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.fallback;
 
-import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
-import io.gossip.cluster.internal.maps.store.EntryStore;
+import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.MapKey;
 import io.gossip.core.identity.Utf8;
 import java.util.ArrayList;
@@ -18,12 +18,12 @@ final class PublishedEntryIndex {
     /** The overhead that the gossip state counts for an entry, plus the fixed part of its key. */
     private static final int OVERHEAD_BYTES = 128 + 16;
 
-    record Copy(MemberReplicationInfo publisher, MapEntryGossipKey entry) {}
+    record Copy(ReplicationMemberTracker publisher, GossipEncodedMapEntry entry) {}
 
     private final Map<Integer, Map<MapKey, List<Copy>>> buckets = new HashMap<>();
-    private final Map<MemberReplicationInfo, Long> bytesByPublisher = new HashMap<>();
+    private final Map<ReplicationMemberTracker, Long> bytesByPublisher = new HashMap<>();
 
-    static long bytesOf(MapKey key, MapEntryGossipKey entry) {
+    static long bytesOf(MapKey key, GossipEncodedMapEntry entry) {
         return (long) OVERHEAD_BYTES + Utf8.length(key.map()) + Utf8.length(key.key()) + Utf8.length(entry.text());
     }
 
@@ -33,7 +33,7 @@ final class PublishedEntryIndex {
     }
 
     @Nullable
-    MapEntryGossipKey of(MapKey key, MemberReplicationInfo publisher) {
+    GossipEncodedMapEntry of(MapKey key, ReplicationMemberTracker publisher) {
         for (Copy copy : of(key)) {
             if (copy.publisher().equals(publisher)) {
                 return copy.entry();
@@ -42,13 +42,13 @@ final class PublishedEntryIndex {
         return null;
     }
 
-    /** {@return a copy of the keys in a bucket, from 0 to below {@link EntryStore#BUCKETS}} */
+    /** {@return a copy of the keys in a bucket, from 0 to below {@link LocalMapEntryStore#BUCKETS}} */
     Set<MapKey> keys(int bucket) {
         return Set.copyOf(buckets.getOrDefault(bucket, Map.of()).keySet());
     }
 
     /** Sets what a member publishes for a key; null for nothing. */
-    void set(MapKey key, MemberReplicationInfo publisher, @Nullable MapEntryGossipKey entry) {
+    void set(MapKey key, ReplicationMemberTracker publisher, @Nullable GossipEncodedMapEntry entry) {
         List<Copy> copies = new ArrayList<>();
         long change = 0;
         for (Copy copy : of(key)) {
@@ -74,15 +74,15 @@ final class PublishedEntryIndex {
         }
     }
 
-    boolean isPublisher(MemberReplicationInfo member) {
+    boolean isPublisher(ReplicationMemberTracker member) {
         return bytesByPublisher.containsKey(member);
     }
 
     /** Visits what a member publishes. The action may modify this index. */
-    void forEach(MemberReplicationInfo publisher, BiConsumer<MapKey, MapEntryGossipKey> action) {
-        for (int bucket = 0; bucket < EntryStore.BUCKETS && isPublisher(publisher); bucket++) {
+    void forEach(ReplicationMemberTracker publisher, BiConsumer<MapKey, GossipEncodedMapEntry> action) {
+        for (int bucket = 0; bucket < LocalMapEntryStore.BUCKETS && isPublisher(publisher); bucket++) {
             for (MapKey key : keys(bucket)) {
-                MapEntryGossipKey entry = of(key, publisher);
+                GossipEncodedMapEntry entry = of(key, publisher);
                 if (entry != null) {
                     action.accept(key, entry);
                 }
@@ -93,7 +93,7 @@ final class PublishedEntryIndex {
     /** {@return the size of what live members publish; the gossip state evicts the rest when it needs the capacity} */
     long liveBytes() {
         long bytes = 0;
-        for (Map.Entry<MemberReplicationInfo, Long> publisher : bytesByPublisher.entrySet()) {
+        for (Map.Entry<ReplicationMemberTracker, Long> publisher : bytesByPublisher.entrySet()) {
             bytes += publisher.getKey().isLive() ? publisher.getValue() : 0;
         }
         return bytes;

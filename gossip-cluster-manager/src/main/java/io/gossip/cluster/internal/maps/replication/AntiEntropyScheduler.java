@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.replication;
 
-import io.gossip.cluster.internal.maps.store.EntryStore;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -24,27 +24,26 @@ final class AntiEntropyScheduler {
         this.nextBackgroundMillis = nowMillis + BACKGROUND_INTERVAL_MILLIS;
     }
 
-    void startDue(List<ConnectionProtocolState> links, long nowMillis) {
+    void startDue(List<ReplicationSession> links, long nowMillis) {
         if (links.stream().anyMatch(link -> link.isSyncingSince(nowMillis - STALL_MILLIS))) {
             return;
         }
-        List<ConnectionProtocolState> idle =
-                links.stream().filter(ConnectionProtocolState::canStartSync).toList();
-        ConnectionProtocolState next = idle.stream()
-                .filter(ConnectionProtocolState::isSyncRequested)
-                .max(Comparator.comparing(ConnectionProtocolState::lacksPeerWrites)
-                        .thenComparing(ConnectionProtocolState::isPeerReady))
+        List<ReplicationSession> idle =
+                links.stream().filter(ReplicationSession::canStartSync).toList();
+        ReplicationSession next = idle.stream()
+                .filter(ReplicationSession::isSyncRequested)
+                .max(Comparator.comparing(ReplicationSession::lacksPeerWrites)
+                        .thenComparing(ReplicationSession::isPeerReady))
                 .orElse(null);
         if (next == null && nowMillis >= nextBackgroundMillis && !idle.isEmpty()) {
             nextBackgroundMillis = nowMillis + BACKGROUND_INTERVAL_MILLIS;
-            List<ConnectionProtocolState> incomplete = idle.stream()
-                    .filter(ConnectionProtocolState::isOverCapacity)
-                    .toList();
-            List<ConnectionProtocolState> candidates = incomplete.isEmpty() ? idle : incomplete;
+            List<ReplicationSession> incomplete =
+                    idle.stream().filter(ReplicationSession::isOverCapacity).toList();
+            List<ReplicationSession> candidates = incomplete.isEmpty() ? idle : incomplete;
             next = candidates.get(random.nextInt(candidates.size()));
         }
         if (next != null) {
-            next.startSync(random.nextInt(EntryStore.BUCKETS), nowMillis);
+            next.startSync(random.nextInt(LocalMapEntryStore.BUCKETS), nowMillis);
         }
     }
 }

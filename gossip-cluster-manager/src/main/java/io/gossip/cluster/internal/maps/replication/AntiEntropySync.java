@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.replication;
 
-import io.gossip.cluster.internal.maps.store.EntryStore;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.MapKey;
 import io.gossip.cluster.internal.maps.store.VersionVector;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
@@ -29,7 +29,7 @@ final class AntiEntropySync {
     private static final int MAX_BUCKETS_PER_FETCH = 64;
     private static final int FINGERPRINTS_PER_FETCH = 8_192;
 
-    private final EntryStore store;
+    private final LocalMapEntryStore store;
     private final ReplicationConnection connection;
     private final VersionVector peerSeen = new VersionVector();
     private final BitSet remaining = new BitSet();
@@ -42,14 +42,14 @@ final class AntiEntropySync {
     private boolean hasRejected;
 
     /** Starts at {@code firstBucket}, so that concurrent runs do not fetch the same entries. */
-    AntiEntropySync(EntryStore store, ReplicationConnection connection, int firstBucket) {
+    AntiEntropySync(LocalMapEntryStore store, ReplicationConnection connection, int firstBucket) {
         this.store = store;
         this.connection = connection;
         this.cursor = firstBucket;
         connection.send(new ReplicationMessage.SyncRequest(store.hashes()));
     }
 
-    static ReplicationMessage.SyncPlan plan(EntryStore store, ReplicationMessage.SyncRequest request) {
+    static ReplicationMessage.SyncPlan plan(LocalMapEntryStore store, ReplicationMessage.SyncRequest request) {
         long[] hashes = store.hashes();
         BitSet differing = new BitSet();
         for (int i = 0; i < hashes.length; i++) {
@@ -58,7 +58,7 @@ final class AntiEntropySync {
         return new ReplicationMessage.SyncPlan(differing, store.seen().toMap());
     }
 
-    static void respond(EntryStore store, ReplicationMessage.Fetch fetch, EntrySendQueue queue) {
+    static void respond(LocalMapEntryStore store, ReplicationMessage.Fetch fetch, EntrySendQueue queue) {
         ReplicationProtocolException.unless(
                 queue.pendingResponses() < MAX_FETCHES && fetch.buckets().cardinality() <= MAX_BUCKETS_PER_FETCH,
                 "it requested too much at once");
@@ -92,9 +92,9 @@ final class AntiEntropySync {
 
     void received(List<VersionedMapEntry> repairs) {
         for (VersionedMapEntry entry : repairs) {
-            EntryStore.Merge merge = store.merge(entry);
-            hasRejected |= merge == EntryStore.Merge.REJECTED;
-            VersionedMapEntry current = merge == EntryStore.Merge.OBSOLETE ? store.get(entry.key()) : null;
+            LocalMapEntryStore.Merge merge = store.merge(entry);
+            hasRejected |= merge == LocalMapEntryStore.Merge.REJECTED;
+            VersionedMapEntry current = merge == LocalMapEntryStore.Merge.OBSOLETE ? store.get(entry.key()) : null;
             if (current != null && peerSeen.covers(current)) {
                 olderAtPeer.add(current.key());
             }

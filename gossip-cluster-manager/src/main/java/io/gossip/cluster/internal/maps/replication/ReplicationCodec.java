@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.replication;
 
-import io.gossip.cluster.internal.maps.store.EntryStore;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.MapKey;
 import io.gossip.cluster.internal.maps.store.VersionVector;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
@@ -228,7 +228,7 @@ public final class ReplicationCodec {
 
     private static BitSet readBuckets(ByteBuffer in) {
         BitSet buckets = BitSet.valueOf(readLongs(in));
-        require(buckets.length() <= EntryStore.BUCKETS);
+        require(buckets.length() <= LocalMapEntryStore.BUCKETS);
         return buckets;
     }
 
@@ -236,7 +236,7 @@ public final class ReplicationCodec {
         int[] used = readBuckets(in).stream().toArray();
         long[] values = readLongs(in);
         require(values.length == used.length);
-        long[] hashes = new long[EntryStore.BUCKETS];
+        long[] hashes = new long[LocalMapEntryStore.BUCKETS];
         for (int i = 0; i < used.length; i++) {
             hashes[used[i]] = values[i];
         }

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * A read-only, live view of a {@link MapReplica}'s progress with each peer. The join, the gossip fallback and the health check base their decisions on it.
+ * A read-only, live view of a {@link MapReplicator}'s progress with each peer. The join, the gossip fallback and the health check base their decisions on it.
  *
  * <p><b>Threads:</b> confined to the thread of the replica.
  */
@@ -23,11 +23,11 @@ public final class ReplicationProgressView {
     private static final long SILENT_PEER_MILLIS = 2_000;
 
     private final Collection<PeerAckAndBackoffState> peers;
-    private final UnacknowledgedWriteQueue pending;
+    private final WriteCompletionTracker pending;
     private final LongSupplier runningMillis;
 
     ReplicationProgressView(
-            Collection<PeerAckAndBackoffState> peers, UnacknowledgedWriteQueue pending, LongSupplier runningMillis) {
+            Collection<PeerAckAndBackoffState> peers, WriteCompletionTracker pending, LongSupplier runningMillis) {
         this.peers = peers;
         this.pending = pending;
         this.runningMillis = runningMillis;
@@ -35,12 +35,12 @@ public final class ReplicationProgressView {
 
     /** {@return the live peers that a joining member still has to synchronize with} */
     public List<NodeIdentity> unsynchronizedPeers() {
-        return select(peer -> peer.isLive() && !linkIs(peer, ConnectionProtocolState::isComplete));
+        return select(peer -> peer.isLive() && !linkIs(peer, ReplicationSession::isComplete));
     }
 
     /** {@return the peers that have this member's data and whose data this member has} */
     public List<NodeIdentity> synchronizedPeers() {
-        return select(peer -> peer.isLive() && linkIs(peer, ConnectionProtocolState::isInSync));
+        return select(peer -> peer.isLive() && linkIs(peer, ReplicationSession::isInSync));
     }
 
     /** {@return the live peers without a connection for {@link #UNREACHABLE_MILLIS}} */
@@ -54,7 +54,7 @@ public final class ReplicationProgressView {
         long now = runningMillis.getAsLong();
         return select(peer -> {
             if (!peer.wasAwaited()) {
-                return linkIs(peer, ConnectionProtocolState::isPeerReady)
+                return linkIs(peer, ReplicationSession::isPeerReady)
                         || peer.disconnectedForMillis(now) >= SILENT_PEER_MILLIS;
             }
             boolean isJoining = linkIs(peer, link -> link.hasReceivedHello() && !link.isPeerReady());
@@ -76,7 +76,7 @@ public final class ReplicationProgressView {
     public Map<NodeIdentity, Long> clockSkewMillis() {
         Map<NodeIdentity, Long> skews = new LinkedHashMap<>();
         for (PeerAckAndBackoffState peer : peers) {
-            ConnectionProtocolState link = peer.link();
+            ReplicationSession link = peer.link();
             if (link != null) {
                 skews.put(peer.identity(), link.clockSkewMillis());
             }
@@ -86,22 +86,22 @@ public final class ReplicationProgressView {
 
     /** {@return whether this member has dropped entries of its peers for lack of capacity} */
     public boolean isOverCapacity() {
-        return links().stream().anyMatch(ConnectionProtocolState::isOverCapacity);
+        return links().stream().anyMatch(ReplicationSession::isOverCapacity);
     }
 
-    /** {@return the {@linkplain MapReplica#runningMillis running time} at which a synchronization last made progress} */
+    /** {@return the {@linkplain MapReplicator#runningMillis running time} at which a synchronization last made progress} */
     public long lastTransferMillis() {
         return links().stream()
-                .mapToLong(ConnectionProtocolState::transferMillis)
+                .mapToLong(ReplicationSession::transferMillis)
                 .max()
                 .orElse(0);
     }
 
     /** {@return the links of all connected peers} */
-    List<ConnectionProtocolState> links() {
-        List<ConnectionProtocolState> links = new ArrayList<>(peers.size());
+    List<ReplicationSession> links() {
+        List<ReplicationSession> links = new ArrayList<>(peers.size());
         for (PeerAckAndBackoffState peer : peers) {
-            ConnectionProtocolState link = peer.link();
+            ReplicationSession link = peer.link();
             if (link != null) {
                 links.add(link);
             }
@@ -116,8 +116,8 @@ public final class ReplicationProgressView {
                 .toList();
     }
 
-    private static boolean linkIs(PeerAckAndBackoffState peer, Predicate<ConnectionProtocolState> condition) {
-        ConnectionProtocolState link = peer.link();
+    private static boolean linkIs(PeerAckAndBackoffState peer, Predicate<ReplicationSession> condition) {
+        ReplicationSession link = peer.link();
         return link != null && condition.test(link);
     }
 }

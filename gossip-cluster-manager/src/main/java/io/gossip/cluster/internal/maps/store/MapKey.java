@@ -10,7 +10,7 @@ package io.gossip.cluster.internal.maps.store;
 public record MapKey(String map, String key) implements Comparable<MapKey> {
     /** {@return the anti-entropy bucket of this key, which is the same at every member} */
     public int bucket() {
-        return (int) ReplicationHashFunctions.mix(hashCode()) & (EntryStore.BUCKETS - 1);
+        return (int) ReplicationHashFunctions.mix(hashCode()) & (LocalMapEntryStore.BUCKETS - 1);
     }
 
     @Override

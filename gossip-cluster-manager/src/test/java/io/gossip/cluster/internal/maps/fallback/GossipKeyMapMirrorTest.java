@@ -4,11 +4,11 @@ package io.gossip.cluster.internal.maps.fallback;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.gossip.cluster.internal.maps.replication.MapReplica;
-import io.gossip.cluster.internal.maps.replication.MemberReplicationInfo;
-import io.gossip.cluster.internal.maps.replication.ReplicaClockAndNetwork;
+import io.gossip.cluster.internal.maps.replication.MapReplicator;
+import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
+import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
 import io.gossip.cluster.internal.maps.replication.ReplicationProgressView;
-import io.gossip.cluster.internal.maps.store.EntryStore;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.MapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
@@ -30,16 +30,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The fallback of member "b" in virtual time. The texts are those that release 0.2 writes and reads. */
-class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter {
+class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWriter {
     private static final NodeIdentity SELF = identity("b", 1, 2);
     private static final MapKey KEY = new MapKey("m", "skey");
     private static final String GOSSIP_KEY = "gossip:map/1/m/skey";
 
     private final Map<String, String> published = new HashMap<>();
-    private final List<MemberReplicationInfo> others = new ArrayList<>();
-    private final EntryStore store = new EntryStore(1 << 20);
+    private final List<ReplicationMemberTracker> others = new ArrayList<>();
+    private final LocalMapEntryStore store = new LocalMapEntryStore(1 << 20);
     private long now;
-    private final MapReplica replica = new MapReplica(SELF, store, this, new SplittableRandom(1));
+    private final MapReplicator replica = new MapReplicator(SELF, store, this, new SplittableRandom(1));
     private final GossipKeyMapMirror fallback =
             new GossipKeyMapMirror(SELF, others, store, replica, this, () -> 100_000);
 
@@ -47,21 +47,21 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
         return new NodeIdentity(nodeId, generation, GossipAddress.of(new byte[] {127, 0, 0, 1}, port));
     }
 
-    private MemberReplicationInfo listed(NodeIdentity identity) {
-        MemberReplicationInfo member = new MemberReplicationInfo(identity, now);
+    private ReplicationMemberTracker listed(NodeIdentity identity) {
+        ReplicationMemberTracker member = new ReplicationMemberTracker(identity, now);
         member.keyChanged(EventBusReservedKeys.NODE, "{}");
         others.add(member);
         return member;
     }
 
-    private MemberReplicationInfo old(String nodeId) {
-        MemberReplicationInfo member = listed(identity(nodeId, 1, nodeId.charAt(0)));
+    private ReplicationMemberTracker old(String nodeId) {
+        ReplicationMemberTracker member = listed(identity(nodeId, 1, nodeId.charAt(0)));
         member.setLive(true, now);
         return member;
     }
 
     private void run(long millis) {
-        for (long end = now + millis; now < end; now += MapReplica.TICK_MILLIS) {
+        for (long end = now + millis; now < end; now += MapReplicator.TICK_MILLIS) {
             replica.tick();
             fallback.review();
             while (fallback.hasWork()) {
@@ -88,7 +88,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
 
     @Test
     void importsTheLatestWriteOfAnyMember() {
-        MemberReplicationInfo a = old("a");
+        ReplicationMemberTracker a = old("a");
         fallback.keyChanged(old("c"), GOSSIP_KEY, "2  =slater");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =searlier");
         assertThat(value()).isEqualTo("later");
@@ -99,7 +99,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
 
     @Test
     void convertsTheExpiryInBothDirections() {
-        MemberReplicationInfo a = old("a");
+        ReplicationMemberTracker a = old("a");
         String text = "1 " + Long.toString(wallMillis() + 5_000, 36) + " =svalue";
         fallback.keyChanged(a, GOSSIP_KEY, text);
         old("A");
@@ -115,7 +115,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
 
     @Test
     void keepsAnEntryWhoseCopyIsDeleted() {
-        MemberReplicationInfo a = old("a");
+        ReplicationMemberTracker a = old("a");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =svalue");
         fallback.keyChanged(a, GOSSIP_KEY, null);
 
@@ -133,7 +133,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
     @Test
     void publishesTheStoreForAnOldMemberAndDeletesItAfterwards() {
         VersionedMapEntry entry = write(KEY, "value");
-        MemberReplicationInfo a = old("a");
+        ReplicationMemberTracker a = old("a");
         fallback.review();
         assertThat(fallback.isBackfilling()).isTrue();
 
@@ -151,28 +151,31 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
     @Test
     void servesAnUnreachableMemberOnlyAfterItHasReportedTheSame() {
         write(KEY, "value");
-        MemberReplicationInfo a = old("a");
-        a.keyChanged(MemberReplicationInfo.ENDPOINT_KEY, MemberReplicationInfo.endpointValue(7_280, null));
+        ReplicationMemberTracker a = old("a");
+        a.keyChanged(ReplicationMemberTracker.ENDPOINT_KEY, ReplicationMemberTracker.endpointValue(7_280, null));
         replica.setLivePeers(Set.of(a.identity()));
         run(2 * ReplicationProgressView.UNREACHABLE_MILLIS);
         assertThat(published).isEmpty();
 
-        a.keyChanged(MemberReplicationInfo.UNREACHABLE_KEY, MemberReplicationInfo.unreachableValue(List.of(SELF)));
+        a.keyChanged(
+                ReplicationMemberTracker.UNREACHABLE_KEY, ReplicationMemberTracker.unreachableValue(List.of(SELF)));
         run(100);
 
         assertThat(published).containsOnlyKeys(GOSSIP_KEY);
         List<NodeIdentity> view = List.of(SELF, a.identity());
         assertThat(fallback.publishedValue())
-                .contains(MemberReplicationInfo.publishedValue(0, view, List.of(a.identity())));
+                .contains(ReplicationMemberTracker.publishedValue(0, view, List.of(a.identity())));
 
         List<NodeIdentity> withDeadMember = List.of(SELF, a.identity(), identity("dead", 1, 1));
         a.keyChanged(
-                MemberReplicationInfo.PUBLISHED_KEY,
-                MemberReplicationInfo.publishedValue(0, withDeadMember, List.of(SELF)));
+                ReplicationMemberTracker.PUBLISHED_KEY,
+                ReplicationMemberTracker.publishedValue(0, withDeadMember, List.of(SELF)));
         assertThat(fallback.isServedBy(a))
                 .as("it left a share to a member that is gone")
                 .isFalse();
-        a.keyChanged(MemberReplicationInfo.PUBLISHED_KEY, MemberReplicationInfo.publishedValue(0, view, List.of(SELF)));
+        a.keyChanged(
+                ReplicationMemberTracker.PUBLISHED_KEY,
+                ReplicationMemberTracker.publishedValue(0, view, List.of(SELF)));
         assertThat(fallback.isServedBy(a)).isTrue();
     }
 
@@ -187,7 +190,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
         assertThatExceptionOfType(FallbackBudgetExceededException.class)
                 .isThrownBy(() -> write(KEY, "x".repeat(2_000)));
         MapKey carried =
-                MapEntryGossipKey.parseKey(published.keySet().iterator().next());
+                GossipEncodedMapEntry.parseKey(published.keySet().iterator().next());
         assertThat(carried).isNotNull();
         write(carried, "y".repeat(1_000));
         write(carried, null);
@@ -196,7 +199,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
     @ParameterizedTest
     @CsvSource({"a, c, true", "c, d, false", "d, a, false", "d, c, true"})
     void takesOverOnlyFromItsPredecessor(String gone, String staying, boolean takesOver) {
-        MemberReplicationInfo writer = old(gone);
+        ReplicationMemberTracker writer = old(gone);
         old(staying);
         fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
         run(1_000);
@@ -210,7 +213,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
 
     @Test
     void doesNotChooseTheRestartedWriterAsItsSuccessor() {
-        MemberReplicationInfo writer = old("a");
+        ReplicationMemberTracker writer = old("a");
         listed(identity("a", 2, 9)).setLive(true, now);
         fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
         writer.setLive(false, now);
@@ -222,7 +225,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
 
     @Test
     void takesOverWhenTheSuccessorDoesNot() {
-        MemberReplicationInfo writer = old("c");
+        ReplicationMemberTracker writer = old("c");
         old("d");
         fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
         writer.setLive(false, now);
@@ -234,7 +237,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
 
     @Test
     void dropsItsCopyWhenAnotherMemberPublishesTheSameOrALaterWrite() {
-        MemberReplicationInfo a = old("a");
+        ReplicationMemberTracker a = old("a");
         run(100);
         VersionedMapEntry entry = write(KEY, "value");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =searlier");
@@ -248,15 +251,15 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
 
     @Test
     void hidesADeadMembersValueThatWasRemovedLongAgoFromARolledBackMember() {
-        MemberReplicationInfo a = old("a");
+        ReplicationMemberTracker a = old("a");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =ssession");
         a.setLive(false, now);
         run(100);
         write(KEY, null);
-        run(2 * EntryStore.TOMBSTONE_MILLIS);
+        run(2 * LocalMapEntryStore.TOMBSTONE_MILLIS);
         assertThat(store.get(KEY)).isNull();
 
-        MemberReplicationInfo rolledBack = old("c");
+        ReplicationMemberTracker rolledBack = old("c");
         run(100);
         fallback.keyChanged(rolledBack, GOSSIP_KEY, "1  =ssession");
 
@@ -287,7 +290,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
     @Test
     void distinguishesMapNamesThatContainTheSeparator() {
         for (MapKey key : List.of(new MapKey("a/b", "c"), new MapKey("a", "b/c"), new MapKey("", ""))) {
-            assertThat(MapEntryGossipKey.parseKey(MapEntryGossipKey.gossipKey(key)))
+            assertThat(GossipEncodedMapEntry.parseKey(GossipEncodedMapEntry.gossipKey(key)))
                     .isEqualTo(key);
         }
     }
@@ -295,7 +298,7 @@ class GossipKeyMapMirrorTest implements ReplicaClockAndNetwork, GossipKeyWriter 
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "1 2", "1  ", "!  =svalue", "1 ! =svalue", "1  =b!"})
     void ignoresMalformedEntries(String text) {
-        MemberReplicationInfo a = old("a");
+        ReplicationMemberTracker a = old("a");
         fallback.keyChanged(a, GOSSIP_KEY, text);
         fallback.keyChanged(a, "gossip:map/" + text, "1  =svalue");
 

@@ -4,7 +4,7 @@ package io.gossip.cluster.internal.maps.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.gossip.cluster.internal.maps.store.EntryStore;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.MapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import java.nio.ByteBuffer;
@@ -24,8 +24,8 @@ class ReplicationCodecTest {
             new VersionedMapEntry(new MapKey("m", "sé"), new byte[] {1, 2}, 3, 4, 1_005, 6, 7);
 
     static Stream<ReplicationMessage> messages() {
-        long[] hashes = new long[EntryStore.BUCKETS];
-        hashes[EntryStore.BUCKETS - 1] = -9;
+        long[] hashes = new long[LocalMapEntryStore.BUCKETS];
+        hashes[LocalMapEntryStore.BUCKETS - 1] = -9;
         BitSet buckets = BitSet.valueOf(new long[] {5, 1});
         return Stream.of(
                 new ReplicationMessage.Hello(true, 1 << 20, Map.of(1L, 2L)),

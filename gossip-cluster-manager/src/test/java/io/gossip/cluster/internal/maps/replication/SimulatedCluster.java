@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.replication;
 
-import io.gossip.cluster.internal.maps.store.EntryStore;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.MapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.core.identity.GossipAddress;
@@ -115,10 +115,10 @@ final class SimulatedCluster {
         return !other.isKilled && !partitions.contains(Set.of(one, other));
     }
 
-    final class Member implements ReplicaClockAndNetwork {
+    final class Member implements MapReplicatorEnvironment {
         final NodeIdentity identity;
-        final EntryStore store;
-        final MapReplica replica;
+        final LocalMapEntryStore store;
+        final MapReplicator replica;
         final List<NodeIdentity> timedOutPeers = new ArrayList<>();
         long clockErrorMillis;
         long receivedBytes;
@@ -133,8 +133,8 @@ final class SimulatedCluster {
 
         private Member(int number, long limitBytes) {
             identity = new NodeIdentity("m" + number, 1, GossipAddress.of(new byte[] {127, 0, 0, 1}, 1_000 + number));
-            store = new EntryStore(limitBytes);
-            replica = new MapReplica(identity, store, this, random.split());
+            store = new LocalMapEntryStore(limitBytes);
+            replica = new MapReplicator(identity, store, this, random.split());
         }
 
         boolean isReady() {
@@ -229,7 +229,7 @@ final class SimulatedCluster {
                 isReady = true;
                 replica.markReady();
             }
-            later(MapReplica.TICK_MILLIS, this::tick);
+            later(MapReplicator.TICK_MILLIS, this::tick);
         }
 
         @Override

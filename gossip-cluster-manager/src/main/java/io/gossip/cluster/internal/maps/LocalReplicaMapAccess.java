@@ -1,0 +1,296 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps;
+
+import io.gossip.cluster.MapFullException;
+import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
+import io.gossip.cluster.internal.maps.fallback.FallbackBudgetExceededException;
+import io.gossip.cluster.internal.maps.replication.MapReplicator;
+import io.gossip.cluster.internal.maps.replication.WriteOutcome;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
+import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import io.gossip.cluster.internal.propagation.StateVersionAckTracker;
+import io.gossip.cluster.internal.vertx.VertxInternals;
+import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.engine.RefusedWriteException;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.vertx.CallerContextDispatcher;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the application's operations on the replicated maps.
+ *
+ * <p>Writes switch to the node's event loop. A read stays on the caller's thread, unless a write to the same bucket is
+ * on its way to the node; then it queues behind that write, so operations take effect in the order of their calls.
+ * After a pause of the node, all operations wait until it has caught up with the other members.
+ *
+ * <p><b>Threads:</b> thread-safe. Futures complete on the caller's context.
+ */
+public final class LocalReplicaMapAccess {
+    /** The maximum length of a map name and a serialized key together; with a value they must fit one message. */
+    static final int MAX_KEY_CHARS = 64 << 10;
+
+    private final GossipNode node;
+    private final CallerContextDispatcher callbacks;
+    private final Context context;
+    private final MapReplicationRuntime maps;
+    private final StateVersionAckTracker fallbackWrites;
+    private final ClusterManagerHealthMonitor monitor;
+    private final AtomicIntegerArray queuedWrites = new AtomicIntegerArray(LocalMapEntryStore.BUCKETS);
+
+    /** The operations that wait for this member to catch up after a pause, for a few seconds at most. */
+    private final Queue<Runnable> held = new ArrayDeque<>();
+
+    /** The tasks that wait for access to the gossip state. Later tasks follow them, to keep the order. */
+    private int tasksAwaitingState;
+
+    public LocalReplicaMapAccess(
+            GossipNode node,
+            Context context,
+            MapReplicationRuntime maps,
+            StateVersionAckTracker fallbackWrites,
+            ClusterManagerHealthMonitor monitor) {
+        this.node = node;
+        this.callbacks = NodeInternals.of(node).callbacks();
+        this.context = context;
+        this.maps = maps;
+        this.fallbackWrites = fallbackWrites;
+        this.monitor = monitor;
+    }
+
+    public Future<byte @Nullable []> get(MapKey key) {
+        if (queuedWrites.get(key.bucket()) > 0 || !maps.isUpToDate()) {
+            return onNode(() -> valueOf(key));
+        }
+        byte[] value = valueOf(key);
+        Promise<byte @Nullable []> result = callbacks.promise();
+        Context caller = Vertx.currentContext();
+        if (caller == null) {
+            result.complete(value);
+        } else {
+            caller.runOnContext(later -> result.complete(value)); // so that a loop of reads does not recurse
+        }
+        return result.future();
+    }
+
+    private byte @Nullable [] valueOf(MapKey key) {
+        VersionedMapEntry entry = maps.store().get(key);
+        return entry == null ? null : entry.valueAt(maps.nowMillis());
+    }
+
+    public Future<Integer> size(String map) {
+        return onNode(() -> Math.toIntExact(maps.store().size(map, maps.nowMillis())));
+    }
+
+    /** {@return the values of a map by key, collected on a worker thread after the writes that were called before} */
+    Future<Map<String, byte[]>> entries(String map) {
+        Promise<Map<String, byte[]>> result = callbacks.promise();
+        submit(
+                access -> VertxInternals.executeOnInternalPool(context, () -> collect(map))
+                        .onComplete(result),
+                result);
+        return result.future();
+    }
+
+    private Map<String, byte[]> collect(String map) {
+        long now = maps.nowMillis();
+        Map<String, byte[]> values = new HashMap<>();
+        for (int bucket = 0; bucket < LocalMapEntryStore.BUCKETS; bucket++) {
+            for (VersionedMapEntry entry : maps.store().bucket(bucket)) {
+                byte[] value = entry.valueAt(now);
+                if (value != null && entry.key().map().equals(map)) {
+                    values.put(entry.key().key(), value);
+                }
+            }
+        }
+        return values;
+    }
+
+    /**
+     * Writes or removes an entry.
+     *
+     * @param value null to remove the key
+     * @param ttlMillis the time to live, or {@link VersionedMapEntry#NEVER}
+     * @return the previous value, when the other members have the write
+     */
+    public Future<byte @Nullable []> write(MapKey key, byte @Nullable [] value, long ttlMillis) {
+        Promise<byte @Nullable []> result = callbacks.promise();
+        int keyChars = key.map().length() + key.key().length();
+        if (keyChars > MAX_KEY_CHARS) {
+            if (value == null) {
+                result.complete(); // no such key can exist
+            } else {
+                result.fail(new IllegalArgumentException("The map name and the serialized key have " + keyChars
+                        + " characters together, and the maximum is " + MAX_KEY_CHARS
+                        + ". Use a shorter key or map name"));
+            }
+            return result.future();
+        }
+        int bucket = key.bucket();
+        queuedWrites.incrementAndGet(bucket);
+        submit(
+                access -> {
+                    try {
+                        apply(key, value, ttlMillis, access, result);
+                    } finally {
+                        queuedWrites.decrementAndGet(bucket);
+                    }
+                },
+                result);
+        return result.future();
+    }
+
+    private void apply(
+            MapKey key,
+            byte @Nullable [] value,
+            long ttlMillis,
+            @Nullable ClusterAccess access,
+            Promise<byte @Nullable []> result) {
+        if (maps.isClosed()) {
+            throw new IllegalStateException("Cannot write " + key
+                    + ": this member has left the cluster. Complete all writes before you close Vert.x");
+        }
+        MapReplicator replica = maps.replica();
+        VersionedMapEntry entry = replica.prepare(key, value, ttlMillis);
+        admit(entry, replica);
+        byte[] previous = valueOf(key);
+        Future<Void> published =
+                access != null && maps.fallback().isActive() ? publish(entry, access) : Future.succeededFuture();
+        replica.write(entry, outcome -> {
+            Exception failure = failureOf(outcome, key);
+            published.onComplete(known -> complete(result, previous, failure != null ? failure : known.cause()));
+        });
+    }
+
+    private void admit(VersionedMapEntry entry, MapReplicator replica) {
+        if (!replica.fits(entry)) {
+            monitor.rejectedWrite(maps.store().growth(entry));
+            throw new MapFullException("Cannot write " + entry.key() + " (" + entry.bytes() + " bytes): the maps hold "
+                    + maps.store().bytes() + " bytes, and the limit is " + replica.limitBytes()
+                    + ". Remove entries, or raise max-map-bytes (default: 1/4 of the heap) on every member");
+        }
+        if (replica.isOverloaded()) {
+            monitor.rejectedWrite(0);
+            throw new RejectedExecutionException("Cannot write " + entry.key()
+                    + ": too many earlier writes still wait for the other members. Start fewer writes at a time");
+        }
+    }
+
+    private Future<Void> publish(VersionedMapEntry entry, ClusterAccess access) {
+        try {
+            return fallbackWrites.await(maps.fallback()
+                    .publish(
+                            entry,
+                            (key, value) -> maps.published(
+                                    access.setReserved(key, value).version())));
+        } catch (FallbackBudgetExceededException | RefusedWriteException rejected) {
+            // The message of a rejection may quote the key, and that of a web session is a secret.
+            monitor.rejectedWrite(0);
+            String prefix = "Cannot write " + entry.key() + " (" + entry.bytes() + " bytes): ";
+            String reason = ". " + MapProblemReporter.fallbackReason(maps);
+            if (rejected instanceof RefusedWriteException refused
+                    && refused.reason() != RefusedWriteException.Reason.STATE_FULL) {
+                throw new IllegalArgumentException(prefix + "it is too large for the gossip fallback, in which an"
+                        + " entry must fit one datagram of " + node.options().getMaxDatagramBytes()
+                        + " bytes (max-datagram) after Base64 encoding" + reason);
+            }
+            throw new MapFullException(prefix + "the gossip fallback is full. It may use " + maps.fallbackBudgetBytes()
+                    + " bytes, which is half of max-state-bytes" + reason);
+        }
+    }
+
+    private @Nullable Exception failureOf(WriteOutcome outcome, MapKey key) {
+        return switch (outcome) {
+            case REPLICATED -> null;
+            case TIMED_OUT ->
+                new TimeoutException("No other member acknowledged the write to " + key
+                        + " before it timed out or this member stopped. This member has it, and it may still reach the others."
+                        + " Unless this member is stopping, check the other members' load and"
+                        + " the TCP peer port (peer-port)");
+            case REJECTED_BY_PEER -> {
+                monitor.rejectedWrite(0);
+                yield new MapFullException("Another member had no capacity for " + key
+                        + ", so only some members have it. Remove entries, or raise max-map-bytes on every member");
+            }
+        };
+    }
+
+    private <T extends @Nullable Object> Future<T> onNode(Supplier<T> task) {
+        Promise<T> result = callbacks.promise();
+        submit(access -> complete(result, task.get(), null), result);
+        return result.future();
+    }
+
+    /** Runs a task on the node, with access to the gossip state if the fallback may need it. */
+    private void submit(Consumer<@Nullable ClusterAccess> task, Promise<?> result) {
+        try {
+            context.runOnContext(later -> {
+                if (held.isEmpty() && maps.isUpToDate()) {
+                    start(task, result);
+                } else {
+                    held.add(() -> start(task, result));
+                }
+            });
+        } catch (RejectedExecutionException closed) {
+            complete(
+                    result,
+                    null,
+                    new IllegalStateException(
+                            "Cannot use the map: this member has left the cluster."
+                                    + " Complete all map operations before you close Vert.x",
+                            closed));
+        }
+    }
+
+    /** Starts the operations that were held back, if this member has caught up. Called on the node. */
+    public void resume() {
+        while (!held.isEmpty() && maps.isUpToDate()) {
+            held.remove().run();
+        }
+    }
+
+    private void start(Consumer<@Nullable ClusterAccess> task, Promise<?> result) {
+        if (tasksAwaitingState == 0 && (!maps.fallback().isActive() || maps.isClosed())) {
+            run(task, null, result);
+            return;
+        }
+        tasksAwaitingState++;
+        node.withState(access -> {
+                    tasksAwaitingState--;
+                    run(task, access, result);
+                    return null;
+                })
+                .onFailure(result::tryFail);
+    }
+
+    private static void run(Consumer<@Nullable ClusterAccess> task, @Nullable ClusterAccess access, Promise<?> result) {
+        try {
+            task.accept(access);
+        } catch (RuntimeException failure) {
+            complete(result, null, failure);
+        }
+    }
+
+    private static <T extends @Nullable Object> void complete(
+            Promise<T> result, @Nullable T value, @Nullable Throwable failure) {
+        try {
+            result.complete(value, failure);
+        } catch (RejectedExecutionException closed) {
+            // The caller's event loop has ended, and the writes of other callers must still complete.
+        }
+    }
+}

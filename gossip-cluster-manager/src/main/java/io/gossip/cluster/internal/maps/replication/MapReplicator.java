@@ -1,0 +1,403 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.replication;
+
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
+import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import io.gossip.core.identity.NodeIdentity;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One member's replica of the maps. It forwards its writes to every peer, and repairs the rest by anti-entropy.
+ *
+ * <p>Each pair of members shares one connection, which either of them may open. A working connection takes precedence
+ * over the failure detector: a peer that gossip declares dead keeps receiving writes until its connection ends as well.
+ * The design follows Pekko's Distributed Data; {@code docs/reference/protocol.md} describes the protocol.
+ *
+ * <p>Deadlines count only time in which this member was running, so its own pause is not blamed on its peers.
+ *
+ * <p><b>Threads:</b> confined to one thread.
+ */
+public final class MapReplicator {
+    /** The interval at which the owner calls {@link #tick}. */
+    public static final long TICK_MILLIS = 100;
+
+    /** After this time without a tick, peers may have stopped waiting for this member. */
+    public static final long PAUSE_MILLIS = WriteCompletionTracker.STALL_MILLIS - 2 * TICK_MILLIS;
+
+    /** The time without progress after which a member that has paused serves what it has. */
+    private static final long RESYNC_TIMEOUT_MILLIS = 5_000;
+
+    private static final long HEARTBEAT_MILLIS = 1_000;
+    private static final long MAX_TICK_GAP_MILLIS = 250;
+
+    /** Two connections that open within this time were opened by both ends at once. */
+    private static final long SIMULTANEOUS_MILLIS = 2_000;
+
+    /** Beyond this backlog, a lagging peer is disconnected and catches up by anti-entropy. */
+    private static final long MAX_BACKLOG_BYTES = 16 << 20;
+
+    private static final int SWEPT_ENTRIES_PER_TICK = 50_000;
+
+    private final NodeIdentity self;
+    private final LocalMapEntryStore store;
+    private final MapReplicatorEnvironment environment;
+    private final Map<NodeIdentity, PeerAckAndBackoffState> peers = new LinkedHashMap<>();
+    private final WriteCompletionTracker pending = new WriteCompletionTracker(peers.values());
+    private final ReplicationProgressView status =
+            new ReplicationProgressView(peers.values(), pending, this::runningMillis);
+    private final AntiEntropyScheduler scheduler;
+    private final long writeOrigin;
+    /** Imports are not forwarded, so they need an origin of their own to keep the forwarded writes free of gaps. */
+    private final long importOrigin;
+
+    private long lastWriteSequence;
+    private long lastImportSequence;
+    private boolean isReady;
+    private boolean wasOfferedEntries;
+    private boolean hasFullCopy;
+    private boolean isFlushScheduled;
+    private boolean isResyncing;
+    private long resumedAtMillis;
+    private long lastTickMillis;
+    private long runningAtTickMillis;
+    private long nextHeartbeatMillis;
+
+    public MapReplicator(
+            NodeIdentity self, LocalMapEntryStore store, MapReplicatorEnvironment environment, RandomGenerator random) {
+        this.self = self;
+        this.store = store;
+        this.environment = environment;
+        this.scheduler = new AntiEntropyScheduler(random, 0);
+        this.writeOrigin = random.nextLong();
+        this.importOrigin = random.nextLong();
+        this.lastTickMillis = environment.nowMillis();
+    }
+
+    /** {@return the time for which this member has been running, without its pauses} */
+    public long runningMillis() {
+        return runningAtTickMillis + Math.min(environment.nowMillis() - lastTickMillis, MAX_TICK_GAP_MILLIS);
+    }
+
+    /**
+     * Creates the entry for a write, without storing it.
+     *
+     * @param value null to remove the key
+     * @param ttlMillis the time to live, or {@link VersionedMapEntry#NEVER}
+     */
+    public VersionedMapEntry prepare(MapKey key, byte @Nullable [] value, long ttlMillis) {
+        VersionedMapEntry current = store.get(key);
+        long wallMillis = environment.wallMillis();
+        return new VersionedMapEntry(
+                key,
+                value,
+                VersionedMapEntry.nextTimestamp(current == null ? 0 : current.timestamp(), wallMillis),
+                VersionedMapEntry.checksumOf(value),
+                VersionedMapEntry.expiry(environment.nowMillis(), value == null ? 0 : ttlMillis),
+                writeOrigin,
+                VersionedMapEntry.nextTimestamp(lastWriteSequence, wallMillis));
+    }
+
+    /** {@return whether an entry is within the limit; one that does not grow the store always is} */
+    public boolean fits(VersionedMapEntry entry) {
+        long growth = store.growth(entry);
+        return growth <= 0 || store.bytes() + growth <= limitBytes();
+    }
+
+    /** {@return whether the writes that wait for acknowledgements take so much memory that no more may start} */
+    public boolean isOverloaded() {
+        return pending.bytes() > Math.max(store.limitBytes(), MAX_BACKLOG_BYTES);
+    }
+
+    /** Stores and forwards the entry that was just prepared and {@linkplain #fits fits}. The callback runs later. */
+    public void write(VersionedMapEntry entry, Consumer<WriteOutcome> callback) {
+        if (store.merge(entry) != LocalMapEntryStore.Merge.APPLIED) {
+            throw new IllegalStateException("Cannot write " + entry.key()
+                    + ": the local store unexpectedly rejected it. Please report this bug");
+        }
+        lastWriteSequence = entry.sequence();
+        store.seen().advance(writeOrigin, lastWriteSequence);
+        for (PeerAckAndBackoffState peer : peers.values()) {
+            ReplicationSession link = peer.link();
+            if (link != null) {
+                link.queue().addWrite(entry);
+            }
+        }
+        pending.add(entry, runningMillis(), callback);
+        scheduleFlush();
+    }
+
+    /** Merges a write that arrived by other means, with its original timestamp. Only anti-entropy passes it on. */
+    public LocalMapEntryStore.Merge importWrite(MapKey key, byte @Nullable [] value, long timestamp, long ttlMillis) {
+        long sequence = VersionedMapEntry.nextTimestamp(lastImportSequence, environment.wallMillis());
+        long expiry = VersionedMapEntry.expiry(environment.nowMillis(), value == null ? 0 : ttlMillis);
+        LocalMapEntryStore.Merge merge = store.merge(new VersionedMapEntry(
+                key, value, timestamp, VersionedMapEntry.checksumOf(value), expiry, importOrigin, sequence));
+        if (merge == LocalMapEntryStore.Merge.APPLIED) {
+            lastImportSequence = sequence;
+            store.seen().advance(importOrigin, sequence);
+        }
+        return merge;
+    }
+
+    /** Sets the other members that are live and speak this protocol. */
+    public void setLivePeers(Set<NodeIdentity> live) {
+        long now = runningMillis();
+        live.forEach(identity -> peers.computeIfAbsent(identity, absent -> new PeerAckAndBackoffState(identity, now)));
+        for (PeerAckAndBackoffState peer : List.copyOf(peers.values())) {
+            peer.setLive(live.contains(peer.identity()));
+            maintainConnection(peer, now);
+        }
+        scheduleFlush();
+    }
+
+    /** Ends the connection to a member that is no longer trusted or has left. */
+    public void disconnect(NodeIdentity identity) {
+        PeerAckAndBackoffState peer = peers.get(identity);
+        if (peer != null) {
+            dropLink(peer);
+        }
+    }
+
+    private void maintainConnection(PeerAckAndBackoffState peer, long now) {
+        if (peer.isLive()) {
+            if (peer.beginConnect(now)) {
+                environment.connect(peer.identity());
+            }
+        } else if (peer.link() == null) {
+            peers.remove(peer.identity());
+            // Its last writes may have reached only some of the others.
+            status.links().forEach(ReplicationSession::requestSync);
+        }
+    }
+
+    /** Takes a connection that this member or the peer opened. It is closed if it is not needed. */
+    public void connected(NodeIdentity identity, ReplicationConnection connection, boolean isOutgoing) {
+        long now = runningMillis();
+        PeerAckAndBackoffState peer = peers.get(identity);
+        if (peer != null && isOutgoing) {
+            peer.endConnect(now);
+        }
+        if (peer == null || !replaces(peer, isOutgoing, now)) {
+            connection.close();
+            return;
+        }
+        closeLink(peer);
+        ReplicationSession link = new ReplicationSession(store, connection, isOutgoing, lastWriteSequence, now);
+        peer.attach(link);
+        connection.send(new ReplicationMessage.Hello(
+                isReady, store.limitBytes(), store.seen().toMap()));
+        link.sendHeartbeat(isReady, environment.wallMillis());
+    }
+
+    /** When both ends connect at once, both keep the connection that the smaller identity opened. */
+    private boolean replaces(PeerAckAndBackoffState peer, boolean isOutgoing, long now) {
+        ReplicationSession current = peer.link();
+        return current == null
+                || current.isOutgoing() == isOutgoing
+                || now - current.openedAtMillis() > SIMULTANEOUS_MILLIS
+                || isOutgoing == (self.compareTo(peer.identity()) < 0);
+    }
+
+    public void connectFailed(NodeIdentity identity) {
+        PeerAckAndBackoffState peer = peers.get(identity);
+        if (peer != null) {
+            peer.endConnect(runningMillis());
+        }
+    }
+
+    public void closed(NodeIdentity identity, ReplicationConnection connection) {
+        PeerAckAndBackoffState peer = peers.get(identity);
+        ReplicationSession link = peer == null ? null : peer.link();
+        if (peer != null && link != null && link.connection().equals(connection)) {
+            dropLink(peer);
+        }
+    }
+
+    private void dropLink(PeerAckAndBackoffState peer) {
+        closeLink(peer);
+        maintainConnection(peer, runningMillis());
+        scheduleFlush();
+    }
+
+    private void closeLink(PeerAckAndBackoffState peer) {
+        ReplicationSession link = peer.link();
+        if (link != null) {
+            peer.detach(runningMillis());
+            link.connection().close();
+        }
+    }
+
+    /**
+     * Handles a message.
+     *
+     * @throws IllegalArgumentException if it violates the protocol; the caller must then close the connection
+     */
+    public void received(NodeIdentity identity, ReplicationConnection connection, ReplicationMessage message) {
+        PeerAckAndBackoffState peer = peers.get(identity);
+        ReplicationSession link = peer == null ? null : peer.link();
+        if (peer == null || link == null || !link.connection().equals(connection)) {
+            return;
+        }
+        long now = runningMillis();
+        link.received(message, lastWriteSequence, now, environment.wallMillis());
+        if (message instanceof ReplicationMessage.Ack ack) {
+            peer.madeProgress(link, false, now);
+            if (ack.rejected()) {
+                pending.rejectUpTo(link.queue().ackedSequence());
+            }
+        } else if (message instanceof ReplicationMessage.Synced) {
+            peer.madeProgress(link, true, now);
+        } else if (message instanceof ReplicationMessage.Hello
+                || message instanceof ReplicationMessage.Handover
+                || message instanceof ReplicationMessage.SyncPlan
+                || message instanceof ReplicationMessage.FetchDone) {
+            wasOfferedEntries |=
+                    message instanceof ReplicationMessage.Hello hello && hello.isReady() && hello.hasHistory();
+            hasFullCopy |= link.hasFullCopy();
+            scheduler.startDue(status.links(), now);
+        }
+        scheduleFlush();
+    }
+
+    private void scheduleFlush() {
+        if (!isFlushScheduled) {
+            isFlushScheduled = true;
+            environment.scheduleFlush();
+        }
+    }
+
+    /** Sends what has accumulated, and completes the writes that are acknowledged. */
+    public void flush() {
+        isFlushScheduled = false;
+        for (PeerAckAndBackoffState peer : peers.values()) {
+            ReplicationSession link = peer.link();
+            if (link != null) {
+                link.flush();
+            }
+        }
+        pending.complete(runningMillis());
+    }
+
+    /** Advances everything that depends on time. */
+    public void tick() {
+        long now = runningMillis();
+        if (isReady && environment.nowMillis() - lastTickMillis > PAUSE_MILLIS) {
+            isResyncing = true;
+            resumedAtMillis = now;
+            status.links().forEach(ReplicationSession::requestSync);
+        }
+        runningAtTickMillis = now;
+        lastTickMillis = environment.nowMillis();
+        checkResync(now);
+        store.sweep(lastTickMillis, SWEPT_ENTRIES_PER_TICK);
+        pending.enforceDeadlines(now, peer -> environment.peerTimedOut(peer.identity()));
+        for (PeerAckAndBackoffState peer : List.copyOf(peers.values())) {
+            ReplicationSession link = peer.link();
+            if (link != null && !peer.isAwaited() && link.queue().backlogBytes() > maxBacklogBytes(link)) {
+                closeLink(peer);
+            }
+            maintainConnection(peer, now);
+        }
+        if (now >= nextHeartbeatMillis) {
+            sendHeartbeats();
+        }
+        scheduler.startDue(status.links(), now);
+        flush();
+    }
+
+    private void checkResync(long now) {
+        List<NodeIdentity> remaining = isResyncing ? status.unsynchronizedPeers() : List.of();
+        if (remaining.isEmpty() || status.isOverCapacity()) {
+            isResyncing = false;
+        } else if (now - Math.max(resumedAtMillis, status.lastTransferMillis()) > RESYNC_TIMEOUT_MILLIS) {
+            isResyncing = false;
+            environment.resyncTimedOut(remaining);
+        }
+    }
+
+    /**
+     * {@return until when this member may serve reads without another tick} After a pause it must first catch up, or a
+     * request that waited during the pause would read a removed session and store it again.
+     */
+    public long upToDateUntilMillis() {
+        return isResyncing ? Long.MIN_VALUE : lastTickMillis + PAUSE_MILLIS;
+    }
+
+    /** Disconnecting a peer that is still synchronizing would only make it start again. */
+    private long maxBacklogBytes(ReplicationSession link) {
+        return link.isPeerSynced() ? MAX_BACKLOG_BYTES : Math.max(MAX_BACKLOG_BYTES, store.limitBytes() / 4);
+    }
+
+    private void sendHeartbeats() {
+        nextHeartbeatMillis = runningMillis() + HEARTBEAT_MILLIS;
+        status.links().forEach(link -> link.sendHeartbeat(isReady, environment.wallMillis()));
+    }
+
+    /** Announces that this member has completed its join. */
+    public void markReady() {
+        isReady = true;
+        sendHeartbeats();
+    }
+
+    /** Closes all connections and fails the pending writes. */
+    public void close() {
+        peers.values().forEach(this::closeLink);
+        peers.clear();
+        pending.timeOutAll();
+    }
+
+    /** {@return a live view of the progress of replication with each peer} */
+    public ReplicationProgressView status() {
+        return status;
+    }
+
+    /** {@return the smallest limit of this member and its ready peers} */
+    public long limitBytes() {
+        return Math.min(store.limitBytes(), peerLimitBytes());
+    }
+
+    /** {@return whether this member's limit would stop the writes of a cluster that is within its own} */
+    public boolean isTooSmall() {
+        return store.bytes() > store.limitBytes() && store.limitBytes() < peerLimitBytes();
+    }
+
+    private long peerLimitBytes() {
+        long limit = Long.MAX_VALUE;
+        for (PeerAckAndBackoffState peer : peers.values()) {
+            ReplicationSession link = peer.link();
+            limit = link == null ? limit : Math.min(limit, link.peerLimitBytes());
+        }
+        return limit;
+    }
+
+    /** {@return whether a ready member has offered entries, and no such member has delivered all of them} */
+    public boolean lacksOfferedEntries() {
+        return wasOfferedEntries && !hasFullCopy;
+    }
+
+    /** {@return whether this member has received all entries of a member that was ready and had some} */
+    public boolean hasFullCopy() {
+        return hasFullCopy;
+    }
+
+    /**
+     * Advances the handover of a member that leaves and starts no more writes. Call it repeatedly.
+     *
+     * @return whether no write is pending and some peer has everything that this member has
+     */
+    public boolean handOver() {
+        if (!pending.isEmpty()) {
+            return false;
+        }
+        List<ReplicationSession> links = status.links();
+        links.forEach(ReplicationSession::requestHandover);
+        return links.stream().anyMatch(ReplicationSession::isHandedOver);
+    }
+}

@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.store;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries of all maps at one member.
+ *
+ * <p>Entries are spread over a fixed number of buckets. Each bucket keeps the XOR of its entries' fingerprints, so two
+ * members find their differences without reading the entries, and every pass over the store can run in small slices.
+ * An expired value becomes a tombstone with the same version. Expiry therefore changes no hash, and a member on which a
+ * value has expired cannot delete it elsewhere.
+ *
+ * <p><b>Threads:</b> one thread modifies the store. {@link #get} and {@link #bucket} may be called from any thread.
+ */
+public final class LocalMapEntryStore {
+    /** The number of buckets; part of the protocol. */
+    public static final int BUCKETS = 4_096;
+
+    /** The time for which a tombstone is kept. Afterwards the {@link VersionVector} keeps the entry from returning. */
+    public static final long TOMBSTONE_MILLIS = 600_000;
+
+    /** The result of {@link #merge}. */
+    public enum Merge {
+        /** The entry is now in the store. */
+        APPLIED,
+        /** The store has this version or a later one, or has removed the entry since. */
+        OBSOLETE,
+        /** The store has no capacity for the entry. */
+        REJECTED
+    }
+
+    /**
+     * The values of one map.
+     *
+     * @param name the name of the map
+     * @param entries the number of values
+     * @param bytes the size that counts against the limit
+     */
+    public record Usage(String name, long entries, long bytes) {}
+
+    private final List<Map<MapKey, VersionedMapEntry>> buckets = new ArrayList<>(BUCKETS);
+    private final long[] hashes = new long[BUCKETS];
+    private final long[] nextSweepMillis = new long[BUCKETS];
+    private final Map<String, Usage> usageByMap = new HashMap<>();
+    private final VersionVector seen = new VersionVector();
+    private final long limitBytes;
+    private long valueBytes;
+    private long tombstoneBytes;
+    private int sweepCursor;
+    private int evictionCursor;
+
+    /**
+     * Creates an empty store.
+     *
+     * @param limitBytes the limit that writers observe. The store holds half as much again, because members write
+     *     concurrently and partitions merge, and a quarter of it in tombstones
+     */
+    public LocalMapEntryStore(long limitBytes) {
+        this.limitBytes = limitBytes;
+        for (int i = 0; i < BUCKETS; i++) {
+            buckets.add(new ConcurrentHashMap<>());
+        }
+        Arrays.fill(nextSweepMillis, VersionedMapEntry.NEVER);
+    }
+
+    /** {@return the entry of a key, which may be a tombstone or expired; null if there is none} */
+    public @Nullable VersionedMapEntry get(MapKey key) {
+        return buckets.get(key.bucket()).get(key);
+    }
+
+    /** {@return a live view of one bucket, including tombstones} */
+    public Collection<VersionedMapEntry> bucket(int index) {
+        return Collections.unmodifiableCollection(buckets.get(index).values());
+    }
+
+    /** {@return a copy of the hashes of all buckets} */
+    public long[] hashes() {
+        return hashes.clone();
+    }
+
+    public VersionVector seen() {
+        return seen;
+    }
+
+    public long limitBytes() {
+        return limitBytes;
+    }
+
+    /** {@return the size of all values; tombstones do not count} */
+    public long bytes() {
+        return valueBytes;
+    }
+
+    /** {@return the usage of all maps that have values, as of the last sweep} */
+    public List<Usage> usage() {
+        return List.copyOf(usageByMap.values());
+    }
+
+    /** {@return the number of values in a map} */
+    public long size(String map, long nowMillis) {
+        sweep(nowMillis, Integer.MAX_VALUE);
+        Usage usage = usageByMap.get(map);
+        return usage == null ? 0 : usage.entries();
+    }
+
+    /** {@return by how much storing an entry would change {@link #bytes}} */
+    public long growth(VersionedMapEntry entry) {
+        return valueBytesOf(entry) - valueBytesOf(get(entry.key()));
+    }
+
+    /** Stores an entry unless it is obsolete or does not fit. Merging is commutative and idempotent. */
+    public Merge merge(VersionedMapEntry entry) {
+        VersionedMapEntry current = get(entry.key());
+        if (current == null ? seen.covers(entry) : !entry.supersedes(current)) {
+            return Merge.OBSOLETE;
+        }
+        long growth = valueBytesOf(entry) - valueBytesOf(current);
+        if (growth > 0 && valueBytes + growth > limitBytes + limitBytes / 2) {
+            return Merge.REJECTED;
+        }
+        replace(current, entry.withKey(current == null ? sharingMapName(entry.key()) : current.key()));
+        evictTombstones();
+        return Merge.APPLIED;
+    }
+
+    /** Deletes the current entry of a key without leaving a tombstone. */
+    public void purge(VersionedMapEntry current) {
+        buckets.get(current.key().bucket()).remove(current.key());
+        account(current, -1);
+    }
+
+    /** Expires values and purges old tombstones, in as many buckets as it takes to visit about that many entries. */
+    public void sweep(long nowMillis, int maxEntries) {
+        long visited = 0;
+        for (int i = 0; i < BUCKETS && visited < maxEntries; i++) {
+            sweepCursor = (sweepCursor + 1) % BUCKETS;
+            if (nextSweepMillis[sweepCursor] <= nowMillis) {
+                visited += buckets.get(sweepCursor).size();
+                sweepBucket(sweepCursor, nowMillis);
+            }
+        }
+    }
+
+    private void sweepBucket(int index, long nowMillis) {
+        nextSweepMillis[index] = VersionedMapEntry.NEVER;
+        for (VersionedMapEntry entry : buckets.get(index).values()) {
+            if (sweepTime(entry) > nowMillis) {
+                nextSweepMillis[index] = Math.min(nextSweepMillis[index], sweepTime(entry));
+            } else if (entry.value() == null) {
+                purge(entry);
+            } else {
+                replace(entry, entry.expired());
+            }
+        }
+        evictTombstones();
+    }
+
+    private static long sweepTime(VersionedMapEntry entry) {
+        return entry.value() == null
+                ? VersionedMapEntry.expiry(TOMBSTONE_MILLIS, entry.expiresAtMillis())
+                : entry.expiresAtMillis();
+    }
+
+    private void evictTombstones() {
+        while (tombstoneBytes > limitBytes / 4) {
+            evictionCursor = (evictionCursor + 1) % BUCKETS;
+            for (VersionedMapEntry entry : buckets.get(evictionCursor).values()) {
+                if (entry.value() == null) {
+                    purge(entry);
+                }
+            }
+        }
+    }
+
+    private void replace(@Nullable VersionedMapEntry current, VersionedMapEntry entry) {
+        int index = entry.key().bucket();
+        buckets.get(index).put(entry.key(), entry);
+        nextSweepMillis[index] = Math.min(nextSweepMillis[index], sweepTime(entry));
+        account(entry, 1);
+        if (current != null) {
+            account(current, -1);
+        }
+    }
+
+    private void account(VersionedMapEntry entry, int sign) {
+        hashes[entry.key().bucket()] ^= entry.fingerprint();
+        long bytes = sign * entry.bytes();
+        if (entry.value() == null) {
+            tombstoneBytes += bytes;
+            return;
+        }
+        valueBytes += bytes;
+        usageByMap.merge(
+                entry.key().map(),
+                new Usage(entry.key().map(), sign, bytes),
+                (sum, change) -> sum.entries() + sign == 0
+                        ? null
+                        : new Usage(sum.name(), sum.entries() + sign, sum.bytes() + change.bytes()));
+    }
+
+    /** Each decoded entry brings its own copy of the map name, which would cost more heap than its key. */
+    private MapKey sharingMapName(MapKey key) {
+        Usage usage = usageByMap.get(key.map());
+        return usage == null ? key : new MapKey(usage.name(), key.key());
+    }
+
+    private static long valueBytesOf(@Nullable VersionedMapEntry entry) {
+        return entry == null || entry.value() == null ? 0 : entry.bytes();
+    }
+}

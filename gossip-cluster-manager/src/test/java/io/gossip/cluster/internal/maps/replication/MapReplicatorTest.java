@@ -1,0 +1,322 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.cluster.internal.maps.replication.SimulatedCluster.Member;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Individual replication scenarios in virtual time. */
+@SuppressWarnings("FutureReturnValueIgnored") // these writes are checked by what the members hold
+class MapReplicatorTest {
+    private static final String KILOBYTE = "x".repeat(1_000);
+
+    private final SimulatedCluster cluster = new SimulatedCluster(1);
+    private final Member a = cluster.join();
+    private final Member b = cluster.join();
+
+    private void fill(Member writer, String prefix, int entries) {
+        List<CompletableFuture<WriteOutcome>> outcomes = IntStream.range(0, entries)
+                .mapToObj(i -> writer.put(prefix + i, KILOBYTE, VersionedMapEntry.NEVER))
+                .toList();
+        cluster.runUntil(outcomes.get(entries - 1)::isDone);
+        assertThat(outcomes).allMatch(outcome -> outcome.join() == WriteOutcome.REPLICATED);
+    }
+
+    @Test
+    void aJoiningMemberReceivesEachEntryOnce() {
+        fill(a, "", 20_000);
+
+        Member c = cluster.join();
+
+        assertThat(c.size()).isEqualTo(20_000);
+        assertThat(c.receivedBytes).isLessThan(a.store.bytes());
+    }
+
+    @Test
+    void aJoiningMemberTurnsToAnotherPeerWhenTheTransferStalls() {
+        fill(a, "", 20_000);
+        Member c = cluster.start();
+        cluster.runUntil(() -> c.size() > 0);
+        assertThat(c.size()).isLessThan(20_000);
+        cluster.partition(c, a.replica.status().lastTransferMillis() > 0 ? a : b);
+
+        cluster.run(3_000);
+
+        assertThat(c.size()).isEqualTo(20_000);
+        assertThat(c.isReady()).isFalse();
+    }
+
+    @Test
+    void aFrozenMemberDelaysWritesOnceAndCountsAgainWhenItHasCaughtUp() {
+        Member c = cluster.join();
+        c.freeze(4_000);
+
+        assertThat(a.write("first", "1")).isEqualTo(WriteOutcome.REPLICATED);
+        long before = cluster.now();
+        assertThat(a.write("second", "2")).isEqualTo(WriteOutcome.REPLICATED);
+
+        assertThat(cluster.now() - before).isLessThan(MapReplicator.TICK_MILLIS);
+        assertThat(a.timedOutPeers).containsExactly(c.identity);
+        assertThat(a.replica.status().laggingPeers()).containsExactly(c.identity);
+        cluster.runUntil(() -> a.replica.status().laggingPeers().isEmpty());
+        assertThat(c.get("second")).isEqualTo("2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1_500, 20_000})
+    void aMemberThatWasPausedServesNothingUntilItHasCaughtUp(long pauseMillis) {
+        Member c = cluster.join();
+        a.write("session", "logged in");
+        c.freeze(pauseMillis);
+        fill(a, "", 5_000);
+        a.write("session", null);
+
+        cluster.runUntil(c::isUpToDate);
+
+        assertThat(c.get("session")).isNull();
+        assertThat(c.timedOutPeers).isEmpty();
+    }
+
+    @Test
+    void aMemberThatCannotCatchUpAfterAPauseReportsItAndGoesOn() {
+        b.freeze(1_500);
+        cluster.run(1_000);
+        cluster.isolate(b);
+
+        cluster.runUntil(b::isUpToDate);
+
+        assertThat(b.timedOutPeers).containsExactly(a.identity);
+    }
+
+    @Test
+    void aPeerThatOffersWritesAndThenStallsDoesNotKeepThisMemberDown() {
+        cluster.isolate(b);
+        cluster.run(20_000);
+        fill(b, "", 5_000);
+        cluster.heal();
+        cluster.runUntil(() -> !a.replica.status().peersAhead().isEmpty());
+
+        b.freeze(60_000);
+        cluster.run(3_000);
+
+        assertThat(a.replica.status().peersAhead()).isEmpty();
+        assertThat(a.replica.status().laggingPeers()).containsExactly(b.identity);
+    }
+
+    @Test
+    void aWriteThatNoPeerAcknowledgesFails() {
+        cluster.isolate(a);
+
+        assertThat(a.write("key", "value")).isEqualTo(WriteOutcome.TIMED_OUT);
+        assertThat(a.replica.handOver()).isFalse();
+    }
+
+    @Test
+    void membersThatJoinTogetherKnowThatTheirSourceWentAway() {
+        fill(a, "", 20_000);
+        b.kill();
+        cluster.run(10_000);
+        Member c = cluster.start();
+        Member d = cluster.start();
+        cluster.runUntil(() -> c.size() > 0 && d.size() > 0);
+
+        a.kill();
+        cluster.runUntil(() -> c.replica.status().unsynchronizedPeers().isEmpty());
+
+        assertThat(c.size()).isLessThan(20_000);
+        assertThat(c.replica.lacksOfferedEntries()).isTrue();
+    }
+
+    @Test
+    void theHandoverIncludesEntriesThatWereNeverForwarded() {
+        a.replica.importWrite(SimulatedCluster.key("imported"), new byte[] {'x'}, 1, VersionedMapEntry.NEVER);
+
+        cluster.runUntil(a.replica::handOver);
+
+        assertThat(b.get("imported")).isEqualTo("x");
+    }
+
+    @Test
+    void aPauseOfTheWriterIsNotBlamedOnItsPeers() {
+        CompletableFuture<WriteOutcome> outcome = a.put("key", "value", VersionedMapEntry.NEVER);
+        a.freeze(7_000);
+
+        cluster.runUntil(outcome::isDone);
+
+        assertThat(outcome).isCompletedWithValue(WriteOutcome.REPLICATED);
+        assertThat(a.timedOutPeers).isEmpty();
+    }
+
+    @Test
+    void aMemberKnowsThatItLacksDataUntilItHasCaughtUp() {
+        cluster.join();
+        cluster.isolate(b);
+        cluster.run(20_000);
+        fill(a, "", 5_000);
+        cluster.heal();
+
+        cluster.runUntil(() -> b.replica.status().peersAhead().contains(a.identity));
+        cluster.runUntil(() -> b.replica.status().peersAhead().isEmpty());
+
+        assertThat(b.size()).isEqualTo(5_000);
+    }
+
+    @Test
+    void aMemberThatReturnsWithoutNewWritesDoesNotMakeTheOthersLackData() {
+        b.write("key", "value");
+        cluster.isolate(b);
+        cluster.run(20_000);
+        fill(a, "", 5_000);
+        cluster.heal();
+
+        cluster.runUntil(() -> {
+            assertThat(a.replica.status().peersAhead()).isEmpty();
+            return a.replica.status().synchronizedPeers().contains(b.identity);
+        });
+    }
+
+    @Test
+    void aJoiningMemberDoesNotMakeTheOthersLackData() {
+        fill(a, "", 5_000);
+        Member c = cluster.start();
+
+        cluster.runUntil(() -> {
+            assertThat(a.replica.status().peersAhead()).isEmpty();
+            assertThat(a.replica.status().laggingPeers()).isEmpty();
+            return c.isReady();
+        });
+    }
+
+    @Test
+    void aMemberThatWasAwayLongerThanTombstonesLastBringsNothingBack() {
+        a.write("removed", "old");
+        b.write("removed, written by b", "old");
+        a.write("kept", "old");
+        cluster.isolate(b);
+        a.write("removed", null);
+        a.write("removed, written by b", null);
+        b.write("written while away", "new");
+        cluster.run(2 * LocalMapEntryStore.TOMBSTONE_MILLIS);
+        assertThat(a.store.get(SimulatedCluster.key("removed"))).isNull();
+        // Not even the member that removed them is left.
+        Member c = cluster.start();
+        cluster.partition(c, b);
+        cluster.run(15_000);
+        a.kill();
+
+        cluster.heal();
+        cluster.run(15_000);
+
+        for (Member member : List.of(b, c)) {
+            assertThat(member.get("kept")).isEqualTo("old");
+            assertThat(member.get("written while away")).isEqualTo("new");
+            assertThat(member.size()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aMemberWhoseClockIsAheadLosesNothingAndIsReported() {
+        b.clockErrorMillis = 3_600_000;
+        a.put("session", "value", 1_800_000);
+        cluster.run(1_700_000);
+
+        assertThat(b.get("session")).isEqualTo("value");
+        assertThat(a.replica.status().clockSkewMillis().get(b.identity)).isBetween(3_599_000L, 3_600_000L);
+        assertThat(b.replica.status().clockSkewMillis().get(a.identity)).isBetween(-3_600_000L, -3_599_000L);
+
+        b.write("key", "from the future");
+        a.write("key", "later");
+        cluster.run(101_000);
+        assertThat(b.get("key")).isEqualTo("later");
+        assertThat(b.get("session")).isNull();
+        assertThat(a.store.bytes()).isEqualTo(a.prepare("key", "later", 1).bytes());
+    }
+
+    @Test
+    void theSmallestLimitAppliesAndRemovalsFreeIt() {
+        Member small = cluster.start(1 << 20);
+        cluster.runUntil(small::isReady);
+        cluster.run(100);
+        int written = 0;
+        while (a.replica.fits(a.prepare("key " + written, KILOBYTE, VersionedMapEntry.NEVER))) {
+            a.write("key " + written++, KILOBYTE);
+        }
+
+        assertThat(small.size()).isEqualTo(written);
+        assertThat(small.store.bytes()).isBetween((1L << 20) - 1_300, 1L << 20);
+        assertThat(a.replica.fits(a.prepare("key 0", KILOBYTE, VersionedMapEntry.NEVER)))
+                .isTrue();
+        a.write("key 0", null);
+        assertThat(a.replica.fits(a.prepare("other", KILOBYTE, VersionedMapEntry.NEVER)))
+                .isTrue();
+    }
+
+    @Test
+    void aMemberThatIsTooSmallNeverBecomesReadyAndCostsNoEntries() {
+        fill(a, "", 3_000);
+
+        Member small = cluster.start(1 << 20);
+        cluster.run(100_000);
+
+        assertThat(small.isReady()).isFalse();
+        assertThat(small.replica.status().isOverCapacity()).isTrue();
+        assertThat(small.store.bytes()).isLessThanOrEqualTo(3 << 19);
+        assertThat(a.size()).isEqualTo(3_000);
+        assertThat(a.replica.limitBytes()).isEqualTo(a.store.limitBytes());
+    }
+
+    @Test
+    void tombstonesAreBoundedWithoutBringingEntriesBack() {
+        SimulatedCluster tight = new SimulatedCluster(2);
+        Member writer = tight.start(1 << 20);
+        Member away = tight.start(1 << 20);
+        tight.run(1_000);
+        writer.write("session", "value");
+        tight.isolate(away);
+        tight.run(20_000);
+        writer.write("session", null);
+        IntStream.range(0, 20_000).forEach(i -> writer.put("absent " + i, null, 0));
+
+        assertThat(IntStream.range(0, LocalMapEntryStore.BUCKETS)
+                        .map(bucket -> writer.store.bucket(bucket).size())
+                        .sum())
+                .isLessThan((1 << 20) / 4 / VersionedMapEntry.OVERHEAD_BYTES);
+        assertThat(writer.store.get(SimulatedCluster.key("session"))).isNull();
+        tight.heal();
+        tight.run(5_000);
+        assertThat(away.size()).isZero();
+        assertThat(writer.size()).isZero();
+    }
+
+    @Test
+    void theLastWriteOfAKilledMemberReachesThePeerThatMissedIt() {
+        Member c = cluster.join();
+        cluster.partition(a, c);
+        a.write("key", "value");
+        a.kill();
+
+        cluster.run(12_000);
+
+        assertThat(c.get("key")).isEqualTo("value");
+    }
+
+    @Test
+    void backgroundAntiEntropyBridgesABrokenLink() {
+        Member c = cluster.join();
+        cluster.partition(a, c);
+        cluster.run(20_000);
+
+        a.write("key", "value");
+
+        assertThat(c.get("key")).isNull();
+        cluster.runUntil(() -> "value".equals(c.get("key")));
+    }
+}

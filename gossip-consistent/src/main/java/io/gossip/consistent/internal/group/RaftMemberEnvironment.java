@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.group;
+
+import io.gossip.transport.internal.timer.TimerScheduler;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** The clock, the network and the membership information that a group member needs. All calls happen on one thread. */
+public interface RaftMemberEnvironment extends TimerScheduler {
+    /** Sends bytes to another member. They arrive in order while the connection lasts, or are lost. */
+    void send(String member, byte[] message);
+
+    /** Announces this member's group and role through gossip, replacing the previous announcement. */
+    void publish(String text);
+
+    /** {@return what is known about a member, which may be this one} */
+    default GossipedRaftMemberProfile describe(String member) {
+        return new GossipedRaftMemberProfile("", member, true, false);
+    }
+
+    /** {@return the last announcement of each member that is not live, but has neither left nor been restarted} */
+    default Map<String, String> unreachableMembers() {
+        return Map.of();
+    }
+
+    /** {@return whether gossip about an existing group may still arrive, so that it is too early to bootstrap one} */
+    default boolean isDiscoveringGroup() {
+        return false;
+    }
+
+    /** {@return a clause that says why an unreachable group may exist, or null if nothing suggests one} */
+    default @Nullable String bootstrapObstacle() {
+        return null;
+    }
+
+    /** Logs a warning for the operator. */
+    default void warn(String message) {}
+
+    /** Logs an error for the operator. */
+    default void error(String message) {}
+
+    /** {@return monotonic time in nanoseconds} */
+    long nanoTime();
+
+    /**
+     * {@return the wall-clock time in milliseconds since the epoch} It only sets the initial time and the first token
+     * of a group.
+     */
+    long wallMillis();
+
+    /** {@return the source of random numbers} */
+    RandomGenerator random();
+
+    /** Reports a bug. */
+    void failed(Throwable bug);
+}

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.microraft;
+
+import io.gossip.transport.internal.timer.TimerScheduler;
+import io.microraft.executor.RaftNodeExecutor;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Runs the tasks of a Raft node on the calling thread, at once but never nested. Not thread-safe. */
+final class InlineRaftNodeExecutor implements RaftNodeExecutor {
+    /** Decides how long a scheduled task really waits, in MicroRaft's time. */
+    interface Delays {
+        long millis(Runnable task, long requestedMillis);
+    }
+
+    private final TimerScheduler timers;
+    private final Delays delays;
+    private final Consumer<Throwable> bugs;
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
+    private boolean isRunning;
+    private boolean isStopped;
+
+    InlineRaftNodeExecutor(TimerScheduler timers, Delays delays, Consumer<Throwable> bugs) {
+        this.delays = delays;
+        this.timers = timers;
+        this.bugs = bugs;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        tasks.add(task);
+        if (isRunning) {
+            return;
+        }
+        isRunning = true;
+        for (Runnable next = tasks.poll(); next != null; next = tasks.poll()) {
+            try {
+                next.run();
+            } catch (RuntimeException | Error bug) { // otherwise nothing would ever run again
+                bugs.accept(bug);
+            }
+        }
+        isRunning = false;
+    }
+
+    @Override
+    public void submit(Runnable task) {
+        execute(task);
+    }
+
+    @Override
+    public void schedule(Runnable task, long delay, TimeUnit unit) {
+        timers.setTimer(1 + delays.millis(task, unit.toMillis(delay)) / AcceleratedRaftClock.SPEED_FACTOR, () -> {
+            if (!isStopped) {
+                execute(task);
+            }
+        });
+    }
+
+    /** Discards the scheduled tasks. */
+    void stop() {
+        isStopped = true;
+    }
+}

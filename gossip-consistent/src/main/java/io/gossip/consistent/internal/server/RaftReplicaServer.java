@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.server;
+
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.message.InitialVoters;
+import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.VoterEndpoint;
+import io.gossip.consistent.internal.microraft.MicroRaftNodeAdapter;
+import io.gossip.consistent.internal.routing.RaftMessageRoute;
+import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.RaftStateMachine;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
+import io.gossip.consistent.internal.voters.VoterChangeExecutor;
+import io.gossip.consistent.internal.voters.VoterChangeRules;
+import io.gossip.consistent.internal.voters.VoterChangeRules.ReplicaStatus;
+import io.microraft.RaftEndpoint;
+import io.microraft.RaftNodeStatus;
+import io.microraft.model.message.RaftMessage;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One voter or learner, which is a Raft replica with its copy of the state. While it leads, it serves requests through
+ * a {@link LeaderClientSessionServer} and maintains the set of voters through a {@link VoterChangeExecutor}. Not thread-safe.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a group of one commits at once
+public final class RaftReplicaServer {
+    /** A learner that lags by fewer entries may be promoted. */
+    private static final long MAX_LAG = 500;
+
+    /** The time that a recovered group waits for a second voter before it serves alone. */
+    private static final long SECOND_VOTER_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+    private final InitialVoters initialVoters;
+    private final VoterEndpoint self;
+    private final RaftMemberEnvironment environment;
+    private final BiConsumer<RaftMessageRoute, RaftGroupMessage> sender;
+    private final EntryExpiryClock clock;
+    private final RaftStateMachine state;
+    private final MicroRaftNodeAdapter raft;
+    private final LeaderClientSessionServer requests;
+    private final VoterChangeExecutor manager;
+    private Set<String> gone = Set.of();
+
+    /** Whether MicroRaft last reported this replica as the leader. */
+    private boolean isElected;
+
+    /** Whether it is elected and a quorum responds. MicroRaft counts learners when it decides whether a leader steps down. */
+    private boolean leads;
+
+    private boolean awaitsSecondVoter;
+    private long startNanos;
+
+    public RaftReplicaServer(
+            InitialVoters initialVoters,
+            VoterEndpoint self,
+            RaftMemberSettings settings,
+            RaftMemberEnvironment environment,
+            BiConsumer<RaftMessageRoute, RaftGroupMessage> sender) {
+        this.initialVoters = initialVoters;
+        this.self = self;
+        this.environment = environment;
+        this.sender = sender;
+        this.clock = new EntryExpiryClock(environment, () -> isElected);
+        this.state = new RaftStateMachine(this::granted);
+        this.raft = new MicroRaftNodeAdapter(
+                initialVoters.group(),
+                self,
+                List.copyOf(initialVoters.voters()),
+                settings.snapshotEntries(),
+                new RaftStateMachineAdapter(state, clock),
+                new MicroRaftNodeAdapter.Wiring(
+                        environment,
+                        environment::nanoTime,
+                        environment.random().nextLong(),
+                        this::send,
+                        this::roleReported,
+                        environment::failed));
+        this.requests = new LeaderClientSessionServer(
+                raft, state, clock, settings, environment, sender, this::leader, () -> isElected);
+        // The time in the log sets the clock of a new voter, which has so far seen only old entries.
+        this.manager =
+                new VoterChangeExecutor(raft, settings.voters(), environment, this::review, requests::advanceTime);
+    }
+
+    /**
+     * Starts the replica. {@code exportedState} is the state of a previous group, and must be empty unless this is the only
+     * initial voter.
+     */
+    public void start(List<List<StateMachineSnapshotEntry>> exportedState) {
+        startNanos = environment.nanoTime();
+        raft.start();
+        exportedState.forEach(raft::replicate);
+    }
+
+    /** Keeps the group unavailable for a moment, so that it is not reported as working while only this member has the data. */
+    public void awaitSecondVoter() {
+        awaitsSecondVoter = true;
+    }
+
+    public void stop() {
+        leads = false;
+        raft.stop();
+    }
+
+    /** Stops the replica, and returns the state after its whole log, from which a new group can continue. */
+    public List<List<StateMachineSnapshotEntry>> stopAndExport() {
+        stop();
+        raft.applyWholeLog();
+        return state.exportedState(clock.millis());
+    }
+
+    /** {@return a bound on all tokens that this group has granted} */
+    public long tokenBound() {
+        return state.tokenBound();
+    }
+
+    public VoterEndpoint self() {
+        return self;
+    }
+
+    /** {@return false for a learner, which may lack the state and may hear from a leader that has lost its quorum} */
+    public boolean votes() {
+        return raft.node().getEffectiveMembers().getVotingMembers().contains(self);
+    }
+
+    /** {@return whether it has applied any entry} */
+    public boolean hasState() {
+        return state.highestToken() != 0;
+    }
+
+    /** {@return whether it knows that it was removed} */
+    public boolean isRemoved() {
+        return raft.node().getStatus() == RaftNodeStatus.TERMINATED;
+    }
+
+    /** {@return the leader, as far as this replica knows} */
+    public @Nullable String leader() {
+        RaftEndpoint leader = raft.node().getTerm().getLeaderEndpoint();
+        return leader == null || (leader.equals(self) && !serves()) ? null : ((VoterEndpoint) leader).member();
+    }
+
+    /** {@return the voters of the last committed configuration that this replica knows} */
+    public List<String> voters() {
+        return raft.node().getCommittedMembers().getVotingMembers().stream()
+                .map(voter -> ((VoterEndpoint) voter).member())
+                .sorted()
+                .toList();
+    }
+
+    /** {@return the other voter if there are exactly two, and no third member in the committed or the latest configuration} */
+    public @Nullable String onlyOtherVoter() {
+        Collection<RaftEndpoint> voters = raft.node().getEffectiveMembers().getVotingMembers();
+        boolean isPair = voters.size() == 2
+                && voters.contains(self)
+                && voters.containsAll(raft.node().getEffectiveMembers().getMembers())
+                && voters.containsAll(raft.node().getCommittedMembers().getMembers());
+        return voters.stream()
+                .filter(voter -> isPair && !voter.equals(self))
+                .map(voter -> ((VoterEndpoint) voter).member())
+                .findFirst()
+                .orElse(null);
+    }
+
+    private boolean serves() {
+        return leads && !awaitsSecondVoter;
+    }
+
+    private void roleReported(boolean isLeader) {
+        if (isLeader != isElected) {
+            isElected = isLeader;
+            leads = isLeader;
+            requests.roleChanged();
+        }
+    }
+
+    private void granted(String member, long session, long requestId, long token) {
+        if (leads) {
+            requests.notifyGranted(member, session, requestId, token);
+        }
+    }
+
+    private void send(RaftEndpoint target, RaftMessage message) {
+        VoterEndpoint voter = (VoterEndpoint) target;
+        sender.accept(RaftMessageRoute.direct(voter.member()), new RaftGroupMessage.Raft(voter.admission(), message));
+    }
+
+    public void receive(RaftMessage message) {
+        raft.receive(message);
+    }
+
+    public void serve(RaftMessageRoute from, ClientRequest request) {
+        if (!serves()) {
+            requests.decline(from, request);
+            return;
+        }
+        if (request.command().isLeaving()) {
+            manager.memberIsLeaving(from.member());
+        }
+        requests.serve(from, request);
+    }
+
+    /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}, with the live members and those that are certainly gone. */
+    public void tick(Set<String> live, Set<String> departed) {
+        gone = departed;
+        manager.observe(live);
+        review();
+        requests.tick(serves());
+        if (raft.lastIndex() == 0 && self.admission() == 0 && !isRemoved()) {
+            // The member that was to notify the other initial voters may have crashed first.
+            initialVoters.members().stream()
+                    .filter(member -> !member.equals(self.member()))
+                    .forEach(member -> sender.accept(
+                            RaftMessageRoute.direct(member), new RaftGroupMessage.StartReplica(initialVoters, 0)));
+        }
+    }
+
+    private void review() {
+        List<MicroRaftNodeAdapter.Progress> progress = isRemoved() ? List.of() : raft.progress();
+        if (progress.isEmpty()) {
+            return;
+        }
+        List<ReplicaStatus> group = progress.stream().map(this::replica).toList();
+        leads = VoterChangeRules.hasQuorum(
+                group.stream().filter(ReplicaStatus::votes).toList());
+        awaitsSecondVoter =
+                awaitsSecondVoter && voters().size() == 1 && environment.nanoTime() - startNanos < SECOND_VOTER_NANOS;
+        if (leads) {
+            manager.manage(group, gone);
+        }
+    }
+
+    private ReplicaStatus replica(MicroRaftNodeAdapter.Progress progress) {
+        VoterEndpoint voter = (VoterEndpoint) progress.member();
+        if (!progress.hasAcknowledged()) {
+            // It may not know yet that it was added. If it does, it ignores this.
+            sender.accept(
+                    RaftMessageRoute.direct(voter.member()),
+                    new RaftGroupMessage.StartReplica(initialVoters, voter.admission()));
+        }
+        boolean hasEnded = environment.describe(voter.member()).wasRestarted();
+        return new ReplicaStatus(
+                voter, progress.votes(), hasEnded ? Long.MAX_VALUE : progress.silentMillis(), progress.lag() < MAX_LAG);
+    }
+}

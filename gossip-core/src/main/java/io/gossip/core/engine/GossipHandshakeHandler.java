@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import io.gossip.core.engine.EngineStats.DatagramType;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.admission.ReplyAmplificationLimiter;
+import io.gossip.core.internal.admission.SolicitedResponseFilter;
+import io.gossip.core.internal.catchup.CatchUpDriver;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
+import io.gossip.core.internal.negotiation.ProtocolNegotiator;
+import io.gossip.core.internal.protocolv2.ResolvedCompactDigest;
+import io.gossip.core.internal.sending.OutgoingMessageEncoder;
+import io.gossip.core.message.Message;
+import io.gossip.core.reconcile.Delta;
+import io.gossip.core.reconcile.Digest;
+import io.gossip.core.wire.Envelope;
+import io.gossip.core.wire.ProtocolVersion;
+import org.jspecify.annotations.Nullable;
+
+/** Handles the messages of the three-way handshake (SYN, SYN-ACK, ACK), and sends the responses. */
+final class GossipHandshakeHandler {
+    private final MemberLifecycleRegistry members;
+    private final DigestHeartbeatProcessor digests;
+    private final ReceivedDeltaApplier deltas;
+    private final OutgoingMessageEncoder outgoing;
+    private final EffectBuffer effects;
+    private final EngineCounters counters;
+    private final ReplyAmplificationLimiter replyLimit;
+    private final SolicitedResponseFilter solicited;
+    private final ProtocolNegotiator versions;
+    private final CatchUpDriver catchUp;
+    private final RecentAddressSet otherClusters = new RecentAddressSet(256);
+    private final RecentAddressSet sentSynInReturn = new RecentAddressSet(1_024);
+
+    GossipHandshakeHandler(
+            MemberLifecycleRegistry members,
+            DigestHeartbeatProcessor digests,
+            ReceivedDeltaApplier deltas,
+            OutgoingMessageEncoder outgoing,
+            EffectBuffer effects,
+            EngineCounters counters,
+            SolicitedResponseFilter solicited,
+            ProtocolNegotiator versions,
+            CatchUpDriver catchUp) {
+        this.members = members;
+        this.digests = digests;
+        this.deltas = deltas;
+        this.outgoing = outgoing;
+        this.effects = effects;
+        this.counters = counters;
+        this.replyLimit = new ReplyAmplificationLimiter(members::config, members.trust);
+        this.solicited = solicited;
+        this.versions = versions;
+        this.catchUp = catchUp;
+    }
+
+    void handle(Envelope envelope, int requestBytes, GossipAddress source, long nowNanos) {
+        // A forged source address must not make this node send to itself or to an invalid address.
+        if (!members.isPeerAddress(source)) {
+            return;
+        }
+        Message message = envelope.message();
+        if (message instanceof Message.Syn syn) {
+            counters.received(DatagramType.SYN, requestBytes);
+            syn(syn, envelope.version(), requestBytes, source, nowNanos);
+        } else if (message instanceof Message.SynAck synAck) {
+            counters.received(DatagramType.SYN_ACK, requestBytes);
+            synAck(synAck, envelope.version(), requestBytes, source, nowNanos);
+        } else if (message instanceof Message.Ack ack) {
+            counters.received(DatagramType.ACK, requestBytes);
+            if (solicited.permits(source, nowNanos)) {
+                catchUp.ack(process(ack.delta(), envelope.version(), requestBytes, source, nowNanos), nowNanos);
+            }
+        } else if (message instanceof Message.BadCluster) {
+            counters.received(DatagramType.BAD_CLUSTER, requestBytes);
+            counters.badClusters++;
+            reportOtherCluster(
+                    source,
+                    source + " rejected this node's cluster id '"
+                            + members.config().clusterId() + "'; check cluster-id and the seed nodes");
+        } else {
+            throw new AssertionError("unhandled message: " + message);
+        }
+    }
+
+    private void syn(Message.Syn syn, ProtocolVersion version, int requestBytes, GossipAddress source, long nowNanos) {
+        if (!syn.clusterId().equals(members.config().clusterId())) {
+            counters.badClusters++;
+            reportOtherCluster(
+                    source,
+                    source + " belongs to cluster '" + syn.clusterId() + "', but this node belongs to '"
+                            + members.config().clusterId() + "'; check cluster-id and the seed nodes on both");
+            reply(outgoing.badCluster(version), DatagramType.BAD_CLUSTER, source, nowNanos);
+            return;
+        }
+        counters.answered = true;
+        versions.heard(version, source);
+        ResolvedCompactDigest resolved = process(syn.digest(), version, source, nowNanos);
+        int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
+        byte[] response = resolved == null
+                ? outgoing.synAck(version, syn.digest(), source, maxBytes)
+                : outgoing.compactSynAck(resolved, requestBytes, source, maxBytes);
+        if (response == null) {
+            counters.repliesLimited++;
+            return;
+        }
+        charge(response.length, requestBytes, maxBytes, source, nowNanos);
+        reply(response, DatagramType.SYN_ACK, source, nowNanos);
+        if (!digests.cameFromLiveMember()) {
+            sendSynInReturn(version, source, nowNanos);
+        }
+    }
+
+    /**
+     * Sends a SYN in return to an initiator that is not live. Its response has a greater heartbeat, which makes it live
+     * sooner. The source may be forged, so this counts against the reply limit, and happens once per address and round.
+     */
+    private void sendSynInReturn(ProtocolVersion version, GossipAddress source, long nowNanos) {
+        if (!members.config().quickStart() || members.trust.isLiveMember(source) || !sentSynInReturn.add(source)) {
+            return;
+        }
+        byte[] syn = outgoing.syn(version, source);
+        if (replyLimit.maxResponseBytes(0, source, nowNanos) < syn.length) {
+            return;
+        }
+        replyLimit.answered(syn.length, 0, source, nowNanos);
+        solicited.asked(source, nowNanos);
+        catchUp.asked(source);
+        effects.send(new Effect.Send(syn, source, Effect.Purpose.REQUESTED, DatagramType.SYN));
+    }
+
+    void roundBegins() {
+        sentSynInReturn.clear();
+        outgoing.roundBegins();
+    }
+
+    private void synAck(
+            Message.SynAck synAck, ProtocolVersion version, int requestBytes, GossipAddress source, long nowNanos) {
+        if (!solicited.permits(source, nowNanos)) {
+            return;
+        }
+        counters.answered = true;
+        versions.heard(version, source);
+        if (version == ProtocolVersion.V2) {
+            compactSynAck(synAck, requestBytes, source, nowNanos);
+            return;
+        }
+        digests.process(synAck.digest(), null, source, nowNanos);
+        CatchUpDriver.Response response = process(synAck.delta(), version, requestBytes, source, nowNanos);
+        int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
+        ack(outgoing.ack(version, synAck.digest(), source, maxBytes), requestBytes, maxBytes, source, nowNanos);
+        catchUp.synAck(response, synAck.digest(), false, nowNanos);
+    }
+
+    private void compactSynAck(Message.SynAck synAck, int requestBytes, GossipAddress source, long nowNanos) {
+        ResolvedCompactDigest resolved = outgoing.read(synAck.digest());
+        Digest shown = resolved.fullEntries();
+        digests.process(shown, resolved, source, nowNanos);
+        CatchUpDriver.Response response = process(synAck.delta(), ProtocolVersion.V2, requestBytes, source, nowNanos);
+        if (response.hadNewEntries() || !resolved.needsNoReply()) {
+            int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
+            byte[] back =
+                    resolved.asksBack() ? outgoing.compactSynAckReply(resolved, requestBytes, source, maxBytes) : null;
+            if (back != null) {
+                charge(back.length, requestBytes, maxBytes, source, nowNanos);
+                reply(back, DatagramType.SYN_ACK, source, nowNanos);
+                catchUp.synAck(response, shown, true, nowNanos);
+                return;
+            }
+            ack(outgoing.compactAck(resolved, source, maxBytes), requestBytes, maxBytes, source, nowNanos);
+        }
+        catchUp.synAck(response, shown, false, nowNanos);
+    }
+
+    private void ack(byte[] ack, int requestBytes, int maxBytes, GossipAddress target, long nowNanos) {
+        charge(ack.length, requestBytes, maxBytes, target, nowNanos);
+        // No member waits for an empty ACK, and those would be a third of all datagrams.
+        if (!outgoing.wasDeltaEmpty() || members.config().pushPause().isZero()) {
+            reply(ack, DatagramType.ACK, target, nowNanos);
+        }
+    }
+
+    /** Processes a digest, and returns its resolved form for V2, or null for other versions. */
+    private @Nullable ResolvedCompactDigest process(
+            Digest digest, ProtocolVersion version, GossipAddress source, long nowNanos) {
+        ResolvedCompactDigest resolved = version == ProtocolVersion.V2 ? outgoing.read(digest) : null;
+        digests.process(resolved == null ? digest : resolved.fullEntries(), resolved, source, nowNanos);
+        return resolved;
+    }
+
+    private CatchUpDriver.Response process(
+            Delta delta, ProtocolVersion version, int bytes, GossipAddress source, long nowNanos) {
+        long appliedBefore = counters.deltaEntriesApplied;
+        if (!delta.isEmpty()) {
+            deltas.process(delta, source, nowNanos);
+        }
+        return new CatchUpDriver.Response(source, version, delta, bytes, counters.deltaEntriesApplied > appliedBefore);
+    }
+
+    private void charge(int answerBytes, int requestBytes, int maxBytes, GossipAddress source, long nowNanos) {
+        if (maxBytes < members.config().maxDatagramBytes() && outgoing.wasTruncated()) {
+            counters.repliesLimited++;
+        }
+        replyLimit.answered(answerBytes, requestBytes, source, nowNanos);
+    }
+
+    private void reply(byte[] datagram, DatagramType type, GossipAddress target, long nowNanos) {
+        solicited.asked(target, nowNanos);
+        effects.send(new Effect.Send(datagram, target, Effect.Purpose.REPLY, type));
+    }
+
+    private void reportOtherCluster(GossipAddress source, String text) {
+        if (otherClusters.add(source)) {
+            effects.notice(Effect.Notice.Kind.BAD_CLUSTER, text);
+        }
+    }
+}

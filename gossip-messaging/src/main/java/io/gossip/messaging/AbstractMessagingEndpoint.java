@@ -1,0 +1,413 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.messaging;
+
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.ClusterView;
+import io.gossip.eventbus.GossipService;
+import io.gossip.eventbus.internal.lifecycle.ExclusiveTcpPortClaim;
+import io.gossip.messaging.DeliveryException.Reason;
+import io.gossip.messaging.frame.Frame;
+import io.gossip.messaging.frame.PeerId;
+import io.gossip.messaging.frame.Role;
+import io.gossip.messaging.internal.connection.ByteStreamProvider;
+import io.gossip.messaging.internal.connection.EventLoopExecutor;
+import io.gossip.messaging.internal.connection.FrameConnection;
+import io.gossip.messaging.internal.connection.IncomingConnectionAcceptor;
+import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
+import io.gossip.messaging.internal.connection.PeerCertificateVerifier;
+import io.gossip.messaging.internal.connection.ReconnectBackoff;
+import io.gossip.messaging.internal.connection.ReconnectingLink;
+import io.gossip.messaging.internal.connection.TcpStreamProvider;
+import io.gossip.messaging.internal.connection.TransportStreamProvider;
+import io.gossip.messaging.internal.metrics.MessageCounters;
+import io.gossip.messaging.internal.metrics.MessagingCounter;
+import io.gossip.messaging.internal.metrics.MessagingMeters;
+import io.gossip.messaging.internal.peers.AdvertisedPeer;
+import io.gossip.messaging.internal.peers.MessagingAdvertisement;
+import io.gossip.messaging.internal.peers.PeerDirectory;
+import io.gossip.messaging.internal.peers.ProxyAddressAliasTable;
+import io.gossip.transport.HostPort;
+import io.gossip.transport.Reconfiguration;
+import io.gossip.transport.StreamTransport;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.security.TlsKeyPair;
+import io.gossip.transport.option.Option;
+import io.gossip.transport.tls.ConnectionSecurity;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The common base of a message node and a proxy. An endpoint tracks cluster membership, accepts and opens connections,
+ * and advertises its address.
+ *
+ * <p>Confined to one event loop, except for {@link #directory}, {@link #snapshot} and {@link #address}.
+ */
+abstract class AbstractMessagingEndpoint implements ReconnectingLink.Listener, IncomingConnectionAcceptor.Listener {
+    private static final Logger LOG = VertxAwareLoggerFactory.of(AbstractMessagingEndpoint.class);
+
+    final Vertx vertx;
+    final EventLoopExecutor loop;
+    final PeerId self;
+    final MessagingOptions options; // the options in effect; updates modify this object
+    final ProxyAddressAliasTable addresses = new ProxyAddressAliasTable();
+    final MessageCounters counters = new MessageCounters();
+    final IncomingConnectionAcceptor server;
+    private final boolean isProxy;
+    private final OptionalMetricsHolder metering;
+    private final ClusterView view;
+    private final String clusterId;
+    private final GossipService service;
+    private final ByteStreamProvider sockets;
+    private final ReconnectBackoff backoffs;
+    private volatile PeerDirectory directory = PeerDirectory.EMPTY;
+    private volatile HostPort address;
+    private volatile boolean closed;
+    private MessagingLimitsSnapshot limits;
+    private int port;
+    private boolean advertised;
+    private @Nullable ExclusiveTcpPortClaim claim;
+    private @Nullable TlsKeyPair certificate;
+    private @Nullable MessagingMeters meters;
+
+    /** The event loop on which an endpoint runs, and the services of the local member that it uses. */
+    record Environment(
+            Vertx vertx,
+            Context context,
+            String addressPrefix,
+            ClusterView view,
+            ConnectionSecurity security,
+            @Nullable StreamTransport streams) {}
+
+    /** Creates an endpoint that neither listens nor is advertised until {@link #open} is called. */
+    AbstractMessagingEndpoint(
+            Environment environment, MessagingOptions options, OptionalMetricsHolder metering, boolean isProxy) {
+        this.vertx = environment.vertx();
+        this.loop = new EventLoopExecutor(environment.context());
+        this.view = environment.view();
+        this.options = options;
+        this.metering = metering;
+        this.isProxy = isProxy;
+        SplittableRandom random = new SplittableRandom();
+        // The run id stays below 2^53, so that every JSON parser reads it exactly.
+        self = PeerId.of(view.current().self(), isProxy ? 0 : random.nextLong(1, 1L << 53));
+        clusterId = view.current().clusterId();
+        service = GossipService.create(vertx, environment.addressPrefix());
+        address = HostPort.parse("listenAddress", options.getListenAddress());
+        limits = options.limits();
+        MessagingTls tls = options.getTls();
+        ByteStreamProvider.Keys keys = tls == null ? null : tls.keys();
+        StreamTransport streams = environment.streams();
+        sockets = streams == null
+                ? new TcpStreamProvider(vertx, keys, environment.security())
+                : new TransportStreamProvider(
+                        vertx, keys, streams, view.current().self().gossipAddress());
+        server = new IncomingConnectionAcceptor(vertx, sockets, this::limits, this::hello, this);
+        backoffs = new ReconnectBackoff(this::limits, random);
+    }
+
+    /** Called once the endpoint listens and is advertised, before the first membership update. */
+    abstract void opened(@Nullable MessagingMeters meters);
+
+    /** Recomputes the routes after the peers or the reachable addresses have changed. */
+    abstract void route();
+
+    /** Called after new options have taken effect. */
+    abstract void reconfigured(List<Option<?>> changed, boolean isTrustChanged);
+
+    /** Handles a message whose source has been verified. */
+    abstract void received(FrameConnection connection, Frame.Data data);
+
+    /** Handles an acknowledgement whose source has been verified. */
+    abstract void received(FrameConnection connection, Frame.Ack ack);
+
+    /** Called when the endpoint closes. Nothing may be sent afterwards. */
+    abstract void onClose(String reason);
+
+    /** Starts listening, advertises the address and begins to track membership. Closes everything on failure. */
+    final Future<Void> open() {
+        MessagingTls files = options.getTls();
+        // Problems with the TLS files are reported when the server loads them.
+        return (files == null ? Future.<TlsKeyPair>succeededFuture() : certificate(files))
+                .transform(read -> {
+                    claim = ExclusiveTcpPortClaim.of(vertx, address, "messages of '" + self.nodeId() + "'");
+                    return server.listen(address);
+                })
+                .compose(actualPort -> {
+                    port = actualPort;
+                    MessagingAdvertisement advertisement = advertisement(options);
+                    address = advertisement.address();
+                    return advertise(advertisement);
+                })
+                .compose(published -> {
+                    meters = metering.meters(
+                            clusterId,
+                            self.nodeId(),
+                            counters,
+                            isProxy ? MessagingCounter.OF_PROXY : MessagingCounter.OF_NODE);
+                    opened(meters);
+                    view.onChange(this::follow);
+                    follow(view.current());
+                    return Future.<Void>succeededFuture();
+                })
+                .recover(failure -> close(this + " failed to start; see the error there")
+                        .transform(done -> Future.failedFuture(failure)));
+    }
+
+    /** Withdraws the advertisement and closes all connections. Unacknowledged messages fail. */
+    final Future<Void> close() {
+        return close(closedReason());
+    }
+
+    @SuppressWarnings("deprecation") // serveMessages is meant for this module
+    private Future<Void> close(String reason) {
+        closed = true;
+        if (meters != null) {
+            meters.close();
+        }
+        onClose(reason);
+        server.close(reason);
+        Future<Void> withdrawn = // fails if the gossip verticle has already stopped
+                advertised ? service.serveMessages(null).otherwiseEmpty() : Future.succeededFuture();
+        return Future.join(withdrawn, sockets.close(), view.close())
+                .<Void>mapEmpty()
+                .onComplete(done -> {
+                    if (claim != null) {
+                        claim.release();
+                    }
+                });
+    }
+
+    private String closedReason() {
+        return this + " is shutting down";
+    }
+
+    final void requireOpen() {
+        if (closed) {
+            throw new DeliveryException(
+                    Reason.CLOSED, "The " + this + " is closed and cannot be used again. Start a new one.");
+        }
+    }
+
+    /** Returns the advertised address. */
+    final HostPort address() {
+        return address;
+    }
+
+    /** Returns the current peers. */
+    final PeerDirectory directory() {
+        return directory;
+    }
+
+    /** Returns the latest snapshot of the cluster. May be called from any thread. */
+    final ClusterPicture snapshot() {
+        return view.current();
+    }
+
+    final MessagingLimitsSnapshot limits() {
+        return limits;
+    }
+
+    /** Creates a link to an address, without connecting. */
+    final ReconnectingLink link(HostPort to) {
+        return new ReconnectingLink(vertx, to, () -> sockets.connect(to), this::hello, this::limits, backoffs, this);
+    }
+
+    private Frame.Hello hello() {
+        boolean subscribes = !options.getProxies().isEmpty() || options.getSubscribe() != null;
+        return new Frame.Hello(isProxy ? Role.PROXY : subscribes ? Role.SUBSCRIBER : Role.MEMBER, clusterId, self);
+    }
+
+    /** Builds the advertisement for the given options. Throws if its address would be a wildcard. */
+    private MessagingAdvertisement advertisement(MessagingOptions newOptions) {
+        MessagingOptions effective = new MessagingOptions(newOptions).setListenAddress(options.getListenAddress());
+        HostPort advertisedAddress = HostPort.parse("advertiseAddress", effective.getAdvertiseAddress());
+        return new MessagingAdvertisement(
+                MessagingAdvertisement.address(advertisedAddress, port),
+                self.run(),
+                isProxy,
+                parsed(effective.getProxies()),
+                effective.getMaxPayloadBytes());
+    }
+
+    static List<HostPort> parsed(List<String> proxies) {
+        return proxies.stream().map(proxy -> HostPort.parse("a proxy", proxy)).toList();
+    }
+
+    @SuppressWarnings("deprecation") // serveMessages is meant for this module
+    private Future<Void> advertise(MessagingAdvertisement advertisement) {
+        advertised = true;
+        return service.serveMessages(advertisement.toText());
+    }
+
+    /**
+     * Applies the options that can change at run time: all of them, or none on failure.
+     *
+     * @return the changed options, by their JSON names; fails if the address or the TLS files are unusable
+     */
+    Future<Reconfiguration> update(MessagingOptions newOptions) {
+        requireOpen();
+        MessagingTls previous = options.getTls();
+        MessagingTls files = newOptions.getTls();
+        boolean switchesTls = (previous == null) != (files == null);
+        boolean trustChanged =
+                previous != null && files != null && !previous.trustedKeys().equals(files.trustedKeys());
+        List<Option<?>> applied = new ArrayList<>();
+        List<Option<?>> deferred = new ArrayList<>();
+        for (Option<?> option : options.values().differences(newOptions.values())) {
+            boolean needsRestart = !option.isLive() || (option.equals(MessagingOptionTable.TLS) && switchesTls);
+            (needsRestart ? deferred : applied).add(option);
+        }
+        MessagingAdvertisement advertisement = advertisement(newOptions);
+        return reloadTls(switchesTls ? previous : files)
+                .compose(renewed -> advertise(advertisement))
+                .recover(failure -> reloadTls(previous).transform(done -> Future.failedFuture(failure)))
+                .map(published -> {
+                    applied.forEach(option -> options.values().copy(option, newOptions.values()));
+                    limits = options.limits();
+                    requireOpen();
+                    if (trustChanged) {
+                        server.revalidate();
+                    }
+                    reconfigured(applied, trustChanged);
+                    return new Reconfiguration(names(applied), names(deferred));
+                });
+    }
+
+    // Reloads the key and the certificates.
+    private Future<?> reloadTls(@Nullable MessagingTls files) {
+        return files == null
+                ? Future.succeededFuture()
+                : certificate(files)
+                        .compose(pair -> sockets.reloadTls(new ByteStreamProvider.Keys(pair.keyCert(), files.trust())));
+    }
+
+    private Future<TlsKeyPair> certificate(MessagingTls files) {
+        TlsKeyPair previous = certificate;
+        return vertx.executeBlocking(() -> TlsKeyPair.read(vertx, files.certificatePath(), files.keyPath(), previous))
+                .onSuccess(read -> certificate = read);
+    }
+
+    private static List<String> names(List<Option<?>> options) {
+        return options.stream().<String>map(Option::name).toList();
+    }
+
+    private void follow(ClusterPicture snapshot) {
+        if (!closed) {
+            PeerDirectory previous = directory;
+            directory = PeerDirectory.of(snapshot);
+            server.retain(
+                    directory::isLive,
+                    "the connecting member is no longer live or has stopped messaging; if it still runs, check its gossip");
+            follow(!directory.live().equals(previous.live()));
+        }
+    }
+
+    /** Called after each change of the cluster snapshot, whether or not the set of live peers changed. */
+    abstract void follow(boolean peersChanged);
+
+    /** Recomputes the routes unless the endpoint is closed. */
+    final void reroute() {
+        if (!closed) {
+            route();
+        }
+    }
+
+    @Override
+    public void opened(ReconnectingLink link, FrameConnection connection) {
+        if (addresses.opened(link.address(), connection.peer())) {
+            reroute();
+        }
+    }
+
+    @Override
+    public void failed(ReconnectingLink link, String reason) {
+        LOG.log(
+                Level.DEBUG,
+                () -> "The messaging connection from " + self + " to " + link.address() + " " + reason
+                        + ". It is reopened when needed.");
+        if (addresses.failed(link.address())) {
+            reroute();
+        }
+    }
+
+    @Override
+    public final @Nullable String rejectionReason(FrameConnection connection) {
+        Frame.Hello hello = connection.hello();
+        PeerId peer = hello.peer();
+        if (closed) {
+            return closedReason();
+        }
+        if (!hello.clusterId().equals(clusterId)) {
+            return self + " is in cluster '" + clusterId + "', not '" + hello.clusterId()
+                    + "'; check the address and the cluster id of " + peer;
+        }
+        if (peer.nodeId().equals(self.nodeId())) {
+            return "both ends have the node id '" + self.nodeId()
+                    + "'; give each member its own, unless this is a proxy that reached itself at another address";
+        }
+        if (!directory.isLive(peer)) {
+            return notLiveReason(peer);
+        }
+        MessagingTls files = options.getTls();
+        return files == null
+                ? null
+                : PeerCertificateVerifier.rejectionReason(connection.socket(), peer.nodeId(), files.trustedKeys());
+    }
+
+    @Override
+    public final void received(FrameConnection connection, Frame frame) {
+        if (frame instanceof Frame.Data data) {
+            if (verifySource(connection, data.source())) {
+                received(connection, data);
+            }
+        } else if (frame instanceof Frame.Ack ack) {
+            if (verifySource(connection, ack.receiver())) {
+                received(connection, ack);
+            }
+        } else {
+            throw new AssertionError("unhandled frame: " + frame + ". This is a bug; please report it");
+        }
+    }
+
+    private String notLiveReason(PeerId peer) {
+        return peer + " is not a live messaging peer of " + self
+                + "; this is normal while one of them starts or stops, otherwise check the gossip between them";
+    }
+
+    /** Returns whether a connection leads to a proxy, and so carries the messages of several members. */
+    final boolean isShared(FrameConnection connection) {
+        AdvertisedPeer peer = directory.live().get(connection.peer());
+        return peer != null && peer.advertisement().isProxy();
+    }
+
+    // Only a proxy may send frames on behalf of others. Any other peer that does so is disconnected.
+    private boolean verifySource(FrameConnection connection, PeerId source) {
+        PeerId peer = connection.peer();
+        if (!directory.isLive(peer)) { // otherwise its frames would be dropped without its knowledge
+            connection.close(notLiveReason(peer));
+            return false;
+        }
+        if (source.equals(peer)) {
+            return true;
+        }
+        if (!isShared(connection)) {
+            connection.close(peer + " sent a frame on behalf of " + source
+                    + " but is not a proxy; check it for a bug or impersonation");
+            return false;
+        }
+        return directory.isLive(source);
+    }
+
+    /** Returns the name of this endpoint for log messages. */
+    @Override
+    public String toString() {
+        return (isProxy ? "message proxy " : "message node ") + self.nodeId();
+    }
+}

@@ -1,0 +1,243 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.peer;
+
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
+import io.gossip.transport.tls.ConnectionSecurity;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ConnectTimeoutException;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection of the peer port on a Netty channel. It exchanges greeting frames, and then either stays a liveness
+ * connection or hands the channel to another protocol. Its listener is called on the node's context. Confined to the
+ * event loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // closing or writing fails only if the channel is already closed
+final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf> implements PeerPortConnection {
+    /** Takes over a channel on which another protocol follows the greeting. */
+    interface Upgrade {
+        void take(GreetingFrame.Purpose purpose, Channel channel, NodeIdentity peer);
+    }
+
+    /** Longer than any round trip. */
+    private static final long KEEP_ALIVE_ECHO_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final NettyChannelContextBridge context;
+    private final NodeIdentity self;
+    private final @Nullable Function<PeerPortConnection, Listener> acceptor;
+    private final Upgrade upgrade;
+    private @Nullable Listener listener;
+    private @Nullable Channel channel;
+    private End closeReason = End.CLOSED;
+    private boolean awaitsKeepAlive;
+    private long answeredKeepAliveNanos = System.nanoTime() - KEEP_ALIVE_ECHO_NANOS;
+
+    private NettyPeerPortConnection(
+            NettyChannelContextBridge context,
+            NodeIdentity self,
+            @Nullable Function<PeerPortConnection, Listener> acceptor,
+            Upgrade upgrade,
+            @Nullable Listener listener) {
+        this.context = context;
+        this.self = self;
+        this.acceptor = acceptor;
+        this.upgrade = upgrade;
+        this.listener = listener;
+    }
+
+    /** Creates an outgoing connection. */
+    static NettyPeerPortConnection outgoing(
+            NettyChannelContextBridge context, NodeIdentity self, Listener listener, Upgrade upgrade) {
+        return new NettyPeerPortConnection(context, self, null, upgrade, listener);
+    }
+
+    /**
+     * Creates an incoming connection. It has no listener until its greeting asks for a liveness connection.
+     * {@code upgrade} takes it over if messages follow.
+     */
+    static NettyPeerPortConnection incoming(
+            NettyChannelContextBridge context,
+            NodeIdentity self,
+            Function<PeerPortConnection, Listener> acceptor,
+            Upgrade upgrade) {
+
+        return new NettyPeerPortConnection(context, self, acceptor, upgrade, null);
+    }
+
+    ChannelInitializer<Channel> initializer(ConnectionSecurity security) {
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel opened) {
+                addTo(opened);
+                security.outgoing(opened);
+            }
+        };
+    }
+
+    void addTo(Channel opened) {
+        channel = opened;
+        opened.pipeline()
+                .addLast(new LengthFieldBasedFrameDecoder(
+                        GreetingFrame.MAX_BYTES, GreetingFrame.LENGTH_OFFSET, GreetingFrame.LENGTH_BYTES))
+                .addLast(this);
+    }
+
+    /** Sends a length-prefixed message, or drops it if the backlog has reached the limit. */
+    void send(byte[] message, long maxBacklogBytes) {
+        Channel open = channel;
+        ChannelOutboundBuffer waiting = open == null ? null : open.unsafe().outboundBuffer();
+        if (open != null && waiting != null && waiting.totalPendingWriteBytes() < maxBacklogBytes) {
+            open.writeAndFlush(Unpooled.wrappedBuffer(
+                    Unpooled.buffer(Integer.BYTES).writeInt(message.length), Unpooled.wrappedBuffer(message)));
+        }
+    }
+
+    boolean hasListener() {
+        return listener != null;
+    }
+
+    /** Handles the result of the connection attempt. {@code failure} is null on success. */
+    void attempted(@Nullable Throwable failure, GreetingFrame.Purpose purpose) {
+        Channel connected = channel;
+        if (failure == null && connected != null) {
+            connected.writeAndFlush(greeting(purpose));
+        } else {
+            end(isConnectionRefused(failure) ? End.REFUSED : End.FAILED);
+        }
+    }
+
+    // The message is localized, so only the type can be used. The JDK also uses this type for the system's connect
+    // timeout, but the timeout of PeerPortConnectionManager expires first.
+    private static boolean isConnectionRefused(@Nullable Throwable failure) {
+        return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext handler, ByteBuf bytes) {
+        GreetingFrame frame = GreetingFrame.read(bytes);
+        if (frame == null) {
+            handler.close();
+        } else if (frame.isFor(GreetingFrame.Purpose.RELEASE)) {
+            closeReason = End.RELEASED;
+        } else if (acceptor == null && frame.isFor(GreetingFrame.Purpose.STREAM)) {
+            handOver(handler, GreetingFrame.Purpose.STREAM, frame.sender());
+        } else if (acceptor == null) {
+            awaitsKeepAlive = false;
+            identified(frame.sender());
+        } else if (frame.isFor(GreetingFrame.Purpose.IDENTIFY)) {
+            handler.writeAndFlush(greeting(GreetingFrame.Purpose.IDENTIFY));
+            if (listener != null) {
+                answeredKeepAliveNanos = System.nanoTime();
+                identified(frame.sender());
+            }
+        } else if (frame.isFor(GreetingFrame.Purpose.LIVENESS) && listener == null) {
+            handler.writeAndFlush(greeting(GreetingFrame.Purpose.LIVENESS));
+            listener = acceptor.apply(this);
+            identified(frame.sender());
+        } else if (frame.isFor(GreetingFrame.Purpose.CHANNEL) && listener == null) {
+            handler.writeAndFlush(greeting(GreetingFrame.Purpose.CHANNEL));
+            handOver(handler, GreetingFrame.Purpose.CHANNEL, frame.sender());
+        } else if (frame.isFor(GreetingFrame.Purpose.STREAM) && listener == null) {
+            handler.writeAndFlush(greeting(GreetingFrame.Purpose.STREAM));
+            handOver(handler, GreetingFrame.Purpose.STREAM, frame.sender());
+        } else {
+            handler.close();
+        }
+    }
+
+    // The decoder goes last, because it passes the bytes that followed the greeting to whatever comes after it.
+    private void handOver(ChannelHandlerContext handler, GreetingFrame.Purpose purpose, NodeIdentity peer) {
+        LengthFieldBasedFrameDecoder decoder = handler.pipeline().get(LengthFieldBasedFrameDecoder.class);
+        upgrade.take(purpose, handler.channel(), peer);
+        if (handler.channel().isActive()) {
+            handler.pipeline().remove(this).remove(decoder);
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext handler) {
+        end(closeReason);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext handler, Throwable cause) {
+        // A firewall that starts to reject traffic answers a keep-alive with a reset, whether or not the peer is alive.
+        boolean isProvoked = awaitsKeepAlive || System.nanoTime() - answeredKeepAliveNanos < KEEP_ALIVE_ECHO_NANOS;
+        if (cause instanceof IOException && isProvoked && closeReason == End.CLOSED) {
+            closeReason = End.FAILED;
+        }
+        handler.close(); // a reset, or bytes of another protocol
+    }
+
+    private ByteBuf greeting(GreetingFrame.Purpose purpose) {
+        return GreetingFrame.write(purpose, self);
+    }
+
+    private void identified(NodeIdentity other) {
+        deliver(target -> target.identified(other));
+    }
+
+    private void end(End how) {
+        deliver(target -> {
+            listener = null;
+            target.ended(how);
+        });
+    }
+
+    private interface Event {
+        void deliver(Listener listener);
+    }
+
+    private void deliver(Event event) {
+        context.runOnContext(ignored -> {
+            Listener current = listener;
+            if (current != null) {
+                event.deliver(current);
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        listener = null;
+        if (channel != null) {
+            channel.close();
+        }
+    }
+
+    /**
+     * Sends an identity request. Every release responds to one on a liveness connection, so keep-alives need no new
+     * frame.
+     */
+    @Override
+    public void keepAlive() {
+        if (channel != null) {
+            awaitsKeepAlive = true;
+            channel.writeAndFlush(greeting(GreetingFrame.Purpose.IDENTIFY));
+        }
+    }
+
+    @Override
+    public void release() {
+        listener = null;
+        Channel open = channel;
+        if (open != null && open.isActive()) {
+            open.writeAndFlush(greeting(GreetingFrame.Purpose.RELEASE)).addListener(ChannelFutureListener.CLOSE);
+        } else if (open != null) {
+            open.close();
+        }
+    }
+}

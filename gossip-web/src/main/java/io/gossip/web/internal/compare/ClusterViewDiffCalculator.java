@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.compare;
+
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.event.MemberState;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.identity.Utf8;
+import io.gossip.core.state.KeyMutation;
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.MemberSummary;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.eventbus.internal.snapshot.ImmutableSortedKeyTable;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the differences between the views of two members. The functions are pure.
+ *
+ * <p>The remote view is parsed from HTTP responses. Malformed input causes a {@link RuntimeException}, which the caller
+ * reports as a single problem.
+ */
+public final class ClusterViewDiffCalculator {
+    /** The maximum number of listed differences. Further ones are only counted. */
+    static final int MAX_LISTED = 500;
+
+    /** The maximum length of a listed value, in UTF-16 code units. */
+    static final int MAX_VALUE_LENGTH = 1_000;
+
+    private ClusterViewDiffCalculator() {}
+
+    /** The compared state of a member. It omits the GC version, because each node collects tombstones independently. */
+    private record MemberVersion(MemberState state, long maxVersion) {
+        MemberVersion(MemberSummary member) {
+            this(member.state(), member.maxVersion());
+        }
+
+        JsonObject toJson() {
+            return new JsonObject()
+                    .put("state", JsonFieldCodec.enumName(state))
+                    .put("max_version", JsonFieldCodec.unsigned(maxVersion));
+        }
+    }
+
+    private static JsonObject describe(KeyMutation entry) {
+        JsonObject json = JsonFieldCodec.entry(entry).put("value", Utf8.start(entry.value(), MAX_VALUE_LENGTH));
+        json.remove("key"); // the key is listed once for both sides
+        return json;
+    }
+
+    /**
+     * Compares the states and versions of all members.
+     *
+     * @param here this node's snapshot
+     * @param there the peer's response to {@code /api/v1/members}
+     * @return {@code {"compared","differing","truncated","differences":[{"id","here","there"}…]}}
+     */
+    static JsonObject ofMembers(ClusterPicture here, JsonObject there) {
+        TreeMap<NodeIdentity, MemberVersion> local = new TreeMap<>();
+        here.members()
+                .forEach(
+                        member -> local.put(member.identity(), new MemberVersion(member.state(), member.maxVersion())));
+        TreeMap<NodeIdentity, MemberVersion> remote = new TreeMap<>();
+        for (Object element : there.getJsonArray("members")) {
+            MemberSummary member = MemberSummary.fromJson((JsonObject) element);
+            remote.put(member.identity(), new MemberVersion(member));
+        }
+        return compare(
+                local, remote, id -> new JsonObject().put("id", JsonFieldCodec.identity(id)), MemberVersion::toJson);
+    }
+
+    /**
+     * Compares the keys of one member in both views, including reserved keys and excluding tombstones.
+     *
+     * @param here the member in this node's view, or null if it is not listed
+     * @param there the peer's first page of {@code /api/v1/keys}, or null if it does not list the member
+     * @return {@code {"compared","differing","truncated","differences":[{"key","here","there"}…]}}
+     */
+    static JsonObject ofKeys(@Nullable MemberPicture here, @Nullable JsonObject there) {
+        NavigableMap<String, KeyMutation> local = visible(here == null ? List.of() : here.entries());
+        NavigableMap<String, KeyMutation> remote =
+                visible(there == null ? List.of() : JsonFieldCodec.array(there, "keys", JsonFieldCodec::entry));
+        boolean partial = there != null && there.getBoolean("more");
+        if (partial) {
+            local.tailMap(remote.lastKey(), false).clear(); // the peer's keys after its first page are unknown
+        }
+        remote.keySet().removeIf(ReservedKeys::isSecret); // members of release 0.1 still list these
+        JsonObject diff =
+                compare(local, remote, key -> new JsonObject().put("key", key), ClusterViewDiffCalculator::describe);
+        return diff.put("truncated", partial || diff.getBoolean("truncated"));
+    }
+
+    private static NavigableMap<String, KeyMutation> visible(List<KeyMutation> entries) {
+        NavigableMap<String, KeyMutation> byKey = new TreeMap<>(Utf8::compare);
+        entries.stream()
+                .filter(entry -> ImmutableSortedKeyTable.isVisible(entry, true))
+                .forEach(entry -> byKey.put(entry.key(), entry));
+        return byKey;
+    }
+
+    private static <K, V> JsonObject compare(
+            NavigableMap<K, V> local,
+            NavigableMap<K, V> remote,
+            Function<K, JsonObject> identify,
+            Function<V, JsonObject> describe) {
+        TreeSet<K> all = new TreeSet<>(local.comparator());
+        all.addAll(local.keySet());
+        all.addAll(remote.keySet());
+        JsonArray differences = new JsonArray();
+        int differing = 0;
+        for (K key : all) {
+            @Nullable V here = local.get(key);
+            @Nullable V there = remote.get(key);
+            if (here != null && here.equals(there)) {
+                continue;
+            }
+            differing++;
+            if (differing <= MAX_LISTED) {
+                differences.add(identify.apply(key)
+                        .put("here", here == null ? null : describe.apply(here))
+                        .put("there", there == null ? null : describe.apply(there)));
+            }
+        }
+        return new JsonObject()
+                .put("compared", all.size())
+                .put("differing", differing)
+                .put("truncated", differing > MAX_LISTED)
+                .put("differences", differences);
+    }
+}
