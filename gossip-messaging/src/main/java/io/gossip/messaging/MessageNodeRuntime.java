@@ -28,7 +28,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The endpoint behind a {@link MessageNode}. It connects cluster membership to the sender and the receiver. */
+/** The runtime behind a {@link MessageNode}. It connects cluster membership to the sender and the receiver. */
 final class MessageNodeRuntime extends AbstractMessagingEndpoint implements PeerWatch {
     private final PendingRequestTable replies;
     private final ReliableSender sender;
@@ -205,7 +205,7 @@ final class MessageNodeRuntime extends AbstractMessagingEndpoint implements Peer
                         && peer != null
                         && !peer.advertisement().isProxy()
                         && !peer.advertisement().address().equals(link.address())
-                ? connection.peer() + " responded at " + link.address() + ", but is no proxy and advertises "
+                ? connection.peer() + " responded at " + link.address() + ", but is not a proxy and advertises "
                         + peer.advertisement().address() + "; check advertiseAddress, proxies and subscribe"
                 : rejectionReason;
     }

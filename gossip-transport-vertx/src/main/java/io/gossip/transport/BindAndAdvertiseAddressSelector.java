@@ -46,7 +46,7 @@ final class BindAndAdvertiseAddressSelector {
 
     private final NodeEventLoopContext context;
     private final GossipNodeOptions options;
-    private final NodeAddressSelectionInputs addressHints;
+    private final NodeAddressSelectionInputs inputs;
     private final Network network;
     private final @Nullable FaultTolerantSeedFetcher seedPoller;
     private @Nullable String reason;
@@ -57,12 +57,12 @@ final class BindAndAdvertiseAddressSelector {
     BindAndAdvertiseAddressSelector(
             NodeEventLoopContext context,
             GossipNodeOptions options,
-            NodeAddressSelectionInputs addressHints,
+            NodeAddressSelectionInputs inputs,
             Network network,
             @Nullable FaultTolerantSeedFetcher seedPoller) {
         this.context = context;
         this.options = options;
-        this.addressHints = addressHints;
+        this.inputs = inputs;
         this.network = network;
         this.seedPoller = seedPoller;
     }
@@ -139,7 +139,7 @@ final class BindAndAdvertiseAddressSelector {
     }
 
     private boolean mayUseLocalRange() {
-        return addressHints.isClusterManager() && options.isLocalDiscovery() && options.advertiseAddressAsSet() == null;
+        return inputs.isClusterManager() && options.isLocalDiscovery() && options.advertiseAddressAsSet() == null;
     }
 
     /** A member that takes a port of the range also probes it, because its seeds may name none of those ports. */
@@ -222,7 +222,7 @@ final class BindAndAdvertiseAddressSelector {
     }
 
     private Future<Optional<InetAddress>> clusterHost() {
-        String text = addressHints.clusterHost();
+        String text = inputs.clusterHost();
         if (text == null) {
             return Future.succeededFuture(Optional.empty());
         }

@@ -39,8 +39,9 @@ public record NodeUrl(boolean isSecure, HostPort address, String path) {
                 }
             }
         }
-        throw new IllegalArgumentException(
-                "expected http://HOST:PORT, https://HOST:PORT or HOST:PORT, got '" + withoutPassword(text) + "'");
+        throw new IllegalArgumentException("expected http://HOST:PORT, https://HOST:PORT or HOST:PORT"
+                + (text.indexOf('@') < 0 ? "" : " without a user name or password")
+                + ", got '" + withoutPassword(text) + "'");
     }
 
     private static NodeUrl of(boolean isSecure, String host, String path) {

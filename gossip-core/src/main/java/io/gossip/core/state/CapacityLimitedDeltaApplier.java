@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the versions that a replica has seen but has not stored completely, because of the state limit.
+ * Applies deltas to a replica as far as the state limit allows, and tracks the versions that it had to skip.
  *
  * <p>The max version of the replica stays below the first skipped entry, so it still means "everything up to here is
  * stored". A second position, the scanned version, keeps advancing. Between the two, the replica accepts control keys

@@ -50,7 +50,7 @@ record ClusterManagerStatusCollector(
             problems.add(new Problem(
                     Kind.LAGGING_MEMBERS,
                     "Map writes of this member may be missing at " + MemberListFormatter.of(lagging)
-                            + ". If this lasts, check their load and the TCP peer port (peer-port)"));
+                            + ". If this lasts, check their load, and that TCP (peer-port) and UDP gossip reach them"));
         }
 
         Set<NodeIdentity> unconfirmed = new HashSet<>();

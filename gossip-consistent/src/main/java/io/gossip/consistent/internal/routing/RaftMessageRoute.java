@@ -4,7 +4,7 @@ package io.gossip.consistent.internal.routing;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The path that messages take to a member, either direct or through a relay.
+ * The path that Raft messages take to a member, either direct or through a relay.
  *
  * @param member the destination
  * @param relay the member that forwards messages in both directions, or null for the direct connection

@@ -72,7 +72,7 @@ public record IdentityKeyFile(KeyPair key, Optional<String> warning) {
         } catch (GeneralSecurityException | IllegalArgumentException another) {
             throw new IllegalArgumentException(
                     file + " holds a corrupt key, or not an Ed25519 key;"
-                            + " restore the file, or create a key with 'gossip identity new'",
+                            + " restore the file, or create a key with 'gossip identity new NEW_FILE'",
                     another);
         }
     }

@@ -145,7 +145,8 @@ public final class SharedSecretManager {
                     Level.WARNING,
                     "all secrets in " + file
                             + " were replaced at once: members that have only the old ones are disconnected."
-                            + " Give them the new file, or add an old secret again until all have the new one");
+                            + " Give them the new file, or put the old encrypting secret back on the first line"
+                            + " until all have the new one");
         }
         encryption.rotateKeys(changed.secrets());
         tls.rotateKeys(credentials);
