@@ -41,15 +41,15 @@ public final class KeyedBus {
     private static final DeliveryOptions DEFAULT_OPTIONS = new DeliveryOptions();
 
     private final GossipClusterManager manager;
-    private final PerMemberKeyedBusState registry;
+    private final PerMemberKeyedBusState memberState;
     private final EventBus eventBus;
     private final String name;
     private final int minMembers;
 
-    private KeyedBus(GossipClusterManager manager, PerMemberKeyedBusState registry, String name, int minMembers) {
+    private KeyedBus(GossipClusterManager manager, PerMemberKeyedBusState memberState, String name, int minMembers) {
         this.manager = manager;
-        this.registry = registry;
-        this.eventBus = registry.vertx().eventBus();
+        this.memberState = memberState;
+        this.eventBus = memberState.vertx().eventBus();
         this.name = name;
         this.minMembers = minMembers;
     }
@@ -70,16 +70,20 @@ public final class KeyedBus {
                     "The name of a keyed bus must not be empty or blank. Pass a name such as \"orders\"");
         }
         if (!Utf8.isWellFormed(name) || Utf8.length(name) > MAX_NAME_BYTES) {
-            throw new IllegalArgumentException("The name of a keyed bus must be valid Unicode of at most "
-                    + MAX_NAME_BYTES + " bytes in UTF-8, but is '" + Utf8.shortened(name, 40) + "'");
+            String quoted = "'" + Utf8.shortened(name, 40) + "'";
+            String problem = Utf8.isWellFormed(name)
+                    ? "have at most " + MAX_NAME_BYTES + " bytes in UTF-8, but " + quoted + " has " + Utf8.length(name)
+                            + ". Shorten it"
+                    : "be valid Unicode, but " + quoted + " contains an unpaired surrogate. Remove that character";
+            throw new IllegalArgumentException("The name of a keyed bus must " + problem);
         }
-        PerMemberKeyedBusState registry = manager.keyedBusRegistry();
-        if (registry == null) {
+        PerMemberKeyedBusState memberState = manager.keyedBusRegistry();
+        if (memberState == null) {
             throw new IllegalStateException(
                     "Cannot create the keyed bus '" + name + "'. " + ClusterManagerLookup.NOT_JOINED);
         }
-        registry.drain().startResponding();
-        return new KeyedBus(manager, registry, name, 1);
+        memberState.drain().startResponding();
+        return new KeyedBus(manager, memberState, name, 1);
     }
 
     /**
@@ -95,7 +99,7 @@ public final class KeyedBus {
         if (minMembers < 1) {
             throw new IllegalArgumentException("minMembers must be at least 1, but is " + minMembers);
         }
-        return new KeyedBus(manager, registry, name, minMembers);
+        return new KeyedBus(manager, memberState, name, minMembers);
     }
 
     /**
@@ -121,7 +125,7 @@ public final class KeyedBus {
      */
     public <T> KeyedConsumer consumer(Handler<Message<T>> handler) {
         Objects.requireNonNull(handler, "The handler must not be null");
-        return KeyedConsumer.register(manager, registry, name, this::target, handler);
+        return KeyedConsumer.register(manager, memberState, name, this::target, handler);
     }
 
     /** {@return the node ID of the member that owns a key in this member's view; empty if too few members have a consumer} */
@@ -177,7 +181,7 @@ public final class KeyedBus {
 
     private @Nullable RefCountedConsumerRoute target(String key) {
         Objects.requireNonNull(key, "The key must not be null");
-        KeyedConsumerRoutingTable table = registry.routes().table(name);
+        KeyedConsumerRoutingTable table = memberState.routes().table(name);
         return table.members() < minMembers ? null : table.owner(key);
     }
 
@@ -200,13 +204,14 @@ public final class KeyedBus {
 
     /** As on the plain bus, a member can send to a consumer that it has only just registered. */
     private <R> Future<R> routeWithoutOwner(String key, Function<String, Future<R>> deliver) {
-        Optional<Future<Void>> pending = registry.pendingRegistration(name);
+        Optional<Future<Void>> pending = memberState.pendingRegistration(name);
         if (pending.isPresent()) {
             return Future.fromCompletionStage(
-                            pending.get().toCompletionStage(), registry.vertx().getOrCreateContext())
+                            pending.get().toCompletionStage(),
+                            memberState.vertx().getOrCreateContext())
                     .transform(registered -> route(key, deliver));
         }
-        int members = registry.routes().table(name).members();
+        int members = memberState.routes().table(name).members();
         if (members >= minMembers) {
             return route(key, deliver); // a registration completed meanwhile
         }

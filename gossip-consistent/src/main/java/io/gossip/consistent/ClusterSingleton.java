@@ -68,8 +68,8 @@ public final class ClusterSingleton extends VerticleBase {
         }
         int bytes = name.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > MAX_NAME_BYTES) {
-            throw new IllegalArgumentException(
-                    "The name of a singleton has " + bytes + " bytes. Shorten it to at most " + MAX_NAME_BYTES);
+            throw new IllegalArgumentException("The name of a singleton has " + bytes
+                    + " bytes in UTF-8. Shorten it to at most " + MAX_NAME_BYTES);
         }
         this.stopMarginMillis = SingletonStopTimeouts.defaultMarginMillis(data.leaseMillis());
     }

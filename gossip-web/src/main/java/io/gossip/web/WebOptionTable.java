@@ -159,7 +159,7 @@ public final class WebOptionTable {
                         .filter(GossipAddress::isWildcard)
                         .isEmpty(),
                 name,
-                "must not be a wildcard, was '" + value + "'");
+                "must not be a wildcard, was '" + value + "'; set an address that the other members can reach");
     }
 
     private static void checkHost(String name, String host) {

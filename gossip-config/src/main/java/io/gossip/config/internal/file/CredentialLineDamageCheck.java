@@ -4,8 +4,9 @@ package io.gossip.config.internal.file;
 import java.util.List;
 
 /**
- * A change of a file that holds one secret or token per line. A line that was truncated, or joined with another because a
- * newline was missing, still is a valid credential. Only the comparison with the previous content shows the damage.
+ * Detects damaged lines in a changed file that holds one secret or token per line. A line that was truncated, or joined
+ * with another because a newline was missing, still is a valid credential. Only the comparison with the previous
+ * content shows the damage.
  *
  * @param before the credentials in use
  * @param after the credentials that the file holds now

@@ -37,7 +37,7 @@ public final class RaftFailureMessages {
         return NOT_BOOTSTRAPPED + live + " of " + expected + " expected members are live, and " + required
                 + " are required. "
                 + (live < required
-                        ? "Start more members, or check expectedMembers and the seed nodes"
+                        ? "Start more members, or check expected-members (expectedMembers) and the seed nodes"
                         : "If this lasts, check that the members can reach each other's peer port");
     }
 

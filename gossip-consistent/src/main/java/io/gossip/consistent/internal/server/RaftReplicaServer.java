@@ -44,7 +44,7 @@ public final class RaftReplicaServer {
     private final RaftStateMachine state;
     private final MicroRaftNodeAdapter raft;
     private final LeaderClientSessionServer requests;
-    private final VoterChangeExecutor manager;
+    private final VoterChangeExecutor voterChanges;
     private Set<String> gone = Set.of();
 
     /** Whether MicroRaft last reported this replica as the leader. */
@@ -84,7 +84,7 @@ public final class RaftReplicaServer {
         this.requests = new LeaderClientSessionServer(
                 raft, state, clock, settings, environment, sender, this::leader, () -> isElected);
         // The time in the log sets the clock of a new voter, which has so far seen only old entries.
-        this.manager =
+        this.voterChanges =
                 new VoterChangeExecutor(raft, settings.voters(), environment, this::review, requests::advanceTime);
     }
 
@@ -200,7 +200,7 @@ public final class RaftReplicaServer {
             return;
         }
         if (request.command().isLeaving()) {
-            manager.memberIsLeaving(from.member());
+            voterChanges.memberIsLeaving(from.member());
         }
         requests.serve(from, request);
     }
@@ -208,7 +208,7 @@ public final class RaftReplicaServer {
     /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}, with the live members and those that are certainly gone. */
     public void tick(Set<String> live, Set<String> departed) {
         gone = departed;
-        manager.observe(live);
+        voterChanges.observe(live);
         review();
         requests.tick(serves());
         if (raft.lastIndex() == 0 && self.admission() == 0 && !isRemoved()) {
@@ -231,7 +231,7 @@ public final class RaftReplicaServer {
         awaitsSecondVoter =
                 awaitsSecondVoter && voters().size() == 1 && environment.nanoTime() - startNanos < SECOND_VOTER_NANOS;
         if (leads) {
-            manager.manage(group, gone);
+            voterChanges.manage(group, gone);
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members whose keys were evicted while they were not live. It is bounded by the member list.
+ * Evicts the keys of members that are not live, and tracks those members. Its memory is bounded by the member list.
  *
  * <p>An evicted copy has no entries but keeps its versions, because a peer sends a member again whenever a digest shows
  * less than the peer has. These versions only mean "do not send this". Readers see an empty state at version 0, and the
