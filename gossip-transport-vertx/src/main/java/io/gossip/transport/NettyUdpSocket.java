@@ -162,7 +162,7 @@ final class NettyUdpSocket extends AbstractGossipSocket {
         try {
             return new InetSocketAddress(InetAddress.getByAddress(address.ip()), address.port());
         } catch (UnknownHostException e) {
-            throw new AssertionError("4 or 16 bytes are always an address", e);
+            throw new AssertionError("the JDK rejected the address " + address + "; please report this bug", e);
         }
     }
 

@@ -175,17 +175,17 @@ final class ExaminedNodeChecks {
                                     .map(ExaminedNodeChecks::describeDeath)
                                     .collect(Collectors.joining(", "))
                             + (dead.size() > MAX_NAMES ? " and " + (dead.size() - MAX_NAMES) + " more" : ""),
-                    "restart the members that should be running, and remove the others with 'gossip remove NODE' or"
-                            + " let them expire after --dead-node-grace-period");
+                    "restart the members that should be running, and let the others expire after"
+                            + " --dead-node-grace-period. To remove one sooner, run 'gossip remove NODE' against each"
+                            + " live member");
         }
         long live = evidence.members().stream().filter(ListedMember::isLive).count();
         long gone = evidence.members().size() - live;
         if (gone >= MANY_DEAD && gone > live) {
             diagnosis.warning(
                     gone + " of " + evidence.members().size() + " listed members are dead or have left",
-                    "lower --dead-node-grace-period on all members and give each a fixed --node-id, or remove"
-                            + " individual members"
-                            + " with 'gossip remove NODE'");
+                    "lower --dead-node-grace-period on all members and give each a fixed --node-id, or run"
+                            + " 'gossip remove NODE' against each live member");
         }
     }
 

@@ -5,10 +5,12 @@ import java.time.Duration;
 
 /** Parses the expectation that follows the keyword {@code expect}. */
 final class ExpectationParser {
+    private static final String EXPECTED = "'converged', 'no-false-deaths' or a rule like '1-3 spares 4'";
+
     private ExpectationParser() {}
 
     static Expectation expectation(LineTokenizer words) {
-        String what = words.next("'converged', 'no-false-deaths' or members");
+        String what = words.next(EXPECTED);
         return switch (what) {
             case "converged" -> {
                 words.word("within");
@@ -21,7 +23,7 @@ final class ExpectationParser {
 
     private static Expectation spares(String who, LineTokenizer words) {
         if (!Character.isDigit(who.charAt(0))) {
-            throw new ScenarioException("expected 'converged', 'no-false-deaths' or members, got '" + who + "'");
+            throw new ScenarioException("expected " + EXPECTED + ", got '" + who + "'");
         }
         words.word("spares");
         return new Expectation.Spares(MemberSet.parse(who), words.members());

@@ -45,7 +45,7 @@ public final class MemoryImage {
         } else if (record instanceof MemberRecord.PeersKnown known) {
             peers = known.peers();
         } else {
-            throw new AssertionError("unhandled record: " + record);
+            throw new AssertionError("unhandled record: " + record.getClass().getName() + "; please report this bug");
         }
     }
 

@@ -95,7 +95,8 @@ final class JavaSerializableCodec {
                     rejection == null ? SerializationExceptionFactory.describe(failure) : rejection, failure);
         }
         if (object == null) {
-            throw new UnreadableException("it deserializes to null", null);
+            throw new UnreadableException(
+                    "it deserializes to null, probably through readResolve or writeReplace", null);
         }
         return object;
     }

@@ -50,7 +50,7 @@ public final class TcpConnectionCrashDetector {
     /** The maximum random delay before checking a reported crash, because all members connect to the same port. */
     private static final int MAX_JITTER_MILLIS = 20;
 
-    /** The actions that the monitor requests from its node. */
+    /** The actions that the detector requests from its node. */
     public interface Node {
         /** Sends a SYN to an address. */
         void sendSyn(GossipAddress member);
@@ -75,7 +75,7 @@ public final class TcpConnectionCrashDetector {
     private boolean neighbourJustCrashed;
     private boolean isStopped;
 
-    /** Creates a monitor. {@code network} is already listening, and is closed when the monitor stops. */
+    /** Creates a detector. {@code network} is already listening, and is closed when the detector stops. */
     public TcpConnectionCrashDetector(
             NodeIdentity self,
             PeerPortConnection.Network network,
