@@ -77,7 +77,8 @@ public final class ServiceTypes {
             throw new IllegalArgumentException("Invalid shard " + shard + ", allowed: 0 and above");
         }
         if (!sharded && shard != 0) {
-            throw new IllegalArgumentException("Invalid shard " + shard + ", allowed: 0, " + type + " is not sharded");
+            throw new IllegalArgumentException(
+                    "Invalid shard " + shard + ": the service type " + type + " is not sharded, so use shard 0");
         }
         return new ServiceInfo(type, sharded, shard, checkedHost(host));
     }

@@ -41,7 +41,7 @@ class ServiceTypesTest {
         assertThatThrownBy(() -> ServiceTypes.KNOWN.service("searcher", -1, "1.2.3.4:5"))
                 .hasMessage("Invalid shard -1, allowed: 0 and above");
         assertThatThrownBy(() -> ServiceTypes.KNOWN.service("api_gateway", 1, "1.2.3.4:5"))
-                .hasMessage("Invalid shard 1, allowed: 0, api_gateway is not sharded");
+                .hasMessage("Invalid shard 1: the service type api_gateway is not sharded, so use shard 0");
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of the local node, which only this node writes.
+ * Writes the state of the local node, which no other node may write.
  *
  * <p>A live member may report more of this state than the node has, if the same generation was started twice or its
  * state was lost. The node then moves its versions past everything that peers hold, so that they reset their copies.

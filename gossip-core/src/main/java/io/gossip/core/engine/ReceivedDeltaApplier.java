@@ -88,7 +88,7 @@ final class ReceivedDeltaApplier {
         return nodeDelta.mutations().isEmpty() && nodeDelta.identity().equals(members.self.identity());
     }
 
-    // The local identity has no Member, so deltas about this node never get here.
+    // The local identity has no TrackedMember, so deltas about this node never get here.
     private boolean mayUpdate(TrackedMember member, GossipAddress source, SourceAddressTrustTracker.Level level) {
         GossipAddress advertised = member.identity().gossipAddress();
         // A member behind NAT sends from an address that it does not advertise. A predecessor at this node's own

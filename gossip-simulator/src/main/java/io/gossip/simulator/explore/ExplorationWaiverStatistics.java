@@ -13,7 +13,7 @@ import io.gossip.simulator.run.RunResult;
  */
 public record ExplorationWaiverStatistics(
         long scenarios, long wholeRunScenarios, double waivedMemberSeconds, double memberSeconds) {
-    /** The share before any scenario has run. */
+    /** The statistics before any scenario has run. */
     public static final ExplorationWaiverStatistics NONE = new ExplorationWaiverStatistics(0, 0, 0, 0);
 
     /** {@return the fraction of member-time with a waiver, from 0 to 1} */

@@ -20,9 +20,9 @@ public final class MapProblemReporter {
 
     /** {@code rejectedGrowth} is the size of a recently rejected write, or 0. */
     public static List<Problem> of(MapReplicationRuntime maps, long rejectedGrowth) {
-        MapReplicator replica = maps.replica();
+        MapReplicator replicator = maps.replica();
         List<Problem> problems = new ArrayList<>();
-        List<NodeIdentity> ahead = replica.status().peersAhead();
+        List<NodeIdentity> ahead = replicator.status().peersAhead();
         if (!ahead.isEmpty()) {
             problems.add(new Problem(
                     Kind.MISSING_DATA,
@@ -30,7 +30,7 @@ public final class MapProblemReporter {
                             + ". This is normal after a partition or a pause, and ends by itself"));
         }
         long bytes = maps.store().bytes();
-        long limit = replica.limitBytes();
+        long limit = replicator.limitBytes();
         if (bytes + Math.max(rejectedGrowth, limit / 100) > limit || maps.isOverCapacity()) {
             problems.add(new Problem(
                     Kind.MAP_FULL,
@@ -46,7 +46,7 @@ public final class MapProblemReporter {
                             + (omitted == 0 ? "" : "; " + omitted + " entries of this member do not fit") + ". "
                             + fallbackReason(maps)));
         }
-        replica.status().clockSkewMillis().forEach((peer, skew) -> {
+        replicator.status().clockSkewMillis().forEach((peer, skew) -> {
             if (Math.abs(skew) > MAX_CLOCK_SKEW_MILLIS) {
                 problems.add(new Problem(
                         Kind.CLOCK_SKEW,

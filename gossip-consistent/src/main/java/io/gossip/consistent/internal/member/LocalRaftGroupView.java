@@ -37,8 +37,9 @@ public record LocalRaftGroupView(
         }
         if (!votes && !voters.isEmpty()) {
             throw new IllegalStateException(
-                    "This member is not a voter, so a restart here would lose all data. Restart the group at "
-                            + String.join(" or ", voters));
+                    "This member is not a voter, so a restart here would lose all data. Send the restart to a voter"
+                            + " instead, with that member's URL and node id. The voters, as NODE-ID/GENERATION@GOSSIP-ADDRESS: "
+                            + String.join(", ", voters));
         }
         if (otherGroup == null && outageMillis < MIN_OUTAGE_MILLIS) {
             throw new IllegalStateException(

@@ -311,7 +311,8 @@ class RaftGroupMemberTest {
         world.run(3_000);
         assertThat(client.view().trouble()).contains("no majority");
         assertThatThrownBy(() -> client.restart(true))
-                .hasMessageEndingWith("Restart the group at " + voters.get(2).name);
+                .hasMessageContaining("Send the restart to a voter")
+                .hasMessageEndingWith(": " + voters.get(2).name);
 
         world.kill(voters.get(2));
         world.run(5_000);

@@ -86,7 +86,8 @@ final class TlsAuthorizationGate extends ChannelInboundHandlerAdapter {
         } else if (tls.acceptsPlaintext()) {
             state = State.PLAIN;
         } else {
-            reject("it is not encrypted; give the peer the secret file, or set plain=accept during a rollout");
+            reject("it is not encrypted; give the peer the secret file and do not set plain=send there,"
+                    + " or set plain=accept on this member during a rollout");
         }
     }
 

@@ -4,7 +4,7 @@ package io.gossip.cluster.internal.maps.replication;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.List;
 
-/** The clocks and the network of a {@link MapReplicator}. No method calls the replica before it returns. */
+/** The clocks and the network of a {@link MapReplicator}. No method calls the replicator before it returns. */
 public interface MapReplicatorEnvironment {
     /** {@return the time on a monotonic clock} */
     long nowMillis();
