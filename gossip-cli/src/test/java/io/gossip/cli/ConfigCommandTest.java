@@ -76,7 +76,8 @@ final class ConfigCommandTest {
                 .isEqualTo(new CommandResult(
                         1,
                         "",
-                        "gossip: cannot read the configuration file " + directory + "/none.yaml: no such file\n"));
+                        "gossip: cannot read the configuration file " + directory
+                                + "/none.yaml: no such file. Check the path and the file's permissions\n"));
     }
 
     @Test
@@ -134,7 +135,8 @@ final class ConfigCommandTest {
                         2,
                         "",
                         "gossip: cannot read the configuration file " + file
-                                + ": no such file\ngossip: --fanout: must be between 1 and 64, was 99\n"));
+                                + ": no such file. Check the path and the file's permissions\n"
+                                + "gossip: --fanout: must be between 1 and 64, was 99\n"));
         assertThat(CommandResult.of("config", "--config", file, "--fanout=9").status())
                 .isEqualTo(1);
     }

@@ -40,7 +40,7 @@ final class WebHttpServer {
     private final @Nullable CertificateReloader tls;
     private final HttpConnectionLimiter connections;
 
-    /** Creates a listener that reports malformed requests and their response status to {@code onInvalidRequest}. */
+    /** Creates a server that reports malformed requests and their response status to {@code onInvalidRequest}. */
     WebHttpServer(Vertx vertx, GossipWebOptions options, BiConsumer<HttpServerRequest, Integer> onInvalidRequest) {
         this.vertx = vertx;
         this.options = options;
@@ -117,8 +117,9 @@ final class WebHttpServer {
     private IllegalStateException cannotListen(Throwable failure) {
         HostPort address = new HostPort(options.getHost(), options.getPort());
         String message = failure instanceof IOException // the native transports throw this too
-                ? "cannot listen for HTTP at " + address + ": the port is in use, or the host is not an address of this"
-                        + " machine; set another host or port"
+                ? "cannot listen for HTTP at " + address
+                        + ": the port is in use or needs privileges, or the host is not"
+                        + " an address of this machine (" + failure.getMessage() + "); set another host or port"
                 : "cannot listen for HTTP at " + address + ": " + failure.getMessage() + "; set another host or port";
         return new IllegalStateException(message, failure);
     }

@@ -114,7 +114,8 @@ public record ConfigSources(@Nullable Path file, EnvironmentVariableSettings env
             return file == null ? ParsedConfigFile.empty() : ConfigFileReader.read(file, ProgramOptionTable.KEYS);
         } catch (IOException unreadable) {
             throw new CommandException(
-                    "cannot read the configuration file " + file + ": " + FailureMessageFormatter.reason(unreadable),
+                    "cannot read the configuration file " + file + ": " + FailureMessageFormatter.reason(unreadable)
+                            + ". Check the path and the file's permissions",
                     unreadable);
         }
     }

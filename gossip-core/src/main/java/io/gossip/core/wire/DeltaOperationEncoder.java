@@ -103,8 +103,8 @@ final class DeltaOperationEncoder {
         if (needed > bytes.length - length) {
             long capacity = Math.max(2L * bytes.length, length + needed);
             if (capacity > Integer.MAX_VALUE / 2) {
-                throw new IllegalArgumentException(
-                        "cannot encode a delta of about 1 GiB or more; split it over several messages");
+                throw new IllegalArgumentException("cannot encode a delta of at least " + (length + needed)
+                        + " bytes, because its buffer would reach 1 GiB; split it over several messages");
             }
             bytes = Arrays.copyOf(bytes, (int) capacity);
         }

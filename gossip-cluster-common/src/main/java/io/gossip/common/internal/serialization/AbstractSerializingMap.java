@@ -54,11 +54,11 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     /** The fixed cost of decoding one object, expressed in bytes. */
     private static final int BYTES_PER_OBJECT = 128;
 
-    private final MapValueCodec<E> format;
+    private final MapValueCodec<E> codec;
 
-    /** Creates a map whose values are stored in the given format. */
-    protected AbstractSerializingMap(MapValueCodec<E> format) {
-        this.format = format;
+    /** Creates a map whose values are stored with the given codec. */
+    protected AbstractSerializingMap(MapValueCodec<E> codec) {
+        this.codec = codec;
     }
 
     /** {@return the value of an entry, or null if it is absent or has expired} The value is only read, so it need not be a copy. */
@@ -130,7 +130,7 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     public final Future<List<V>> values() {
         ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
         return encodedEntries()
-                .compose(encoded -> run(isLarge(encoded.values(), format::length), () -> {
+                .compose(encoded -> run(isLarge(encoded.values(), codec::length), () -> {
                     List<V> values = new ArrayList<>(encoded.size());
                     encoded.values().forEach(value -> values.add(decodeValue(value, loader)));
                     return values;
@@ -140,7 +140,7 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     @Override
     public final Future<Map<K, V>> entries() {
         ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
-        ToIntFunction<Map.Entry<String, E>> length = entry -> entry.getKey().length() + format.length(entry.getValue());
+        ToIntFunction<Map.Entry<String, E>> length = entry -> entry.getKey().length() + codec.length(entry.getValue());
         return encodedEntries()
                 .compose(encoded -> run(isLarge(encoded.entrySet(), length), () -> {
                     Map<K, V> entries = new HashMap<>();
@@ -170,7 +170,7 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
 
     /** Encodes a value that the operation may store. */
     protected final E encodeValue(V value) {
-        return format.encode(value);
+        return codec.encode(value);
     }
 
     /** {@return the application's time to live, with {@link #NO_EXPIRY} for 0 or below} */
@@ -188,7 +188,7 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     protected final Future<@Nullable V> decode(@Nullable E encoded, ClassLoader loader) {
         return encoded == null
                 ? Future.succeededFuture()
-                : run(format.length(encoded) > MAX_INLINE_BYTES, () -> decodeValue(encoded, loader));
+                : run(codec.length(encoded) > MAX_INLINE_BYTES, () -> decodeValue(encoded, loader));
     }
 
     @SuppressWarnings("unchecked")
@@ -198,7 +198,7 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
 
     @SuppressWarnings("unchecked")
     private V decodeValue(E encoded, ClassLoader loader) {
-        return (V) format.decode(encoded, loader);
+        return (V) codec.decode(encoded, loader);
     }
 
     private static <T> boolean isLarge(Collection<T> encoded, ToIntFunction<T> length) {

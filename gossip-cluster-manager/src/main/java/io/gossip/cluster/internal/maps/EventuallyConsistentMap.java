@@ -18,29 +18,28 @@ public final class EventuallyConsistentMap<K, V> extends AbstractSerializingMap<
     private static final int REMOVALS_PER_BATCH = 1_000;
 
     private final String name;
-    private final LocalReplicaMapAccess operations;
+    private final LocalReplicaMapAccess replica;
 
-    public EventuallyConsistentMap(String name, LocalReplicaMapAccess operations) {
+    public EventuallyConsistentMap(String name, LocalReplicaMapAccess replica) {
         super(MapValueCodec.BINARY);
         this.name = name;
-        this.operations = operations;
+        this.replica = replica;
     }
 
     @Override
     protected Future<byte @Nullable []> getEncoded(String key) {
-        return operations.get(new MapKey(name, key));
+        return replica.get(new MapKey(name, key));
     }
 
     @Override
     protected Future<Void> putEncoded(String key, byte[] value, long ttlMillis) {
-        return operations
-                .write(new MapKey(name, key), value, ttlMillis == NO_EXPIRY ? VersionedMapEntry.NEVER : ttlMillis)
+        return replica.write(new MapKey(name, key), value, ttlMillis == NO_EXPIRY ? VersionedMapEntry.NEVER : ttlMillis)
                 .mapEmpty();
     }
 
     @Override
     protected Future<byte @Nullable []> removeEncoded(String key) {
-        return operations.write(new MapKey(name, key), null, 0);
+        return replica.write(new MapKey(name, key), null, 0);
     }
 
     @Override
@@ -58,12 +57,12 @@ public final class EventuallyConsistentMap<K, V> extends AbstractSerializingMap<
 
     @Override
     public Future<Integer> size() {
-        return operations.size(name);
+        return replica.size(name);
     }
 
     @Override
     protected Future<Map<String, byte[]>> encodedEntries() {
-        return operations.entries(name);
+        return replica.entries(name);
     }
 
     @Override

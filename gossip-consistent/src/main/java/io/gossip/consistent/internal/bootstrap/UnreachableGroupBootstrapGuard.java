@@ -40,8 +40,9 @@ final class UnreachableGroupBootstrapGuard {
             hasWarned = true;
             environment.warn("Bootstrapping the Raft group with a majority of expectedMembers after waiting "
                     + timeoutMillis / 1_000 + " s, although " + ignored
-                    + ". If a group is running behind a network partition, there will be two: repair the network,"
-                    + " then check 'gossip group status' on both sides."
+                    + ". If a group is running behind a network partition, there will be two, and locks are not exclusive."
+                    + " Repair the network, and if 'gossip group status' then reports two groups, run"
+                    + " 'gossip group restart' at a voter of the one whose data you want to keep."
                     + " Remove seed nodes that no longer exist to avoid this wait");
         }
     }

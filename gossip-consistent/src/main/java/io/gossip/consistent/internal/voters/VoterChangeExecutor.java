@@ -37,7 +37,7 @@ public final class VoterChangeExecutor {
     private boolean isQuorumConfirmed;
 
     /**
-     * Creates a manager. {@code review} is run when the next change may be due, and {@code afterChange} when one was
+     * Creates an executor. {@code review} is run when the next change may be due, and {@code afterChange} when one was
      * committed.
      */
     public VoterChangeExecutor(

@@ -238,7 +238,8 @@ public final class InProcessGossipServiceClient implements GossipService {
                         .recover(failure -> Future.failedFuture(
                                 failure instanceof TimeoutException
                                         ? ReplyExceptionFactory.unavailable("the node did not respond within "
-                                                + seconds + " s, so the outcome of a write is unknown: check for a"
+                                                + seconds + " s to '" + action
+                                                + "'. If that was a write, it may still take effect. Check for a"
                                                 + " blocked event loop or a stalled disk")
                                         : failure))
                         .toCompletionStage(),

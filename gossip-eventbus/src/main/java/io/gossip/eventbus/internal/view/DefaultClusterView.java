@@ -228,7 +228,8 @@ public final class DefaultClusterView implements ClusterView {
         }
         conditions.close();
         first.tryFail(new IllegalStateException(
-                "the ClusterView was closed before a member started, usually because its verticle was undeployed;"
+                "the ClusterView was closed before a member started, usually because the verticle that called"
+                        + " ClusterView.follow was undeployed. Unless this is a shutdown,"
                         + " check that a GossipVerticle with the address prefix '" + addresses.prefix()
                         + "' is deployed"));
     }

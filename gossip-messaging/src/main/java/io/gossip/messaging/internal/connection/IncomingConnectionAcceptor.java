@@ -30,7 +30,7 @@ public final class IncomingConnectionAcceptor implements FrameConnection.Listene
     private final Set<FrameConnection> all = new HashSet<>();
     private final Map<PeerId, FrameConnection> byPeer = new HashMap<>();
 
-    /** Receives the events of a server, on its event loop. */
+    /** Receives the events of an acceptor, on its event loop. */
     public interface Listener {
         /** Returns the reason to reject a peer that has sent its hello, or null to accept it. */
         @Nullable
@@ -46,7 +46,7 @@ public final class IncomingConnectionAcceptor implements FrameConnection.Listene
         void disconnected(FrameConnection connection);
     }
 
-    /** Creates a server that is not yet listening. */
+    /** Creates an acceptor that is not yet listening. */
     public IncomingConnectionAcceptor(
             Vertx vertx,
             ByteStreamProvider sockets,

@@ -28,12 +28,12 @@ public final class PerResponseWriteThrottle {
     private long bytesSincePause;
     private boolean blocked;
 
-    /** Creates an empty queue. {@code drainHandler} runs once each time the queue becomes writable again. */
+    /** Creates a throttle. {@code drainHandler} runs once each time the response becomes writable again. */
     public PerResponseWriteThrottle(Vertx vertx, HttpServerResponse response, Runnable drainHandler) {
         this(next -> vertx.setTimer(1, timer -> next.run()), response, drainHandler);
     }
 
-    /** Creates an empty queue whose {@code scheduler} runs a task on this context after other pending work. */
+    /** Creates a throttle whose {@code scheduler} runs a task on this context after other pending work. */
     PerResponseWriteThrottle(Consumer<Runnable> scheduler, HttpServerResponse response, Runnable drainHandler) {
         this.scheduler = scheduler;
         this.response = response;
