@@ -151,8 +151,8 @@ final class EngineDriver {
                     Level.WARNING,
                     "no seed node has responded within " + ALONE_WARNING_MILLIS / 1_000 + " s ("
                             + String.join(", ", asked)
-                            + "): this member is alone and keeps trying. Check the seed addresses, the cluster id and that UDP is not blocked,"
-                            + " and that all members have the same secret or none");
+                            + "): this member is alone and keeps trying. Check the seed addresses and"
+                            + " the cluster id, that UDP is not blocked, and that all members have the same secret or none");
         }
     }
 
@@ -233,7 +233,7 @@ final class EngineDriver {
                     Level.WARNING,
                     key,
                     () -> "Cannot write the library's own key '" + key + "', so other members will not see its value: "
-                            + failure.getMessage() + ". Then restart this member");
+                            + failure.getMessage() + ". After you have corrected that, restart this member");
         }
         perform(step.effects());
     }

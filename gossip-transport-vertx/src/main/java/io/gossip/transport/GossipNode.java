@@ -581,14 +581,14 @@ public final class GossipNode {
 
         @Override
         public Future<GossipNode> startEmbedded(
-                Vertx vertx, GossipNodeOptions options, NodeAddressSelectionInputs addressHints) {
+                Vertx vertx, GossipNodeOptions options, NodeAddressSelectionInputs addressInputs) {
             return NodeStarter.on(
                     vertx,
                     new GossipNodeOptions(options),
                     self -> Map.of(),
                     UdpTransport.of(options),
                     null,
-                    addressHints);
+                    addressInputs);
         }
     }
 }

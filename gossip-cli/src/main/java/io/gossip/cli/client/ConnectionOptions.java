@@ -126,8 +126,8 @@ public final class ConnectionOptions {
         Optional<String> found = file != null ? Optional.of(firstLine(file, source)) : Optional.ofNullable(given);
         if (found.isPresent() && !found.get().matches("[A-Za-z0-9._~+/=-]+")) {
             throw usageError(source
-                    + ": the token may contain only letters, digits and the characters -._~+/=. Copy it again"
-                    + " from the member's token file");
+                    + ": the token may contain only letters, digits and the characters -._~+/=, and must not"
+                    + " be empty. Copy it again from the member's token file");
         }
         return found;
     }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * Detects a configuration file that was truncated, for example by a generator that is still writing or by a full disk.
- * Such a file often still parses, so the guard compares it with the file in use and looks for a missing end. A last
+ * Such a file often still parses, so the detector compares it with the file in use and looks for a missing end. A last
  * line {@code # end}, or the closing brace of JSON, proves that a file is complete. A change that only removes items
  * from allow lists is always accepted.
  *

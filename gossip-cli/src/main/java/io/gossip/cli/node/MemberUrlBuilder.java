@@ -6,7 +6,7 @@ import io.gossip.web.GossipServer;
 import io.gossip.web.GossipWebOptions;
 
 /**
- * The HTTP endpoint of a member that runs in this process.
+ * Builds the HTTP URLs of a member that runs in this process.
  *
  * @param server the member with its HTTP API
  */

@@ -10,15 +10,21 @@ final class ConfigValueChecks {
     private ConfigValueChecks() {}
 
     static Duration between(String name, Duration value, Duration min, Duration max) {
-        require(
-                value.compareTo(min) >= 0 && value.compareTo(max) <= 0,
-                name + " must be between " + min + " and " + max + ", was " + value);
+        if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
+            throw outOfRange(name, value, min, max);
+        }
         return value;
     }
 
     static long between(String name, long value, long min, long max) {
-        require(value >= min && value <= max, name + " must be between " + min + " and " + max + ", was " + value);
+        if (value < min || value > max) {
+            throw outOfRange(name, value, min, max);
+        }
         return value;
+    }
+
+    private static IllegalArgumentException outOfRange(String name, Object value, Object min, Object max) {
+        return new IllegalArgumentException(name + " must be between " + min + " and " + max + ", was " + value);
     }
 
     static void requireSame(String name, @Nullable Object now, @Nullable Object wanted) {

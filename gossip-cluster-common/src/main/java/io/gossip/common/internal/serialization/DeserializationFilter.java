@@ -57,7 +57,9 @@ final class DeserializationFilter implements ObjectInputFilter {
             return status;
         }
         return reject(SerializationExceptionFactory.rejectedByFilter(
-                type == null ? "its size or depth" : type.getTypeName()));
+                type == null
+                        ? "the size or depth of the data; raise its maxbytes, maxrefs, maxdepth or maxarray limit"
+                        : type.getTypeName()));
     }
 
     private Status reject(String reason) {

@@ -28,7 +28,7 @@ public final class EventBusReconnectTrigger {
     private final Map<NodeIdentity, Integer> failureCounts = new HashMap<>();
 
     /**
-     * Creates a detector.
+     * Creates a trigger.
      *
      * @param reconnect replaces the connection to the member with the given Vert.x node id
      * @param write sets a reserved key, or deletes it for an empty value

@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Writes the digest of a read-ahead request, which shows scanned versions in place of max versions. */
+/** Writes the digest of a read-ahead request for control keys, which shows scanned versions in place of max versions. */
 final class ControlKeyRequestDigestWriter {
     /** An upper bound for the three numbers of an entry in any protocol version. */
     private static final int NUMBERS_BYTES = 32;

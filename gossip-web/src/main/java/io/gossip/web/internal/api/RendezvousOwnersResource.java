@@ -46,7 +46,8 @@ public final class RendezvousOwnersResource {
                 throw new HttpProblemException(
                         404,
                         "the service '" + Utf8.shortened(service, 80)
-                                + "' has no ready provider: check its name, or start a member that offers it");
+                                + "' has no ready provider: check its name, or start a member that offers it."
+                                + " A member is ready when it is live and has all required keys");
             }
             EntityTag tag = EntityTag.of(picture, "owners");
             return new ConditionalReadHandler.Selected(

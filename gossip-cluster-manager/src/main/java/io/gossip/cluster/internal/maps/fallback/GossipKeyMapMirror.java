@@ -39,7 +39,7 @@ public final class GossipKeyMapMirror {
     private final ReplicationMemberTracker self;
     private final Collection<ReplicationMemberTracker> others;
     private final LocalMapEntryStore store;
-    private final MapReplicator replica;
+    private final MapReplicator replicator;
     private final MapReplicatorEnvironment clock;
     private final MapEntryGossipReconciler entries;
 
@@ -64,16 +64,16 @@ public final class GossipKeyMapMirror {
             NodeIdentity identity,
             Collection<ReplicationMemberTracker> others,
             LocalMapEntryStore store,
-            MapReplicator replica,
+            MapReplicator replicator,
             MapReplicatorEnvironment clock,
             LongSupplier budgetBytes) {
         this.self = new ReplicationMemberTracker(identity, clock.nowMillis());
         this.self.setLive(true, clock.nowMillis());
         this.others = others;
         this.store = store;
-        this.replica = replica;
+        this.replicator = replicator;
         this.clock = clock;
-        this.entries = new MapEntryGossipReconciler(self, store, replica, clock, budgetBytes);
+        this.entries = new MapEntryGossipReconciler(self, store, replicator, clock, budgetBytes);
         // Members that cannot coordinate start at different buckets, and so mostly publish different entries.
         this.cursor = new MapKey(identity.nodeId(), "").bucket();
     }
@@ -106,7 +106,7 @@ public final class GossipKeyMapMirror {
 
     /** Determines which members need the fallback, and starts a scan if the members have changed. */
     public void review() {
-        List<NodeIdentity> unreachable = replica.status().unreachablePeers();
+        List<NodeIdentity> unreachable = replicator.status().unreachablePeers();
         Set<NodeIdentity> nowPresent = new HashSet<>(Set.of(self.identity()));
         Set<NodeIdentity> nowReaders = new HashSet<>();
         for (ReplicationMemberTracker member : others) {
@@ -232,7 +232,7 @@ public final class GossipKeyMapMirror {
         Set<ReplicationMemberTracker> served = others.stream()
                 .filter(member -> readers.contains(member.identity()))
                 .collect(Collectors.toSet());
-        return replica.status().synchronizedPeers().stream()
+        return replicator.status().synchronizedPeers().stream()
                 .filter(peer -> served.stream().anyMatch(reader -> !reader.replicates() || reader.cannotReach(peer)))
                 .toList();
     }

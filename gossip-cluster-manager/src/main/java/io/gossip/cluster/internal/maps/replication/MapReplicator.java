@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member's replica of the maps. It forwards its writes to every peer, and repairs the rest by anti-entropy.
+ * Replicates one member's copy of the maps. It forwards its writes to every peer, and repairs the rest by anti-entropy.
  *
  * <p>Each pair of members shares one connection, which either of them may open. A working connection takes precedence
  * over the failure detector: a peer that gossip declares dead keeps receiving writes until its connection ends as well.
