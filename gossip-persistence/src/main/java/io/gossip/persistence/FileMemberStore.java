@@ -194,7 +194,8 @@ public final class FileMemberStore implements MemberStore {
             }
         } catch (NoSuchFileException e) {
             throw new IOException(
-                    "data directory " + directory + " cannot be created: its parent does not exist. Create it first",
+                    "data directory " + directory
+                            + " cannot be created: its parent does not exist. Create the parent directory first",
                     e);
         } catch (AccessDeniedException e) {
             throw new IOException(

@@ -43,7 +43,7 @@ final class RecordJsonCodec {
             return new JsonObject().put("peers", peers);
         }
         // OnlyKeys never gets here, because the store expands it into single deletions.
-        throw new AssertionError("unhandled record: " + record);
+        throw new AssertionError("unhandled record: " + record.getClass().getSimpleName() + "; please report this bug");
     }
 
     private static JsonObject write(MemberMemory.Key key) {

@@ -132,7 +132,7 @@ class FileMemberStoreTest {
     @Test
     void reportsInvalidDirectory() throws IOException {
         assertThatThrownBy(() -> new FileMemberStore(parent.resolve("no/such")).open())
-                .hasMessageContaining("its parent does not exist. Create it first");
+                .hasMessageContaining("its parent does not exist. Create the parent directory first");
         Path file = Files.createFile(parent.resolve("file"));
         assertThatThrownBy(() -> new FileMemberStore(file).open())
                 .hasMessageContaining("is a file. Specify a directory");

@@ -160,7 +160,7 @@ public final class NodeStateRecorder {
         List<KeyMutation> visible = Objects.requireNonNull(
                 engine.withState(access -> access.keys(self, ""), System.nanoTime())
                         .value(),
-                "reading does not fail");
+                "the engine did not return the keys to persist; please report this bug");
         return visible.stream()
                 .filter(entry ->
                         isPersisted(entry.key(), engine.config().signatures().form()))

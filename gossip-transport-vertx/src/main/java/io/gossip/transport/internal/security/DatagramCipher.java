@@ -74,7 +74,8 @@ final class DatagramCipher {
             cipher.doFinal(content, 0, content.length, encrypted, EncryptionHeader.BYTES);
             return encrypted;
         } catch (GeneralSecurityException e) {
-            throw new AssertionError("encryption cannot fail with a new nonce and a large enough buffer", e);
+            throw new AssertionError(
+                    "AES-GCM failed to encrypt a datagram; please report this bug with the JDK version", e);
         }
     }
 
@@ -112,7 +113,8 @@ final class DatagramCipher {
         } catch (AEADBadTagException forged) {
             return null;
         } catch (GeneralSecurityException e) {
-            throw new AssertionError("only the authentication tag can be invalid", e);
+            throw new AssertionError(
+                    "AES-GCM failed to process a received datagram; please report this bug with the JDK version", e);
         }
     }
 

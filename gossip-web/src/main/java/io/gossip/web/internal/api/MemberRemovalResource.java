@@ -2,6 +2,7 @@
 package io.gossip.web.internal.api;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.identity.Utf8;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.MemberPicture;
@@ -77,6 +78,9 @@ public final class MemberRemovalResource {
         } catch (NumberFormatException tooLarge) {
             // reported below
         }
-        throw new HttpProblemException(400, "parameter 'generation' must be an integer between 0 and 2^64 - 1");
+        throw new HttpProblemException(
+                400,
+                "parameter 'generation' must be an integer between 0 and 2^64 - 1, was '" + Utf8.shortened(text, 80)
+                        + "'; /api/v1/members lists the generation of each member");
     }
 }

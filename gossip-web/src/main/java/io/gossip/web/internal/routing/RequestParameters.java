@@ -81,7 +81,9 @@ public final class RequestParameters {
 
     /** Returns a required parameter, or throws a problem with status 400. */
     public String required(String name) {
-        return get(name).orElseThrow(() -> new HttpProblemException(400, "parameter '" + name + "' is missing"));
+        return get(name)
+                .orElseThrow(() -> new HttpProblemException(
+                        400, "parameter '" + name + "' is missing; add " + name + "=VALUE to the query"));
     }
 
     /**
@@ -99,7 +101,9 @@ public final class RequestParameters {
         }
         if (wait.compareTo(MAX_WAIT) > 0) {
             throw new HttpProblemException(
-                    400, "parameter '" + WAIT + "' must be a duration of at most 60s, such as 30s or 500ms");
+                    400,
+                    "parameter '" + WAIT + "' must be a duration of at most 60s, such as 30s or 500ms, was '"
+                            + abbreviate(required(WAIT)) + "'");
         }
         return wait.toMillis();
     }
@@ -145,7 +149,9 @@ public final class RequestParameters {
             throw new HttpProblemException(
                     400,
                     "parameter '" + abbreviate(name) + "' is unknown"
-                            + (names.isEmpty() ? "" : "; allowed: " + String.join(", ", new TreeSet<>(names))));
+                            + (names.isEmpty()
+                                    ? "; remove it, because this route takes no query parameters"
+                                    : "; allowed: " + String.join(", ", new TreeSet<>(names))));
         }
     }
 
@@ -162,7 +168,10 @@ public final class RequestParameters {
         }
         String value = equals < 0 ? "" : PercentDecoder.ofForm(pair.substring(equals + 1));
         if (values.put(name, value) != null) {
-            throw new HttpProblemException(400, "parameter '" + name + "' is given more than once");
+            throw new HttpProblemException(
+                    400,
+                    "parameter '" + name + "' is given more than once; pass it only once, counting the path, the"
+                            + " query and a form body");
         }
     }
 }
