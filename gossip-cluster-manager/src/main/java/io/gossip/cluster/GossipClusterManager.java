@@ -155,7 +155,7 @@ public class GossipClusterManager implements ClusterManager {
 
     /** {@return the state of this member's keyed buses; null unless its event bus runs} */
     @Nullable
-    PerMemberKeyedBusState keyedBusRegistry() {
+    PerMemberKeyedBusState keyedBusState() {
         return isActive() && info != null ? keyed : null;
     }
 
@@ -169,12 +169,12 @@ public class GossipClusterManager implements ClusterManager {
     @Override
     public void join(Completable<Void> promise) {
         Vertx owner = Objects.requireNonNull(vertx, "Call init before join");
-        PerMemberKeyedBusState keyedBusRegistry = new PerMemberKeyedBusState(owner.getOrCreateContext(), this);
-        keyed = keyedBusRegistry;
+        PerMemberKeyedBusState keyedBusState = new PerMemberKeyedBusState(owner.getOrCreateContext(), this);
+        keyed = keyedBusState;
         owner.executeBlocking(options::get) // it may read a file
                 .compose(own -> ClusterManagerNode.start(owner, own, registry -> {
                     listeners.listenTo(registry);
-                    registry.keyedRoutes(keyedBusRegistry.routes());
+                    registry.keyedRoutes(keyedBusState.routes());
                     members = registry;
                 }))
                 .compose(joined -> {

@@ -77,7 +77,7 @@ public final class KeyedBus {
                     : "be valid Unicode, but " + quoted + " contains an unpaired surrogate. Remove that character";
             throw new IllegalArgumentException("The name of a keyed bus must " + problem);
         }
-        PerMemberKeyedBusState memberState = manager.keyedBusRegistry();
+        PerMemberKeyedBusState memberState = manager.keyedBusState();
         if (memberState == null) {
             throw new IllegalStateException(
                     "Cannot create the keyed bus '" + name + "'. " + ClusterManagerLookup.NOT_JOINED);

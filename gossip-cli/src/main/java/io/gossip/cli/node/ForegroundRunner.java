@@ -30,17 +30,17 @@ final class ForegroundRunner {
      */
     static int run(CommandStreams streams, Function<InProcessMemberRunner, Future<List<String>>> starter) {
         JvmDnsCacheTtlOverride.shorten();
-        InProcessMemberRunner lifecycle = new InProcessMemberRunner();
-        ShutdownHook hook = ShutdownHook.install(() -> lifecycle.stop().toCompletionStage());
+        InProcessMemberRunner runner = new InProcessMemberRunner();
+        ShutdownHook hook = ShutdownHook.install(() -> runner.stop().toCompletionStage());
         try {
-            announce(await(starter.apply(lifecycle)), streams);
+            announce(await(starter.apply(runner)), streams);
         } catch (ExecutionException e) {
-            stop(lifecycle);
+            stop(runner);
             hook.remove();
             throw toCommandFailure(e.getCause() == null ? e : e.getCause());
         } catch (RuntimeException | Error e) {
             // Otherwise the hook would end the process with status 0.
-            stop(lifecycle);
+            stop(runner);
             hook.remove();
             throw e;
         }
@@ -74,8 +74,8 @@ final class ForegroundRunner {
                 .replace("set another host or port", "set another --listen-addr");
     }
 
-    private static void stop(InProcessMemberRunner lifecycle) {
-        CompletableFuture<Void> stopped = lifecycle.stop().toCompletionStage().toCompletableFuture();
+    private static void stop(InProcessMemberRunner runner) {
+        CompletableFuture<Void> stopped = runner.stop().toCompletionStage().toCompletableFuture();
         try {
             stopped.get(MAX_STOP_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException | InterruptedException e) {

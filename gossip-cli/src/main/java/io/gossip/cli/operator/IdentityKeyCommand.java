@@ -42,7 +42,7 @@ public final class IdentityKeyCommand implements Callable<Integer> {
         if (Files.exists(file)) {
             throw new CommandException("'" + file
                     + "' already exists and was not overwritten. Choose another file name, or print its public"
-                    + " key with 'gossip identity show'");
+                    + " key with 'gossip identity show " + file + "'");
         }
         try {
             IdentityKeyFile.create(file);

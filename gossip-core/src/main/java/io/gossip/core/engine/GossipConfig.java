@@ -372,7 +372,7 @@ public final class GossipConfig {
 
         /** Sets the maximum bytes of a key and its value in a local write, from 1 to 60,000. The default is 32,768. */
         public Builder maxEntryBytes(int value) {
-            maxEntryBytes = (int) between("max entry bytes", value, 1, 60_000);
+            maxEntryBytes = (int) between("max entry bytes", value, 1, LocalWriteValidator.HIGHEST_ENTRY_LIMIT);
             return this;
         }
 

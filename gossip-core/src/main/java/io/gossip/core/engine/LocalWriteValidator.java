@@ -8,6 +8,9 @@ import io.gossip.core.internal.sending.DeltaContentPolicy;
 
 /** Rejects local writes that could not be replicated or would stop a Rust member. */
 final class LocalWriteValidator {
+    /** The highest value that {@code max-entry-bytes} can have. */
+    static final int HIGHEST_ENTRY_LIMIT = 60_000;
+
     // The header, the end of the stream, three block headers, and the node and key-value operations without their
     // strings.
     private static final int OVERHEAD_BYTES = 4 + 1 + 3 * 3 + 17 + 14 + 12;
@@ -44,7 +47,8 @@ final class LocalWriteValidator {
         if (!Utf8.isWellFormed(key) || !Utf8.isWellFormed(value)) {
             throw new RefusedWriteException(
                     Reason.NOT_TEXT,
-                    "the name or value of " + describe(key)
+                    (Utf8.isWellFormed(key) ? "the value of " : "the name of ")
+                            + describe(key)
                             + " contains an unpaired surrogate, which UTF-8 cannot encode; pass valid Unicode text,"
                             + " and encode binary data in base64");
         }
@@ -52,11 +56,12 @@ final class LocalWriteValidator {
         // Reserved keys are small and must always be writable, because the graceful leave is one of them.
         int limit = ReservedKeys.isReserved(key) ? maxBytes : maxEntryBytes;
         if (bytes > limit) {
+            String setting = limit < maxBytes ? "max-entry-bytes" : "max-datagram";
+            String alternative = bytes > HIGHEST_ENTRY_LIMIT ? "store it elsewhere" : "raise " + setting;
             throw new RefusedWriteException(
                     Reason.TOO_LARGE,
                     describe(key) + " and its value take " + bytes + " bytes, the maximum is " + limit
-                            + "; shorten the value, or raise "
-                            + (limit < maxBytes ? "max-entry-bytes" : "max-datagram"));
+                            + "; shorten the value, or " + alternative);
         }
         if (protectsRustPeers && DeltaContentPolicy.harmsRustPeers(key)) {
             throw new RefusedWriteException(

@@ -41,7 +41,9 @@ final class ReplicationConnectionAuthenticator {
     ReplicationConnectionAuthenticator(KeyPair own, String peerPublicKey, byte[] ownNonce, ByteBuffer peerNonce) {
         if (peerNonce.remaining() != NONCE_BYTES || peerNonce.equals(ByteBuffer.wrap(ownNonce))) {
             throw new IllegalArgumentException(
-                    "its handshake nonce has the wrong length or repeats this member's nonce");
+                    peerNonce.remaining() == NONCE_BYTES
+                            ? "it sent this member's own handshake nonce back"
+                            : "its handshake nonce has " + peerNonce.remaining() + " bytes instead of " + NONCE_BYTES);
         }
         try {
             KeyAgreement agreement = KeyAgreement.getInstance(CURVE);
@@ -113,7 +115,8 @@ final class ReplicationConnectionAuthenticator {
                 return message;
             }
         }
-        throw new IllegalArgumentException("it does not have the key that the member announced in its signed state");
+        throw new IllegalArgumentException("a message failed authentication: it was altered on the way, or the sender"
+                + " does not have the key that the member announced in its signed state");
     }
 
     private static byte[] tag(Mac mac, long position, ByteBuffer message) {

@@ -29,7 +29,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
     private static final long AUTHENTICATION_TIMEOUT_MILLIS = 10_000;
 
     private final Context context;
-    private final MapReplicator replica;
+    private final MapReplicator replicator;
     private final Function<NodeIdentity, @Nullable ReplicationMemberTracker> members;
     private final @Nullable KeyPair keys;
     private final LongSupplier nowMillis;
@@ -39,13 +39,13 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
     /** {@code keys} is null unless this member signs or verifies state. */
     ReplicationTransport(
             Context context,
-            MapReplicator replica,
+            MapReplicator replicator,
             Function<NodeIdentity, @Nullable ReplicationMemberTracker> members,
             @Nullable KeyPair keys,
             LongSupplier nowMillis,
             RateLimitedLog log) {
         this.context = context;
-        this.replica = replica;
+        this.replicator = replicator;
         this.members = members;
         this.keys = keys;
         this.nowMillis = nowMillis;
@@ -71,7 +71,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
 
     @Override
     public void connectFailed(NodeIdentity peer) {
-        replica.connectFailed(peer);
+        replicator.connectFailed(peer);
     }
 
     @Override
@@ -120,7 +120,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
         private void establish() {
             timeout.cancel();
             isEstablished = true;
-            replica.connected(peer, this, isOutgoing);
+            replicator.connected(peer, this, isOutgoing);
         }
 
         @Override
@@ -131,7 +131,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
             try {
                 if (isEstablished) {
                     ByteBuffer message = authenticator == null ? bytes : authenticator.verify(bytes);
-                    replica.received(peer, this, ReplicationCodec.decode(message, nowMillis.getAsLong()));
+                    replicator.received(peer, this, ReplicationCodec.decode(message, nowMillis.getAsLong()));
                 } else if (authenticator != null) {
                     authenticator.verify(bytes);
                     establish();
@@ -159,7 +159,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
         public void closed() {
             timeout.cancel();
             if (isEstablished) {
-                replica.closed(peer, this);
+                replicator.closed(peer, this);
             } else if (isOutgoing) {
                 connectFailed(peer);
             }

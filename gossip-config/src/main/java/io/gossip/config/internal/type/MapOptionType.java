@@ -20,7 +20,7 @@ public record MapOptionType<V>(Form<V> element) implements Form<Map<String, V>> 
         OptionException.unless(json instanceof JsonObject, name, Form.mustBe("an object", json));
         Map<String, V> values = new LinkedHashMap<>();
         for (Map.Entry<String, Object> entry : (JsonObject) json) {
-            values.put(entry.getKey(), element.read(name, entry.getValue()));
+            values.put(entry.getKey(), element.read(name + "." + entry.getKey(), entry.getValue()));
         }
         return Collections.unmodifiableMap(values);
     }

@@ -61,7 +61,7 @@ final class CrashVerifier {
     private final PeerPortConnection.Network network;
     private final TimerScheduler timers;
     private final LongSupplier nanoTime;
-    private final LivenessMemberTracker ring;
+    private final LivenessMemberTracker members;
     private final Consumer<GossipAddress> synSender;
     private final Predicate<NodeIdentity> isConnected;
     private final CrashListener listener;
@@ -75,14 +75,14 @@ final class CrashVerifier {
             PeerPortConnection.Network network,
             TimerScheduler timers,
             LongSupplier nanoTime,
-            LivenessMemberTracker ring,
+            LivenessMemberTracker members,
             Consumer<GossipAddress> synSender,
             Predicate<NodeIdentity> isConnected,
             CrashListener listener) {
         this.network = network;
         this.timers = timers;
         this.nanoTime = nanoTime;
-        this.ring = ring;
+        this.members = members;
         this.synSender = synSender;
         this.isConnected = isConnected;
         this.listener = listener;
@@ -134,7 +134,7 @@ final class CrashVerifier {
         }
 
         void connect() {
-            GossipAddress address = ring.livenessAddressOf(member);
+            GossipAddress address = members.livenessAddressOf(member);
             if (address == null) {
                 end();
                 return;
@@ -191,7 +191,7 @@ final class CrashVerifier {
         }
 
         private void evaluate(long responseMillis) {
-            if (ring.hasSuccessor(member)) {
+            if (members.hasSuccessor(member)) {
                 gone();
             } else if (!datagramReceived) {
                 evaluateSilence();
@@ -223,7 +223,7 @@ final class CrashVerifier {
 
         private void gone() {
             end();
-            if (ring.isLive(member)) { // it may have left gracefully meanwhile
+            if (members.isLive(member)) { // it may have left gracefully meanwhile
                 listener.gone(member, witnessed);
             }
         }

@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.ConnectionPoolTooBusyException;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
@@ -132,6 +133,12 @@ public final class PeerHttpClient {
             return new HttpProblemException(
                     504,
                     "the request to the member timed out; check that this node can reach its HTTP port, and retry");
+        }
+        if (failure instanceof ConnectionPoolTooBusyException) {
+            return new HttpProblemException(
+                    502,
+                    "this node did not contact the member, because " + MAX_QUEUED_REQUESTS
+                            + " requests to it are already waiting; retry, and run fewer comparisons at once");
         }
         if (failure instanceof SSLException) {
             return new HttpProblemException(

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Manages all large response bodies that are being written, and disconnects slow clients. A client keeps its document
+ * Sends all large response bodies, and disconnects slow clients. A client keeps its document
  * in memory even after it is outdated. It must therefore read something every {@value #STALL_SECONDS} s, and finish
  * within {@value #BASE_TIMEOUT_SECONDS} s plus one second per {@value #MIN_BYTES_PER_SECOND} bytes. If the documents
  * still exceed the memory limit, the clients that have stalled longest are disconnected.
@@ -40,7 +40,7 @@ public final class SlowClientEvictingBodySender {
     private long lastLogNanos;
 
     /**
-     * Creates a manager without writers.
+     * Creates a sender without writers.
      *
      * @param maxBytes the memory limit for all documents; the newest document may exceed it
      * @param scheduler resumes writing after a pause; see {@link PerResponseWriteThrottle}
@@ -52,7 +52,7 @@ public final class SlowClientEvictingBodySender {
         lastLogNanos = nanoTime.getAsLong() - LOG_INTERVAL_NANOS;
     }
 
-    /** Creates a manager whose documents may use an eighth of the heap. */
+    /** Creates a sender whose documents may use an eighth of the heap. */
     public SlowClientEvictingBodySender(Vertx vertx) {
         this(
                 Runtime.getRuntime().maxMemory() / HEAP_SHARE,

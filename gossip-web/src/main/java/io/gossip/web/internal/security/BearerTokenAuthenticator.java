@@ -38,7 +38,11 @@ public final class BearerTokenAuthenticator {
         }
         List<String> given = context.request().headers().getAll("Authorization");
         if (given.isEmpty()) {
-            throw reject(context, 401, CHALLENGE, "a bearer token is required; send it in the Authorization header");
+            throw reject(
+                    context,
+                    401,
+                    CHALLENGE,
+                    "a bearer token is required; send it in the Authorization header as 'Bearer TOKEN'");
         }
         AccessLevel allowed = given.size() == 1 ? accessLevelOf(given.get(0)) : null;
         if (allowed == null) {
