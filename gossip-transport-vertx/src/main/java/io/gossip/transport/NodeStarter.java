@@ -220,7 +220,8 @@ final class NodeStarter {
                         Level.WARNING,
                         "A stored key was not restored, because the current settings reject it: "
                                 + ErrorText.oneLine(step.failure())
-                                + ". The member runs without it. To get it back, undo the change of settings and restart");
+                                + ". The member runs without it. To get it back, undo the change of settings and restart"
+                                + " soon: a backlog of disk writes removes it from the store");
             }
         }
     }

@@ -47,7 +47,7 @@ public final class CertificateReloader {
 
     /** Reloads the files and returns whether they changed. Fails without changes if they are unusable. */
     public Future<Boolean> reload() {
-        return read().compose(this::install).onFailure(this::logFailure);
+        return read().compose(pair -> install(pair, certificatePath)).onFailure(this::logFailure);
     }
 
     /**
@@ -56,14 +56,14 @@ public final class CertificateReloader {
     public Future<Boolean> change(String newCertificatePath, String newKeyPath) {
         return read(newCertificatePath, newKeyPath)
                 .recover(unusable -> Future.failedFuture(new IllegalArgumentException(unusable.getMessage(), unusable)))
-                .compose(this::install)
+                .compose(pair -> install(pair, newCertificatePath))
                 .onSuccess(changed -> {
                     certificatePath = newCertificatePath;
                     keyPath = newKeyPath;
                 });
     }
 
-    private Future<Boolean> install(TlsKeyPair pair) {
+    private Future<Boolean> install(TlsKeyPair pair, String source) {
         if (pair.equals(current)) {
             lastFailure = "";
             return Future.succeededFuture(false);
@@ -75,7 +75,7 @@ public final class CertificateReloader {
                 .map(done -> {
                     current = pair;
                     lastFailure = "";
-                    LOGGER.log(System.Logger.Level.INFO, "Reloaded the TLS certificate from " + certificatePath);
+                    LOGGER.log(System.Logger.Level.INFO, "Reloaded the TLS certificate from " + source);
                     return true;
                 });
     }
