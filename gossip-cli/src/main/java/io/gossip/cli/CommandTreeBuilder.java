@@ -13,7 +13,7 @@ import io.gossip.cli.operator.DeleteKeyCommand;
 import io.gossip.cli.operator.DoctorCommand;
 import io.gossip.cli.operator.EventsCommand;
 import io.gossip.cli.operator.GetKeyCommand;
-import io.gossip.cli.operator.IdentityKeyCommand;
+import io.gossip.cli.operator.IdentityKeyCommandGroup;
 import io.gossip.cli.operator.LeaveCommand;
 import io.gossip.cli.operator.ListKeysCommand;
 import io.gossip.cli.operator.MembersCommand;
@@ -77,7 +77,7 @@ public final class CommandTreeBuilder {
                                 .addSubcommand(new SecretStatusCommand(streams)),
                         RaftGroupCommand.create(streams),
                         new SingletonsCommand(streams),
-                        new IdentityKeyCommand(streams),
+                        new IdentityKeyCommandGroup(streams),
                         new DoctorCommand(streams),
                         new GenerateCompletion(),
                         new HelpCommand())

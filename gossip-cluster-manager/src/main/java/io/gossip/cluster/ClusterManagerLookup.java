@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.cluster.internal.vertx.VertxInternals;
+import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.vertx.core.Vertx;
 import io.vertx.core.spi.cluster.ClusterManager;
 
@@ -19,7 +19,7 @@ final class ClusterManagerLookup {
      * @throws IllegalStateException if Vert.x is not clustered, or uses another cluster manager
      */
     static GossipClusterManager of(Vertx vertx, Class<?> user) {
-        ClusterManager manager = VertxInternals.clusterManager(vertx);
+        ClusterManager manager = ClusterManagerVertxInternals.clusterManager(vertx);
         if (manager instanceof GossipClusterManager gossip) {
             return gossip;
         }

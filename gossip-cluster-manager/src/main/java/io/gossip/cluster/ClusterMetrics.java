@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.cluster.internal.vertx.VertxInternals;
+import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.gossip.common.internal.status.ClusterManagerMeters;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.transport.GossipNode;
@@ -36,7 +36,7 @@ public final class ClusterMetrics implements AutoCloseable {
         this.node = node;
         meters = new ClusterManagerMeters(registry, node.clusterId());
         // Not the caller's context: the meters must outlive the verticle that happened to register them.
-        context = VertxInternals.newEventLoopContext(vertx);
+        context = ClusterManagerVertxInternals.newEventLoopContext(vertx);
     }
 
     /**
@@ -60,7 +60,7 @@ public final class ClusterMetrics implements AutoCloseable {
 
     private void sample() {
         if (!closed) {
-            VertxInternals.timer(context, 1, TimeUnit.SECONDS).onSuccess(elapsed -> sample());
+            ClusterManagerVertxInternals.timer(context, 1, TimeUnit.SECONDS).onSuccess(elapsed -> sample());
             NodeInternals.of(node)
                     .extension(ClusterManagerStatusSupplier.class)
                     .ifPresent(monitor -> meters.update(monitor.status()));

@@ -5,7 +5,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
-import io.gossip.eventbus.internal.inprocess.LocalOnlyDeliveryOptions;
+import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
 import io.gossip.eventbus.internal.lifecycle.HostlessServiceAddressUpdater;
 import io.gossip.eventbus.internal.lifecycle.ReceiveDelayingTransport;
 import io.gossip.eventbus.internal.lifecycle.ReconfigurableMember;
@@ -391,7 +391,7 @@ public class GossipVerticle extends VerticleBase {
             InProcessMemberHandle member, GossipAddresses addresses, Executor publishing, boolean asJson) {
         Consumer<ClusterPublication> all = member::apply;
         all = all.andThen(publication -> publishing.execute(() -> vertx.eventBus()
-                .publish(address(addresses, publication), publication, LocalOnlyDeliveryOptions.options())));
+                .publish(address(addresses, publication), publication, LocalDeliveryOptionsFactory.options())));
         return asJson ? all.andThen(new JsonRepublisher(vertx, addresses)) : all;
     }
 

@@ -19,8 +19,8 @@ import io.gossip.messaging.internal.connection.ReconnectBackoff;
 import io.gossip.messaging.internal.connection.ReconnectingLink;
 import io.gossip.messaging.internal.connection.TcpStreamProvider;
 import io.gossip.messaging.internal.connection.TransportStreamProvider;
-import io.gossip.messaging.internal.metrics.MessageCounters;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
+import io.gossip.messaging.internal.metrics.MessagingCounterValues;
 import io.gossip.messaging.internal.metrics.MessagingMeters;
 import io.gossip.messaging.internal.peers.AdvertisedPeer;
 import io.gossip.messaging.internal.peers.MessagingAdvertisement;
@@ -57,7 +57,7 @@ abstract class AbstractMessagingEndpoint implements ReconnectingLink.Listener, I
     final PeerId self;
     final MessagingOptions options; // the options in effect; updates modify this object
     final ProxyAddressAliasTable addresses = new ProxyAddressAliasTable();
-    final MessageCounters counters = new MessageCounters();
+    final MessagingCounterValues counters = new MessagingCounterValues();
     final IncomingConnectionAcceptor server;
     private final boolean isProxy;
     private final OptionalMetricsHolder metering;

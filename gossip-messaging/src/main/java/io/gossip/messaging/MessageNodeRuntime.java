@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** The runtime behind a {@link MessageNode}. It connects cluster membership to the sender and the receiver. */
 final class MessageNodeRuntime extends AbstractMessagingEndpoint implements PeerWatch {
     private final PendingRequestTable replies;
-    private final ReliableSender sender;
+    private final RetransmittingMessageSender sender;
     private final MessageNodeSender messenger;
     private final ReliableReceiver<IncomingMessage> receiver;
     private final Map<PeerId, TimerHandle> deadTimers = new HashMap<>();
@@ -43,7 +43,7 @@ final class MessageNodeRuntime extends AbstractMessagingEndpoint implements Peer
         super(environment, options, metering, false);
         ChannelMetrics channels = metering.channels();
         replies = new PendingRequestTable(vertx);
-        sender = new ReliableSender(this, channels);
+        sender = new RetransmittingMessageSender(this, channels);
         messenger = new MessageNodeSender(this, sender, replies);
         receiver = new ReliableReceiver<>(
                 self,
@@ -66,7 +66,7 @@ final class MessageNodeRuntime extends AbstractMessagingEndpoint implements Peer
 
     private void scheduleResends() {
         resendTimer.cancel();
-        long ticks = Math.max(1, options.getResendDelay().toMillis() / ReliableSender.RESEND_TICKS);
+        long ticks = Math.max(1, options.getResendDelay().toMillis() / RetransmittingMessageSender.RESEND_TICKS);
         resendTimer = TimerHandleFactory.setPeriodic(vertx, ticks, timer -> sender.resendStalled());
     }
 

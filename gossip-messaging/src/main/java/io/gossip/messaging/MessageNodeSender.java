@@ -30,11 +30,12 @@ final class MessageNodeSender {
     private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
     private final AbstractMessagingEndpoint endpoint;
-    private final ReliableSender sender;
+    private final RetransmittingMessageSender sender;
     private final PendingRequestTable replies;
     private boolean closing;
 
-    MessageNodeSender(AbstractMessagingEndpoint endpoint, ReliableSender sender, PendingRequestTable replies) {
+    MessageNodeSender(
+            AbstractMessagingEndpoint endpoint, RetransmittingMessageSender sender, PendingRequestTable replies) {
         this.endpoint = endpoint;
         this.sender = sender;
         this.replies = replies;

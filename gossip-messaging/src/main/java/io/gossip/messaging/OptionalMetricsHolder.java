@@ -3,8 +3,8 @@ package io.gossip.messaging;
 
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
-import io.gossip.messaging.internal.metrics.MessageCounters;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
+import io.gossip.messaging.internal.metrics.MessagingCounterValues;
 import io.gossip.messaging.internal.metrics.MessagingMeters;
 import io.gossip.transport.Transport;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -45,7 +45,8 @@ final class OptionalMetricsHolder {
 
     /** Registers meters for the counters. Returns null if there is no registry. */
     @Nullable
-    MessagingMeters meters(String clusterId, String nodeId, MessageCounters counters, Set<MessagingCounter> counts) {
+    MessagingMeters meters(
+            String clusterId, String nodeId, MessagingCounterValues counters, Set<MessagingCounter> counts) {
         return registry == null ? null : new MessagingMeters(registry, clusterId, nodeId, counters, counts);
     }
 }

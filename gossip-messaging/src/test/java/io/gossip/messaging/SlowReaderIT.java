@@ -7,8 +7,8 @@ import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.incoming.ReliableReceiver;
-import io.gossip.messaging.internal.metrics.MessageCounters;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
+import io.gossip.messaging.internal.metrics.MessagingCounterValues;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -43,7 +43,7 @@ class SlowReaderIT {
 
     private final Vertx vertx = Vertx.vertx();
     private final Context context = vertx.getOrCreateContext();
-    private final MessageCounters counters = new MessageCounters();
+    private final MessagingCounterValues counters = new MessagingCounterValues();
     private final NetServer server = vertx.createNetServer(
             new NetServerOptions().setSendBufferSize(KERNEL_BYTES).setReceiveBufferSize(KERNEL_BYTES));
     private final MessagingOptions options =

@@ -9,8 +9,8 @@ import io.gossip.messaging.frame.FrameReader;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.incoming.ReliableReceiver;
-import io.gossip.messaging.internal.metrics.MessageCounters;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
+import io.gossip.messaging.internal.metrics.MessagingCounterValues;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -39,7 +39,7 @@ class UnreadAcknowledgementsIT {
     private static final long LIMIT_BYTES = 1 << 20;
 
     private final Vertx vertx = Vertx.vertx();
-    private final MessageCounters counters = new MessageCounters();
+    private final MessagingCounterValues counters = new MessagingCounterValues();
     private final Promise<FrameConnection> opened = Promise.promise();
     private final NetServer server = vertx.createNetServer(new NetServerOptions().setSendBufferSize(KERNEL_BYTES));
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.EngineStats;
@@ -358,7 +358,7 @@ final class EngineDriver {
         } else if (effect instanceof Effect.Refused refused) {
             rateLimitedLog.log(Level.WARNING, refused.malformed().error(), () -> NodeActivityLogger.text(refused));
         } else if (effect instanceof Effect.Notice notice) {
-            logger.log(Level.WARNING, ErrorText.oneLine(notice.text()));
+            logger.log(Level.WARNING, ErrorTextSanitizer.oneLine(notice.text()));
             listeners.noticed(notice);
         } else {
             throw new AssertionError("unhandled effect: " + effect);

@@ -17,7 +17,7 @@ import io.gossip.transport.group.Handover;
 import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
-import io.gossip.transport.internal.peer.DeprecatedMailFactory;
+import io.gossip.transport.internal.peer.DeprecatedPeerChannelAdapter;
 import io.gossip.transport.internal.peer.PeerPortConnectionManager;
 import io.gossip.transport.internal.peer.PeerStreamConnector;
 import io.gossip.transport.internal.persistence.NodeStateRecorder;
@@ -466,7 +466,9 @@ public final class GossipNode {
      */
     @Deprecated(since = "0.3.0")
     public Future<Mail> openMail(Mail.Reader reader) {
-        return internals.openChannel(reader::received).map(channel -> DeprecatedMailFactory.wrap(channel, Mail.class));
+        return internals
+                .openChannel(reader::received)
+                .map(channel -> DeprecatedPeerChannelAdapter.wrap(channel, Mail.class));
     }
 
     /**

@@ -25,7 +25,7 @@ import io.gossip.core.identity.Utf8;
 import io.gossip.core.identity.Zones;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.signature.TrustedSigner;
-import io.gossip.transport.internal.seeds.SeedAddressCheck;
+import io.gossip.transport.internal.seeds.SeedSyntaxCheck;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionException;
@@ -155,7 +155,7 @@ public final class NodeOptionTable {
             .fixed();
 
     static final Option<List<String>> SEED_NODES = OPTIONS.define(
-                    NETWORK, "seedNodes", Form.list(new AddressType(SeedAddressCheck::check), "strings"))
+                    NETWORK, "seedNodes", Form.list(new AddressType(SeedSyntaxCheck::check), "strings"))
             .key("seed")
             .description(
                     "A seed node, which this member contacts to join the cluster. A DNS name stands for all of its "

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.engine.Gossiper;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.engine.Step;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.wire.Compression;
+import io.gossip.core.wire.ZstdAvailability;
 import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
 import io.gossip.transport.internal.address.NodeIdGenerator;
 import io.gossip.transport.internal.address.StartupAddressReport;
@@ -115,7 +115,7 @@ final class NodeStarter {
     }
 
     Future<GossipNode> run() {
-        Compression.requireAvailable();
+        ZstdAvailability.requireAvailable();
         BindAndAdvertiseAddressSelector.check(options);
         options.checkPlaintextPolicy();
         String keyFile = options.getIdentityKey();
@@ -219,7 +219,7 @@ final class NodeStarter {
                 logger.log(
                         Level.WARNING,
                         "A stored key was not restored, because the current settings reject it: "
-                                + ErrorText.oneLine(step.failure())
+                                + ErrorTextSanitizer.oneLine(step.failure())
                                 + ". The member runs without it. To get it back, undo the change of settings and restart"
                                 + " soon: a backlog of disk writes removes it from the store");
             }
@@ -260,8 +260,8 @@ final class NodeStarter {
                                 .onComplete(another -> port.close()))
                 .<@Nullable PeerPortConnectionManager>map(port -> port)
                 .recover(failure -> {
-                    String reason =
-                            "cannot listen on TCP " + address + " (the peer port): " + ErrorText.oneLine(failure);
+                    String reason = "cannot listen on TCP " + address + " (the peer port): "
+                            + ErrorTextSanitizer.oneLine(failure);
                     if (number != 0) {
                         return Future.failedFuture(new BindException(reason
                                 + "; stop the process that uses the port, or set another peerPort (--peer-port)"));
@@ -307,7 +307,7 @@ final class NodeStarter {
         }
         StartupAddressReport report = report(engine.config().self(), socket.address(), port);
         NodeInternals.of(node).attach(StartupAddressReport.class, report);
-        Compression.nativeFailure()
+        ZstdAvailability.nativeFailure()
                 .ifPresent(reason -> logger.log(
                         Level.INFO,
                         "Using the slower Java implementation of zstd, because the native one cannot be loaded: "

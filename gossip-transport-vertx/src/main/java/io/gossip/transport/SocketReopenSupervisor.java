@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.engine.Effect.Purpose;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.TransportHealth.State;
@@ -154,7 +154,7 @@ final class SocketReopenSupervisor {
             return;
         }
         socket = null;
-        String reason = ErrorText.oneLine(failure);
+        String reason = ErrorTextSanitizer.oneLine(failure);
         lastError = Optional.of(reason);
         setState(State.REOPENING);
         logger.log(
@@ -200,7 +200,7 @@ final class SocketReopenSupervisor {
 
     private void reopenFailed(Throwable failure) {
         if (!isClosed()) {
-            String reason = ErrorText.oneLine(failure);
+            String reason = ErrorTextSanitizer.oneLine(failure);
             lastError = Optional.of(reason);
             publishHealth();
             rateLimitedLog.log(
@@ -215,7 +215,7 @@ final class SocketReopenSupervisor {
     }
 
     private void sendFailed(GossipAddress target, Purpose purpose, Throwable failure) {
-        String line = "cannot send " + text(purpose) + " at " + target + ": " + ErrorText.oneLine(failure);
+        String line = "cannot send " + text(purpose) + " at " + target + ": " + ErrorTextSanitizer.oneLine(failure);
         sendFailures++;
         lastError = Optional.of(line);
         publishHealth();

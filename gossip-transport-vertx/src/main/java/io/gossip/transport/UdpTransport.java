@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.udp.SharedEventLoopUdpBuffers;
@@ -104,7 +104,7 @@ public final class UdpTransport implements Transport {
 
     private static BindException named(GossipAddress listenAddress, Throwable failure) {
         BindException named = new BindException("cannot listen on UDP " + listenAddress + ": "
-                + ErrorText.oneLine(failure) + "; stop the process that uses the port, or set listenAddress"
+                + ErrorTextSanitizer.oneLine(failure) + "; stop the process that uses the port, or set listenAddress"
                 + " (GOSSIP_GOSSIP_ADDR) to a free port on an address of this machine");
         named.initCause(failure);
         return named;

@@ -75,7 +75,7 @@ public final class EvidenceCollector {
                             node,
                             members,
                             peers,
-                            new UdpProbe(
+                            new GossipPortSynProbe(
                                     node, encryptionSecret.map(this::secret).orElse(null), timeout),
                             threads);
             Map<GossipAddress, ProbeResult> results = probes.entrySet().stream()
@@ -185,7 +185,7 @@ public final class EvidenceCollector {
             NodeReport node,
             List<ListedMember> members,
             List<ListedMember> peers,
-            UdpProbe udp,
+            GossipPortSynProbe udp,
             ExecutorService threads) {
         Map<GossipAddress, HostPort> byHttp = new HashMap<>();
         members.forEach(member -> member.http()

@@ -65,7 +65,7 @@ record SecretMismatchDetector(
     }
 
     private boolean responds(GossipAddress address, @Nullable SharedSecret secret) {
-        return new UdpProbe(node, secret, timeout).probe(address) == Udp.RESPONDS;
+        return new GossipPortSynProbe(node, secret, timeout).probe(address) == Udp.RESPONDS;
     }
 
     private static String describe(MemberSecretsAnnouncement secrets) {

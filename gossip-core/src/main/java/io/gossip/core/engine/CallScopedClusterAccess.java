@@ -10,7 +10,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
-import io.gossip.core.internal.negotiation.ProtocolNegotiator;
+import io.gossip.core.internal.negotiation.ProtocolVersionNegotiator;
 import io.gossip.core.state.AppliedDelta;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
@@ -29,7 +29,7 @@ final class CallScopedClusterAccess implements ClusterAccess {
     private final MemberLifecycleRegistry members;
     private final LocalStateWriter localState;
     private final GossipRoundRunner rounds;
-    private final ProtocolNegotiator versions;
+    private final ProtocolVersionNegotiator versions;
     private final EffectBuffer effects;
     private final EngineStatsCollector report;
     private final long nowNanos;
@@ -40,7 +40,7 @@ final class CallScopedClusterAccess implements ClusterAccess {
             MemberLifecycleRegistry members,
             LocalStateWriter localState,
             GossipRoundRunner rounds,
-            ProtocolNegotiator versions,
+            ProtocolVersionNegotiator versions,
             EffectBuffer effects,
             EngineStatsCollector report,
             long nowNanos,

@@ -9,7 +9,7 @@ import io.gossip.core.internal.catchup.CatchUpDriver;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
-import io.gossip.core.internal.negotiation.ProtocolNegotiator;
+import io.gossip.core.internal.negotiation.ProtocolVersionNegotiator;
 import io.gossip.core.internal.protocolv2.ResolvedCompactDigest;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
 import io.gossip.core.message.Message;
@@ -29,7 +29,7 @@ final class GossipHandshakeHandler {
     private final EngineCounters counters;
     private final ReplyAmplificationLimiter replyLimit;
     private final SolicitedResponseFilter solicited;
-    private final ProtocolNegotiator versions;
+    private final ProtocolVersionNegotiator versions;
     private final CatchUpDriver catchUp;
     private final RecentAddressSet otherClusters = new RecentAddressSet(256);
     private final RecentAddressSet sentSynInReturn = new RecentAddressSet(1_024);
@@ -42,7 +42,7 @@ final class GossipHandshakeHandler {
             EffectBuffer effects,
             EngineCounters counters,
             SolicitedResponseFilter solicited,
-            ProtocolNegotiator versions,
+            ProtocolVersionNegotiator versions,
             CatchUpDriver catchUp) {
         this.members = members;
         this.digests = digests;

@@ -13,7 +13,7 @@ import io.gossip.core.internal.memberliveness.SuspectProbeSelector;
 import io.gossip.core.internal.membership.LiveNodesPublisher;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
-import io.gossip.core.internal.negotiation.ProtocolNegotiator;
+import io.gossip.core.internal.negotiation.ProtocolVersionNegotiator;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
 import io.gossip.core.internal.statelimit.StateSizeLimiter;
 import io.gossip.core.selection.PeerSelection;
@@ -62,7 +62,7 @@ final class GossipRoundRunner {
     private final LiveNodesPublisher liveNodes;
     private final StateSizeLimiter limiter;
     private final SolicitedResponseFilter solicited;
-    private final ProtocolNegotiator versions;
+    private final ProtocolVersionNegotiator versions;
     private final CatchUpDriver catchUp;
     private final JoinAnnouncementTargetSelector joinAnnouncer;
     private final RandomGenerator random;
@@ -89,7 +89,7 @@ final class GossipRoundRunner {
             MemberLivenessEvaluator liveness,
             StateSizeLimiter limiter,
             SolicitedResponseFilter solicited,
-            ProtocolNegotiator versions,
+            ProtocolVersionNegotiator versions,
             CatchUpDriver catchUp,
             RandomGenerator random) {
         this.members = members;

@@ -11,7 +11,7 @@ import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.memberliveness.MemberLivenessEvaluator;
 import io.gossip.core.internal.membership.MemberCapabilities;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
-import io.gossip.core.internal.negotiation.ProtocolNegotiator;
+import io.gossip.core.internal.negotiation.ProtocolVersionNegotiator;
 import io.gossip.core.internal.receipts.WriteReceiptTracker;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
 import io.gossip.core.internal.signedstate.LocalStateSigner;
@@ -61,7 +61,7 @@ public final class Gossiper {
     private final LocalStateWriter localState;
     private final LocalStateSigner signature;
     private final SignatureVerificationScheduler verification;
-    private final ProtocolNegotiator versions;
+    private final ProtocolVersionNegotiator versions;
     private final OutgoingMessageEncoder outgoing;
     private final CatchUpDriver catchUp;
     private final EagerUpdatePusher push;
@@ -106,7 +106,7 @@ public final class Gossiper {
         StateSizeLimiter limiter = new StateSizeLimiter(members, verification, effects, counters);
         MemberAdmissionPolicy admission = new MemberAdmissionPolicy(members, effects, counters, random);
         MemberLivenessEvaluator liveness = new MemberLivenessEvaluator(members, effects);
-        this.versions = new ProtocolNegotiator(members);
+        this.versions = new ProtocolVersionNegotiator(members);
         this.outgoing = new OutgoingMessageEncoder(
                 members, effects, counters, random, versions::needsFullDigests, LocalWriteValidator::describe);
 

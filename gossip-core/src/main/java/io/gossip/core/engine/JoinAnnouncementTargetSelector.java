@@ -4,7 +4,7 @@ package io.gossip.core.engine;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
-import io.gossip.core.internal.negotiation.ProtocolNegotiator;
+import io.gossip.core.internal.negotiation.ProtocolVersionNegotiator;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +28,10 @@ final class JoinAnnouncementTargetSelector {
     private static final int FEW_NEW_MEMBERS = 10;
 
     private final MemberLifecycleRegistry members;
-    private final ProtocolNegotiator versions;
+    private final ProtocolVersionNegotiator versions;
     private List<GossipAddress> last = List.of();
 
-    JoinAnnouncementTargetSelector(MemberLifecycleRegistry members, ProtocolNegotiator versions) {
+    JoinAnnouncementTargetSelector(MemberLifecycleRegistry members, ProtocolVersionNegotiator versions) {
         this.members = members;
         this.versions = versions;
     }

@@ -40,8 +40,8 @@ public final class NodeIdentity implements Comparable<NodeIdentity> {
         this.nodeId = nodeId;
         this.generation = generation;
         this.gossipAddress = gossipAddress;
-        this.wireForm = IdentityWireEncoder.write(nodeId, generation, gossipAddress, MAX_NODE_ID_BYTES);
-        this.hash = IdentityWireEncoder.hash(wireForm, 0, wireForm.length);
+        this.wireForm = NodeIdentityWireEncoder.write(nodeId, generation, gossipAddress, MAX_NODE_ID_BYTES);
+        this.hash = NodeIdentityWireEncoder.hash(wireForm, 0, wireForm.length);
         this.fingerprint = Fingerprints.of(wireForm);
     }
 
@@ -102,7 +102,7 @@ public final class NodeIdentity implements Comparable<NodeIdentity> {
      * @param to the end of the encoding, exclusive
      */
     public static int hashOfWireForm(byte[] bytes, int from, int to) {
-        return IdentityWireEncoder.hash(bytes, from, to);
+        return NodeIdentityWireEncoder.hash(bytes, from, to);
     }
 
     @Override

@@ -10,12 +10,15 @@ package io.gossip.core.state;
  * @param instances the cache that deduplicates identities and entries
  */
 record SharedNodeStateTables(
-        NodeStateColumns numbers, StateSizeCounter size, TombstoneAndTtlGcQueue expiry, SharedInstances instances) {
+        NodeStateColumns numbers,
+        ClusterStateSizeCounter size,
+        TombstoneAndTtlGcQueue expiry,
+        SharedInstances instances) {
     private static final int STANDALONE_CACHE_SLOTS = 2;
 
     static SharedNodeStateTables with(SharedInstances instances) {
         return new SharedNodeStateTables(
-                new NodeStateColumns(), new StateSizeCounter(), new TombstoneAndTtlGcQueue(), instances);
+                new NodeStateColumns(), new ClusterStateSizeCounter(), new TombstoneAndTtlGcQueue(), instances);
     }
 
     static SharedNodeStateTables ofOne() {
@@ -25,6 +28,6 @@ record SharedNodeStateTables(
     /** Returns private tables for a node state that is being removed, with a copy of its numbers in row 0. */
     SharedNodeStateTables detach(int row) {
         return new SharedNodeStateTables(
-                numbers.copyRow(row), new StateSizeCounter(), new TombstoneAndTtlGcQueue(), instances);
+                numbers.copyRow(row), new ClusterStateSizeCounter(), new TombstoneAndTtlGcQueue(), instances);
     }
 }

@@ -55,8 +55,8 @@ public final class SummaryText {
                 totals.datagrams(), totals.bytes(), totals.largestDatagram(), totals.lost(), totals.overflowed());
         line(
                 "  per member and second: %.0f bytes, %.1f datagrams",
-                Percentiles.mean(result.series().bytesPerMemberSecond()),
-                Percentiles.mean(result.series().datagramsPerMemberSecond()));
+                SampleStatistics.mean(result.series().bytesPerMemberSecond()),
+                SampleStatistics.mean(result.series().datagramsPerMemberSecond()));
         line(
                 "  %d cluster events, %d resets, %d renumberings, %d false deaths, largest digest %d bytes, %d partial digests",
                 totals.clusterEvents(),
@@ -70,9 +70,9 @@ public final class SummaryText {
         if (!detected.isEmpty()) {
             line(
                     "  crash detection took %.2f s (median), %.2f s (p99), %.2f s (maximum), in %d detections",
-                    Percentiles.of(detected, 0.5),
-                    Percentiles.of(detected, 0.99),
-                    Percentiles.of(detected, 1),
+                    SampleStatistics.of(detected, 0.5),
+                    SampleStatistics.of(detected, 0.99),
+                    SampleStatistics.of(detected, 1),
                     detected.size());
         }
         result.spreads().forEach(this::spread);

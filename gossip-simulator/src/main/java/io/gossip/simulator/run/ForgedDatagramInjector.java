@@ -68,7 +68,7 @@ final class ForgedDatagramInjector {
     private byte[] garbage() {
         byte[] bytes = new byte[random.nextInt(MAX_GARBAGE_BYTES)];
         random.nextBytes(bytes);
-        SentDatagramRingBuffer.Overheard real = cluster.recent.pick(random);
+        EavesdroppedDatagramBuffer.Overheard real = cluster.recent.pick(random);
         if (real != null && random.nextBoolean()) {
             // A valid header makes the decoder read the rest.
             System.arraycopy(real.datagram(), 0, bytes, 0, Math.min(4, Math.min(bytes.length, real.datagram().length)));
@@ -77,7 +77,7 @@ final class ForgedDatagramInjector {
     }
 
     private void mutate(SimulatedMember victim, boolean spoofed) {
-        SentDatagramRingBuffer.Overheard real = cluster.recent.pick(random);
+        EavesdroppedDatagramBuffer.Overheard real = cluster.recent.pick(random);
         if (real == null || real.sender() == victim.number) {
             return;
         }

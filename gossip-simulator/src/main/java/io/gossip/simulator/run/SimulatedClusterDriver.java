@@ -41,9 +41,9 @@ final class SimulatedClusterDriver {
     final SimulatedNetwork network;
     final ScheduledEventQueue queue = new ScheduledEventQueue();
     final LawBook invariants;
-    final RunStatistics statistics;
+    final RunStatisticsCollector statistics;
     final RandomGenerator random;
-    final SentDatagramRingBuffer recent = new SentDatagramRingBuffer();
+    final EavesdroppedDatagramBuffer recent = new EavesdroppedDatagramBuffer();
     long nowNanos;
 
     private long lastArrivalNanos;
@@ -64,7 +64,7 @@ final class SimulatedClusterDriver {
                 scenario.engine().maxMembers(),
                 scenario.excused(),
                 scenario.excusedWhereAffected());
-        this.statistics = new RunStatistics(scenario);
+        this.statistics = new RunStatisticsCollector(scenario);
         for (SimulatedMember member : members) {
             byAddress.put(member.address, member);
         }

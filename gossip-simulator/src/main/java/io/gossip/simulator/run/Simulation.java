@@ -144,7 +144,7 @@ public final class Simulation {
                 sample(member);
             }
         }
-        RunStatistics statistics = cluster.statistics;
+        RunStatisticsCollector statistics = cluster.statistics;
         LawBook invariants = cluster.invariants;
         RunResult.Totals totals = totals(statistics);
         return new RunResult(
@@ -163,7 +163,7 @@ public final class Simulation {
                 invariants.waiverUsage());
     }
 
-    private RunResult.Totals totals(RunStatistics statistics) {
+    private RunResult.Totals totals(RunStatisticsCollector statistics) {
         long resets = 0;
         long renumberings = 0;
         long partial = 0;
@@ -195,7 +195,7 @@ public final class Simulation {
                 stateBytes);
     }
 
-    private static RunResult.Series series(RunStatistics statistics) {
+    private static RunResult.Series series(RunStatisticsCollector statistics) {
         double seconds = statistics.bucketNanos / 1e9;
         List<Double> bytes = new ArrayList<>();
         List<Double> datagrams = new ArrayList<>();

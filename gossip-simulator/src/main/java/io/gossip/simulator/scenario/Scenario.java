@@ -83,7 +83,7 @@ public record Scenario(
         excusedWhereAffected = Collections.unmodifiableSet(new TreeSet<>(excusedWhereAffected));
         excusedWhereAffected.forEach(ScenarioValidator::requireScopable);
         ScenarioValidator.check(members, seedNodes, engine, duration, steps, expectations, name);
-        ScenarioEngineValidator engines = new ScenarioEngineValidator(engine, members, nodeIdBytes);
+        ScenarioEngineLimitsCheck engines = new ScenarioEngineLimitsCheck(engine, members, nodeIdBytes);
         engines.checkInitialKeys(initialKeys, initialValueBytes);
         steps.forEach(step -> engines.check(step.action()));
     }

@@ -333,8 +333,8 @@ public final class ScenarioBuilder {
     }
 
     /** Validates the engine settings and initial keys so far, and returns a validator for actions. */
-    ScenarioEngineValidator engineValidator() {
-        ScenarioEngineValidator rules = new ScenarioEngineValidator(engine.settings(), members, nodeIdBytes);
+    ScenarioEngineLimitsCheck engineValidator() {
+        ScenarioEngineLimitsCheck rules = new ScenarioEngineLimitsCheck(engine.settings(), members, nodeIdBytes);
         rules.checkInitialKeys(initialKeys, initialValueBytes);
         return rules;
     }

@@ -3,7 +3,7 @@ package io.gossip.transport.lifeline;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
-import io.gossip.transport.internal.peer.DeprecatedMailFactory;
+import io.gossip.transport.internal.peer.DeprecatedPeerChannelAdapter;
 
 /**
  * A channel for messages between members on the peer port. Messages to one member arrive in order or are lost.
@@ -16,7 +16,7 @@ import io.gossip.transport.internal.peer.DeprecatedMailFactory;
 @Deprecated(since = "0.3.0")
 public final class Mail {
     static {
-        DeprecatedMailFactory.install(Mail::new);
+        DeprecatedPeerChannelAdapter.install(Mail::new);
     }
 
     /** A handler for received messages. */

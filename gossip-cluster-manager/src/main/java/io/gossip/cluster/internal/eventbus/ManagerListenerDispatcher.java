@@ -2,7 +2,7 @@
 package io.gossip.cluster.internal.eventbus;
 
 import io.gossip.cluster.internal.logging.ClusterManagerLogger;
-import io.gossip.cluster.internal.vertx.VertxInternals;
+import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -60,7 +60,7 @@ public final class ManagerListenerDispatcher implements NodeListener, Registrati
 
     /** Prepares for a join. */
     public void init(Vertx vertx) {
-        worker = VertxInternals.newWorkerContext(vertx);
+        worker = ClusterManagerVertxInternals.newWorkerContext(vertx);
         routing.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
     }
 
@@ -70,13 +70,13 @@ public final class ManagerListenerDispatcher implements NodeListener, Registrati
     }
 
     public void nodeListener(@Nullable NodeListener listener) {
-        nodes = listener == null ? null : new Bound<>(listener, VertxInternals.currentRootContext());
+        nodes = listener == null ? null : new Bound<>(listener, ClusterManagerVertxInternals.currentRootContext());
     }
 
     public void registrationListener(@Nullable RegistrationListener listener) {
         registrations = listener == null
                 ? null
-                : new Bound<>(listener, worker == null ? null : VertxInternals.currentRootContext());
+                : new Bound<>(listener, worker == null ? null : ClusterManagerVertxInternals.currentRootContext());
     }
 
     /**

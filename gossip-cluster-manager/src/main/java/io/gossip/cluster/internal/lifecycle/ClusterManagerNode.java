@@ -12,9 +12,9 @@ import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.conflict.MapKindConflictDetector;
 import io.gossip.cluster.internal.propagation.ControlKeyWriter;
 import io.gossip.cluster.internal.propagation.StateVersionAckTracker;
+import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.gossip.cluster.internal.vertx.EventBusAddressConfigurer;
 import io.gossip.cluster.internal.vertx.EventBusReconnector;
-import io.gossip.cluster.internal.vertx.VertxInternals;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
@@ -144,7 +144,7 @@ public final class ClusterManagerNode {
 
     // Called on the loop, so the observer is called within each step of the node.
     private Future<ClusterManagerNode> observeCluster() {
-        VertxInternals.addCloseHook(vertx, closeHook);
+        ClusterManagerVertxInternals.addCloseHook(vertx, closeHook);
         NodeInternals.of(node).attach(ClusterManagerStatusSupplier.class, monitor);
         node.termination().onComplete(ended -> maps.close());
         return maps.start()

@@ -7,7 +7,7 @@ import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
 import io.gossip.cluster.internal.logging.MemberListFormatter;
 import io.gossip.cluster.internal.maps.MapProblemReporter;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
-import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
+import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
@@ -232,11 +232,11 @@ final class JoinSyncBarrier {
                     + maps.store().limitBytes() + " bytes. Raise max-map-bytes, or the heap, of this member");
         }
         boolean hasFullCopy = maps.replica().hasFullCopy();
-        List<ReplicationMemberTracker> peers = maps.replica().status().unsynchronizedPeers().stream()
+        List<ReplicationPeerStatus> peers = maps.replica().status().unsynchronizedPeers().stream()
                 .map(maps::member)
                 .filter(Objects::nonNull)
                 .toList();
-        for (ReplicationMemberTracker peer : peers) {
+        for (ReplicationPeerStatus peer : peers) {
             String name = "member " + peer.identity().nodeId();
             if (maps.fallback().isServedBy(peer)) {
                 if (peer.hasOmittedEntries() && !hasFullCopy) {

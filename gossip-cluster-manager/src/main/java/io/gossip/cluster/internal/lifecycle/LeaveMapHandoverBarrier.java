@@ -6,7 +6,7 @@ import io.gossip.cluster.internal.logging.MemberListFormatter;
 import io.gossip.cluster.internal.maps.MapProblemReporter;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
-import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
+import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
@@ -62,8 +62,8 @@ final class LeaveMapHandoverBarrier {
     private void poll() {
         MapReplicator replica = maps.replica();
         List<NodeIdentity> others = maps.others().stream()
-                .filter(ReplicationMemberTracker::isPresent)
-                .map(ReplicationMemberTracker::identity)
+                .filter(ReplicationPeerStatus::isPresent)
+                .map(ReplicationPeerStatus::identity)
                 .toList();
         long now = replica.runningMillis();
         boolean hasNothingToLose = !maps.isReady() || maps.store().seen().isEmpty();

@@ -2,7 +2,7 @@
 package io.gossip.cluster.internal.maps;
 
 import io.gossip.cluster.internal.consistent.ConsistentDataUnavailableErrors;
-import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.common.internal.serialization.AbstractSerializingMap;
 import io.gossip.common.internal.serialization.MapValueCodec;
@@ -28,18 +28,21 @@ public final class EventuallyConsistentMap<K, V> extends AbstractSerializingMap<
 
     @Override
     protected Future<byte @Nullable []> getEncoded(String key) {
-        return replica.get(new MapKey(name, key));
+        return replica.get(new QualifiedMapKey(name, key));
     }
 
     @Override
     protected Future<Void> putEncoded(String key, byte[] value, long ttlMillis) {
-        return replica.write(new MapKey(name, key), value, ttlMillis == NO_EXPIRY ? VersionedMapEntry.NEVER : ttlMillis)
+        return replica.write(
+                        new QualifiedMapKey(name, key),
+                        value,
+                        ttlMillis == NO_EXPIRY ? VersionedMapEntry.NEVER : ttlMillis)
                 .mapEmpty();
     }
 
     @Override
     protected Future<byte @Nullable []> removeEncoded(String key) {
-        return replica.write(new MapKey(name, key), null, 0);
+        return replica.write(new QualifiedMapKey(name, key), null, 0);
     }
 
     @Override

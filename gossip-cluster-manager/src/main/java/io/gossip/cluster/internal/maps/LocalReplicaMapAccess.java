@@ -5,12 +5,12 @@ import io.gossip.cluster.MapFullException;
 import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
 import io.gossip.cluster.internal.maps.fallback.FallbackBudgetExceededException;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
-import io.gossip.cluster.internal.maps.replication.WriteOutcome;
+import io.gossip.cluster.internal.maps.replication.WriteReplicationOutcome;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
-import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.cluster.internal.propagation.StateVersionAckTracker;
-import io.gossip.cluster.internal.vertx.VertxInternals;
+import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.transport.GossipNode;
@@ -72,7 +72,7 @@ public final class LocalReplicaMapAccess {
         this.monitor = monitor;
     }
 
-    public Future<byte @Nullable []> get(MapKey key) {
+    public Future<byte @Nullable []> get(QualifiedMapKey key) {
         if (queuedWrites.get(key.bucket()) > 0 || !maps.isUpToDate()) {
             return onNode(() -> valueOf(key));
         }
@@ -87,7 +87,7 @@ public final class LocalReplicaMapAccess {
         return result.future();
     }
 
-    private byte @Nullable [] valueOf(MapKey key) {
+    private byte @Nullable [] valueOf(QualifiedMapKey key) {
         VersionedMapEntry entry = maps.store().get(key);
         return entry == null ? null : entry.valueAt(maps.nowMillis());
     }
@@ -100,7 +100,7 @@ public final class LocalReplicaMapAccess {
     Future<Map<String, byte[]>> entries(String map) {
         Promise<Map<String, byte[]>> result = callbacks.promise();
         submit(
-                access -> VertxInternals.executeOnInternalPool(context, () -> collect(map))
+                access -> ClusterManagerVertxInternals.executeOnInternalPool(context, () -> collect(map))
                         .onComplete(result),
                 result);
         return result.future();
@@ -127,7 +127,7 @@ public final class LocalReplicaMapAccess {
      * @param ttlMillis the time to live, or {@link VersionedMapEntry#NEVER}
      * @return the previous value, when the other members have the write
      */
-    public Future<byte @Nullable []> write(MapKey key, byte @Nullable [] value, long ttlMillis) {
+    public Future<byte @Nullable []> write(QualifiedMapKey key, byte @Nullable [] value, long ttlMillis) {
         Promise<byte @Nullable []> result = callbacks.promise();
         int keyChars = key.map().length() + key.key().length();
         if (keyChars > MAX_KEY_CHARS) {
@@ -155,7 +155,7 @@ public final class LocalReplicaMapAccess {
     }
 
     private void apply(
-            MapKey key,
+            QualifiedMapKey key,
             byte @Nullable [] value,
             long ttlMillis,
             @Nullable ClusterAccess access,
@@ -213,7 +213,7 @@ public final class LocalReplicaMapAccess {
         }
     }
 
-    private @Nullable Exception failureOf(WriteOutcome outcome, MapKey key) {
+    private @Nullable Exception failureOf(WriteReplicationOutcome outcome, QualifiedMapKey key) {
         return switch (outcome) {
             case REPLICATED -> null;
             case TIMED_OUT ->

@@ -3,7 +3,7 @@ package io.gossip.cluster.internal.maps;
 
 import io.gossip.cluster.internal.maps.fallback.GossipKeyMapMirror;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
-import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
+import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 /** Passes changes of the cluster on to the replica and the fallback. Confined to the context of the node. */
 final class MapMembershipChangeForwarder {
     private final NodeIdentity self;
-    private final Map<NodeIdentity, ReplicationMemberTracker> others;
+    private final Map<NodeIdentity, ReplicationPeerStatus> others;
     private final MapReplicator replica;
     private final GossipKeyMapMirror fallback;
 
     /** This class maintains {@code others}, of which the fallback has a view. */
     MapMembershipChangeForwarder(
             NodeIdentity self,
-            Map<NodeIdentity, ReplicationMemberTracker> others,
+            Map<NodeIdentity, ReplicationPeerStatus> others,
             MapReplicator replica,
             GossipKeyMapMirror fallback) {
         this.self = self;
@@ -36,7 +36,7 @@ final class MapMembershipChangeForwarder {
     void begin(ClusterSnapshot snapshot, long nowMillis) {
         for (MemberSnapshot listed : snapshot.members()) {
             if (!listed.identity().equals(self)) {
-                ReplicationMemberTracker member = member(listed.identity(), nowMillis);
+                ReplicationPeerStatus member = member(listed.identity(), nowMillis);
                 member.setLive(listed.state() == MemberState.LIVE, nowMillis);
                 listed.node().entries().forEach(entry -> keyChanged(member, KeyChange.of(entry)));
             }
@@ -56,12 +56,12 @@ final class MapMembershipChangeForwarder {
         }
     }
 
-    private ReplicationMemberTracker member(NodeIdentity identity, long nowMillis) {
-        return others.computeIfAbsent(identity, absent -> new ReplicationMemberTracker(identity, nowMillis));
+    private ReplicationPeerStatus member(NodeIdentity identity, long nowMillis) {
+        return others.computeIfAbsent(identity, absent -> new ReplicationPeerStatus(identity, nowMillis));
     }
 
     /** {@return whether the event may have changed which members replicate the maps, or how} */
-    private boolean apply(ClusterEvent event, ReplicationMemberTracker member, long nowMillis) {
+    private boolean apply(ClusterEvent event, ReplicationPeerStatus member, long nowMillis) {
         if (event instanceof ClusterEvent.KeysChanged keys) {
             return keysChanged(member, keys);
         }
@@ -82,7 +82,7 @@ final class MapMembershipChangeForwarder {
         return true;
     }
 
-    private boolean keysChanged(ReplicationMemberTracker member, ClusterEvent.KeysChanged keys) {
+    private boolean keysChanged(ReplicationPeerStatus member, ClusterEvent.KeysChanged keys) {
         boolean isRelevant = false;
         if (keys.reset()) {
             fallback.forget(member);
@@ -99,7 +99,7 @@ final class MapMembershipChangeForwarder {
         return isRelevant;
     }
 
-    private boolean keyChanged(ReplicationMemberTracker member, KeyChange change) {
+    private boolean keyChanged(ReplicationPeerStatus member, KeyChange change) {
         boolean isGone = change.kind() == KeyChange.Kind.DELETED || change.kind() == KeyChange.Kind.EXPIRED;
         String value = isGone ? null : change.value();
         fallback.keyChanged(member, change.key(), value);
@@ -109,7 +109,7 @@ final class MapMembershipChangeForwarder {
     private void update() {
         replica.setLivePeers(others.values().stream()
                 .filter(member -> member.isPresent() && member.replicates())
-                .map(ReplicationMemberTracker::identity)
+                .map(ReplicationPeerStatus::identity)
                 .collect(Collectors.toSet()));
         fallback.review();
     }

@@ -3,7 +3,7 @@ package io.gossip.cluster.internal.maps;
 
 import io.gossip.cluster.internal.logging.MemberListFormatter;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
-import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
+import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.identity.NodeIdentity;
@@ -72,7 +72,7 @@ public final class MapProblemReporter {
                 .collect(Collectors.joining(". "));
     }
 
-    public static String peerPort(ReplicationMemberTracker member) {
+    public static String peerPort(ReplicationPeerStatus member) {
         return "TCP port " + member.port() + " of "
                 + member.identity().gossipAddress().host();
     }

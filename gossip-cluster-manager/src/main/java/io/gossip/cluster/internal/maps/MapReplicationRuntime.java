@@ -6,7 +6,7 @@ import io.gossip.cluster.internal.logging.MemberListFormatter;
 import io.gossip.cluster.internal.maps.fallback.GossipKeyMapMirror;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
-import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
+import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.propagation.ControlKeyWriter;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
@@ -48,7 +48,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private final ClusterManagerHealthMonitor monitor;
     private final Runnable onTick;
     private final long startNanos = System.nanoTime();
-    private final Map<NodeIdentity, ReplicationMemberTracker> others = new HashMap<>();
+    private final Map<NodeIdentity, ReplicationPeerStatus> others = new HashMap<>();
     private final LocalMapEntryStore store;
     private final MapReplicator replica;
     private final GossipKeyMapMirror fallback;
@@ -95,9 +95,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         return NodeInternals.of(node)
                 .openStreams(connections)
                 .compose(port -> node.withState(access -> controlKeys.set(
-                        access,
-                        ReplicationMemberTracker.ENDPOINT_KEY,
-                        Optional.of(connections.open(port.orElse(null))))))
+                        access, ReplicationPeerStatus.ENDPOINT_KEY, Optional.of(connections.open(port.orElse(null))))))
                 .mapEmpty();
     }
 
@@ -130,15 +128,15 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private void announce() {
         List<NodeIdentity> peers = replica.status().unreachablePeers();
         Optional<String> unreachable =
-                peers.isEmpty() ? Optional.empty() : Optional.of(ReplicationMemberTracker.unreachableValue(peers));
+                peers.isEmpty() ? Optional.empty() : Optional.of(ReplicationPeerStatus.unreachableValue(peers));
         if (!unreachable.equals(announcedUnreachable)) {
             announcedUnreachable = unreachable;
-            controlKeys.setLater(ReplicationMemberTracker.UNREACHABLE_KEY, unreachable);
+            controlKeys.setLater(ReplicationPeerStatus.UNREACHABLE_KEY, unreachable);
         }
         Optional<String> published = fallback.publishedValue();
         if (!published.equals(announcedPublished)) {
             announcedPublished = published;
-            controlKeys.setLater(ReplicationMemberTracker.PUBLISHED_KEY, published);
+            controlKeys.setLater(ReplicationPeerStatus.PUBLISHED_KEY, published);
         }
     }
 
@@ -209,7 +207,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         upToDateUntilMillis = replica.upToDateUntilMillis();
     }
 
-    private static boolean isOldRelease(ReplicationMemberTracker member) {
+    private static boolean isOldRelease(ReplicationPeerStatus member) {
         return member.isPresent() && !member.replicates();
     }
 
@@ -256,12 +254,12 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         return fallback;
     }
 
-    public Collection<ReplicationMemberTracker> others() {
+    public Collection<ReplicationPeerStatus> others() {
         return others.values();
     }
 
     @Nullable
-    public ReplicationMemberTracker member(NodeIdentity identity) {
+    public ReplicationPeerStatus member(NodeIdentity identity) {
         return others.get(identity);
     }
 

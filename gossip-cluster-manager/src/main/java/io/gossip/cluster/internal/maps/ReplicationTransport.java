@@ -4,8 +4,8 @@ package io.gossip.cluster.internal.maps;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.ReplicationCodec;
 import io.gossip.cluster.internal.maps.replication.ReplicationConnection;
-import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
 import io.gossip.cluster.internal.maps.replication.ReplicationMessage;
+import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.peer.PeerPortMessageStream;
@@ -30,7 +30,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
 
     private final Context context;
     private final MapReplicator replicator;
-    private final Function<NodeIdentity, @Nullable ReplicationMemberTracker> members;
+    private final Function<NodeIdentity, @Nullable ReplicationPeerStatus> members;
     private final @Nullable KeyPair keys;
     private final LongSupplier nowMillis;
     private final RateLimitedLog log;
@@ -40,7 +40,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
     ReplicationTransport(
             Context context,
             MapReplicator replicator,
-            Function<NodeIdentity, @Nullable ReplicationMemberTracker> members,
+            Function<NodeIdentity, @Nullable ReplicationPeerStatus> members,
             @Nullable KeyPair keys,
             LongSupplier nowMillis,
             RateLimitedLog log) {
@@ -55,13 +55,13 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
     /** Starts to use the peer port, which is null if the node has none; {@return the endpoint to announce} */
     String open(@Nullable PeerStreamConnector port) {
         streams = port;
-        return ReplicationMemberTracker.endpointValue(
+        return ReplicationPeerStatus.endpointValue(
                 port == null ? 0 : port.port(),
                 keys == null ? null : ReplicationConnectionAuthenticator.publicKeyText(keys));
     }
 
     void connect(NodeIdentity peer) {
-        ReplicationMemberTracker member = members.apply(peer);
+        ReplicationPeerStatus member = members.apply(peer);
         if (streams != null && member != null && member.port() > 0) {
             streams.connect(peer, member.port());
         } else {
@@ -76,7 +76,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
 
     @Override
     public void opened(NodeIdentity peer, PeerPortMessageStream stream, boolean isOutgoing) {
-        ReplicationMemberTracker member = members.apply(peer);
+        ReplicationPeerStatus member = members.apply(peer);
         if (member != null && member.isPresent() && member.replicates()) {
             new StreamConnection(peer, member.publicKey(), stream, isOutgoing).start();
             return;

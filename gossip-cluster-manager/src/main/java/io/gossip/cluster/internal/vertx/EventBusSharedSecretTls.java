@@ -2,7 +2,7 @@
 package io.gossip.cluster.internal.vertx;
 
 import io.gossip.cluster.internal.logging.ClusterManagerLogger;
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.internal.logging.RateLimitedLog;
@@ -130,7 +130,7 @@ public final class EventBusSharedSecretTls {
         return ClientTlsHandshake.perform(security, socket).otherwise(failure -> {
             if (!(failure instanceof SSLException)) { // the node has already logged those
                 warn("The TLS handshake of the event bus with " + socket.remoteAddress() + " failed: "
-                        + ErrorText.oneLine(failure)
+                        + ErrorTextSanitizer.oneLine(failure)
                         + ". Check that the member there is running,"
                         + " and that it has the same secret-file and EventBusOptions");
             }

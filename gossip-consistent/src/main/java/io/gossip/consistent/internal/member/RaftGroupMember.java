@@ -20,7 +20,7 @@ import io.gossip.consistent.internal.message.RaftGroupMessage.Outcome;
 import io.gossip.consistent.internal.message.VoterEndpoint;
 import io.gossip.consistent.internal.recovery.QuorumRecoveryPolicy;
 import io.gossip.consistent.internal.routing.RaftMessageRoute;
-import io.gossip.consistent.internal.routing.RaftMessageRouter;
+import io.gossip.consistent.internal.routing.RelayingRaftMessageRouter;
 import io.gossip.consistent.internal.server.RaftReplicaServer;
 import io.gossip.consistent.internal.state.StateMachineCommand;
 import io.gossip.consistent.internal.state.StateMachineResponse;
@@ -55,7 +55,7 @@ public final class RaftGroupMember {
     private final String self;
     private final RaftMemberSettings settings;
     private final RaftMemberEnvironment environment;
-    private final RaftMessageRouter router;
+    private final RelayingRaftMessageRouter router;
     private final RaftBootstrapCoordinator bootstrap;
     private final QuorumRecoveryPolicy recovery;
     private final ClientSessionLease lease;
@@ -87,7 +87,7 @@ public final class RaftGroupMember {
         this.self = self;
         this.settings = settings;
         this.environment = environment;
-        this.router = new RaftMessageRouter(self, environment, this::received);
+        this.router = new RelayingRaftMessageRouter(self, environment, this::received);
         this.bootstrap = new RaftBootstrapCoordinator(self, settings, environment, this::send);
         this.recovery = new QuorumRecoveryPolicy(self, settings, environment);
         this.lease = new ClientSessionLease(settings.leaseMillis(), environment.nanoTime());

@@ -100,7 +100,7 @@ public final class MicroRaftNodeAdapter {
     private final InlineRaftNodeExecutor tasks;
     private final RaftNode node;
     private final RaftState state;
-    private final LogCompactor compactor;
+    private final ThrottlingLogCompactor compactor;
     private final EvenVoterQuorumWorkaround quorum = new EvenVoterQuorumWorkaround();
     private final SlowSnapshotTransferWorkaround snapshots = new SlowSnapshotTransferWorkaround();
 
@@ -129,7 +129,7 @@ public final class MicroRaftNodeAdapter {
                         .setLeaderHeartbeatPeriodSecs(1)
                         .setLeaderHeartbeatTimeoutSecs(AcceleratedRaftClock.SPEED_FACTOR)
                         .setAppendEntriesRequestBatchSize(MAX_BATCH_ENTRIES)
-                        .setCommitCountToTakeSnapshot(LogCompactor.upstreamInterval(snapshotEntries))
+                        .setCommitCountToTakeSnapshot(ThrottlingLogCompactor.upstreamInterval(snapshotEntries))
                         .setMaxPendingLogEntryCount(MAX_PENDING)
                         .setTransferSnapshotsFromFollowersEnabled(false)
                         .build())
@@ -141,7 +141,7 @@ public final class MicroRaftNodeAdapter {
                 .setRaftNodeReportListener(this::reported)
                 .build();
         this.state = ((RaftNodeImpl) node).state();
-        this.compactor = new LogCompactor(state, clock, host, snapshotEntries);
+        this.compactor = new ThrottlingLogCompactor(state, clock, host, snapshotEntries);
     }
 
     private long delayMillis(Runnable task, long requestedMillis) {

@@ -7,7 +7,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
-import io.gossip.core.internal.negotiation.ProtocolNegotiator;
+import io.gossip.core.internal.negotiation.ProtocolVersionNegotiator;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.state.NodeDelta;
@@ -91,7 +91,7 @@ public final class EagerUpdatePusher {
 
     private final MemberLifecycleRegistry members;
     private final OutgoingMessageEncoder outgoing;
-    private final ProtocolNegotiator versions;
+    private final ProtocolVersionNegotiator versions;
     private final EffectBuffer effects;
     private final RandomGenerator random;
     private final Map<NodeState, Update> pending = new LinkedHashMap<>();
@@ -108,7 +108,7 @@ public final class EagerUpdatePusher {
     public EagerUpdatePusher(
             MemberLifecycleRegistry members,
             OutgoingMessageEncoder outgoing,
-            ProtocolNegotiator versions,
+            ProtocolVersionNegotiator versions,
             EffectBuffer effects,
             RandomGenerator random) {
         this.members = members;

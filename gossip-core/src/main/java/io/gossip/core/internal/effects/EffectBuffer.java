@@ -14,7 +14,7 @@ public final class EffectBuffer {
 
     private final List<Effect> pending = new ArrayList<>();
     private final NoticeRateLimiter limit = new NoticeRateLimiter();
-    private final WakeUpTimer timer = new WakeUpTimer();
+    private final WakeUpRequestCoalescer timer = new WakeUpRequestCoalescer();
     private final EngineCounters counters;
     private Predicate<ClusterEvent> filter = event -> true;
     private long nowNanos;

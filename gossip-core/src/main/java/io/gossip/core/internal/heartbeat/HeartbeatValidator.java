@@ -79,8 +79,8 @@ public final class HeartbeatValidator {
 
     /** The evidence against the accepted heartbeat. There is usually none, so it is created on demand. */
     private static final class Evidence {
-        final ConflictingHeartbeatEvidence claim = new ConflictingHeartbeatEvidence();
-        final ConflictingHeartbeatEvidence lower = new ConflictingHeartbeatEvidence();
+        final ConflictingHeartbeatSequence claim = new ConflictingHeartbeatSequence();
+        final ConflictingHeartbeatSequence lower = new ConflictingHeartbeatSequence();
         long refuted;
         long directLower;
     }
@@ -264,7 +264,7 @@ public final class HeartbeatValidator {
     }
 
     private Verdict validateClaim(int member, long heartbeat, double phi, long nowNanos) {
-        ConflictingHeartbeatEvidence claim = evidence(member).claim;
+        ConflictingHeartbeatSequence claim = evidence(member).claim;
         long step = heartbeat - claim.reached;
         long stepNanos = nowNanos - claim.nanos;
         int risesBefore = claim.weight;
@@ -294,7 +294,7 @@ public final class HeartbeatValidator {
         if (!isSilent(phi, evidencePhi)) {
             return false;
         }
-        ConflictingHeartbeatEvidence lower = evidence(member).lower;
+        ConflictingHeartbeatSequence lower = evidence(member).lower;
         boolean isBelowLeap = leapt[member] && isAbove(heartbeat, floor[member]);
         lower.follow(heartbeat, GREATEST, isBelowLeap ? STRONG_EVIDENCE : WEAK_EVIDENCE, nowNanos);
         return lower.weight >= PROOF;

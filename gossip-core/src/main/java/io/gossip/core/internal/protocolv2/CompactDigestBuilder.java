@@ -22,7 +22,7 @@ final class CompactDigestBuilder {
     private static final Comparator<Bucket> BY_PLACE =
             Comparator.comparingInt(bucket -> bucket.range().start());
 
-    private final HashOrderedMembers ordered;
+    private final HashOrderedDigestIndex ordered;
     private final RandomGenerator random;
     private final List<NodeDigest> entries = new ArrayList<>();
     private final List<Bucket> buckets = new ArrayList<>();
@@ -33,7 +33,7 @@ final class CompactDigestBuilder {
     private int availableBytes;
     private boolean isTruncated;
 
-    CompactDigestBuilder(HashOrderedMembers ordered, int availableBytes, RandomGenerator random) {
+    CompactDigestBuilder(HashOrderedDigestIndex ordered, int availableBytes, RandomGenerator random) {
         this.ordered = ordered;
         this.availableBytes = availableBytes - CompactDigestWriter.FRAME_BYTES;
         this.random = random;

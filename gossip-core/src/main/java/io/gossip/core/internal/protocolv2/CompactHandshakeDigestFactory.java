@@ -40,7 +40,7 @@ public final class CompactHandshakeDigestFactory {
     private final EngineCounters counters;
     private final RandomGenerator random;
 
-    private HashOrderedMembers ordered;
+    private HashOrderedDigestIndex ordered;
     private long orderedVersion;
     private int turn;
     private boolean wasTruncated;
@@ -57,14 +57,14 @@ public final class CompactHandshakeDigestFactory {
         this.effects = effects;
         this.counters = counters;
         this.random = random;
-        this.ordered = new HashOrderedMembers(members);
+        this.ordered = new HashOrderedDigestIndex(members);
         this.orderedVersion = members.digestVersion();
     }
 
-    private HashOrderedMembers ordered() {
+    private HashOrderedDigestIndex ordered() {
         if (orderedVersion != members.digestVersion()) {
             orderedVersion = members.digestVersion();
-            ordered = new HashOrderedMembers(members);
+            ordered = new HashOrderedDigestIndex(members);
             agreedInRound = counters.rounds;
         }
         return ordered;
@@ -202,7 +202,7 @@ public final class CompactHandshakeDigestFactory {
                 int slot = ordered.slot(at);
                 NodeState node = ordered.node(at);
                 if (node.maxVersion() != 0
-                        && (slot == HashOrderedMembers.SELF || isUnknownTo(peer, members.index.at(slot)))) {
+                        && (slot == HashOrderedDigestIndex.SELF || isUnknownTo(peer, members.index.at(slot)))) {
                     stale.put(node, new NodeDigest(node.identity(), 0, 0, 0));
                 }
             }

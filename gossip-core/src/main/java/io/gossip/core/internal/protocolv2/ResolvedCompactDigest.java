@@ -41,7 +41,7 @@ public final class ResolvedCompactDigest {
         }
     }
 
-    private final HashOrderedMembers ordered;
+    private final HashOrderedDigestIndex ordered;
     private final Digest.Builder fullEntries;
     private final int[] positions;
     private final long[] heartbeats;
@@ -69,7 +69,7 @@ public final class ResolvedCompactDigest {
     /** The ranges in which the peer lists the full identity of every member. */
     final List<HashRange> named = new ArrayList<>();
 
-    ResolvedCompactDigest(Digest digest, HashOrderedMembers ordered) {
+    ResolvedCompactDigest(Digest digest, HashOrderedDigestIndex ordered) {
         Scratch room = Scratch.of(ordered.size());
         this.ordered = ordered;
         this.positions = room.positions;

@@ -10,7 +10,7 @@ import io.gossip.core.internal.eagerpush.EagerUpdatePusher;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
-import io.gossip.core.internal.negotiation.ProtocolNegotiator;
+import io.gossip.core.internal.negotiation.ProtocolVersionNegotiator;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ public final class WriteReceiptTracker {
 
     private final MemberLifecycleRegistry members;
     private final OutgoingMessageEncoder outgoing;
-    private final ProtocolNegotiator versions;
+    private final ProtocolVersionNegotiator versions;
     private final EagerUpdatePusher push;
     private final EffectBuffer effects;
 
@@ -73,7 +73,7 @@ public final class WriteReceiptTracker {
     public WriteReceiptTracker(
             MemberLifecycleRegistry members,
             OutgoingMessageEncoder outgoing,
-            ProtocolNegotiator versions,
+            ProtocolVersionNegotiator versions,
             EagerUpdatePusher push,
             EffectBuffer effects) {
         this.members = members;

@@ -9,7 +9,7 @@ import io.gossip.core.internal.admission.SolicitedResponseFilter;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
-import io.gossip.core.internal.negotiation.ProtocolNegotiator;
+import io.gossip.core.internal.negotiation.ProtocolVersionNegotiator;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -35,7 +35,7 @@ public final class ControlKeyReadAheadRequester {
     private final MemberLifecycleRegistry members;
     private final StateSizeLimiter bounds;
     private final OutgoingMessageEncoder outgoing;
-    private final ProtocolNegotiator versions;
+    private final ProtocolVersionNegotiator versions;
     private final SolicitedResponseFilter solicited;
     private final EffectBuffer effects;
     private final RandomGenerator random;
@@ -50,7 +50,7 @@ public final class ControlKeyReadAheadRequester {
             MemberLifecycleRegistry members,
             StateSizeLimiter bounds,
             OutgoingMessageEncoder outgoing,
-            ProtocolNegotiator versions,
+            ProtocolVersionNegotiator versions,
             SolicitedResponseFilter solicited,
             EffectBuffer effects,
             RandomGenerator random) {

@@ -150,8 +150,8 @@ public final class InProcessMemberHandle implements Shareable {
     private void notifyReaders(ClusterPicture next, @Nullable ClusterPublication publication) {
         picture = next;
         SnapshotUpdate currentUpdate = new SnapshotUpdate(this, next, publication);
-        notifications.execute(
-                () -> vertx.eventBus().publish(address(addresses), currentUpdate, LocalOnlyDeliveryOptions.options()));
+        notifications.execute(() ->
+                vertx.eventBus().publish(address(addresses), currentUpdate, LocalDeliveryOptionsFactory.options()));
     }
 
     private static String address(GossipAddresses addresses) {

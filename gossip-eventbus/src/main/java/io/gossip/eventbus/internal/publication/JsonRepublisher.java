@@ -4,7 +4,7 @@ package io.gossip.eventbus.internal.publication;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.MembersPublication;
-import io.gossip.eventbus.internal.inprocess.LocalOnlyDeliveryOptions;
+import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -34,7 +34,7 @@ public final class JsonRepublisher implements Consumer<ClusterPublication> {
         // The worker also publishes, because the futures of this context can complete out of order.
         context.executeBlocking(
                         () -> vertx.eventBus()
-                                .publish(address, publication.toJson(), LocalOnlyDeliveryOptions.options()),
+                                .publish(address, publication.toJson(), LocalDeliveryOptionsFactory.options()),
                         true)
                 .onFailure(failure -> LOGGER.log(
                         System.Logger.Level.ERROR,

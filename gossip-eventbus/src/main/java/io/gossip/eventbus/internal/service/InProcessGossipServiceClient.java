@@ -15,7 +15,7 @@ import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.WriteCondition;
 import io.gossip.eventbus.WriteReply;
 import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
-import io.gossip.eventbus.internal.inprocess.LocalOnlyDeliveryOptions;
+import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
@@ -254,7 +254,7 @@ public final class InProcessGossipServiceClient implements GossipService {
                 .request(
                         addresses.service(),
                         request,
-                        LocalOnlyDeliveryOptions.options().addHeader("reply", "record"))
+                        LocalDeliveryOptionsFactory.options().addHeader("reply", "record"))
                 .map(reply -> result(reply.body(), action.equals("get")))
                 .recover(failure -> Future.failedFuture(withCode(failure)));
         return (Future<T>) result;

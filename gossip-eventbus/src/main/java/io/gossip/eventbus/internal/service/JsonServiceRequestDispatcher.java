@@ -47,11 +47,11 @@ public final class JsonServiceRequestDispatcher {
     private static final long DEFAULT_AWAIT_TIMEOUT_MILLIS = 5_000;
 
     private final LocalGossipService member;
-    private final JsonPaginator pages;
+    private final SnapshotJsonPaginator pages;
 
     public JsonServiceRequestDispatcher(Vertx vertx, LocalGossipService member) {
         this.member = member;
-        pages = new JsonPaginator(vertx, member::snapshot);
+        pages = new SnapshotJsonPaginator(vertx, member::snapshot);
     }
 
     /** Replies with JSON, or with a record by reference if the request has the header {@code reply: record}. */

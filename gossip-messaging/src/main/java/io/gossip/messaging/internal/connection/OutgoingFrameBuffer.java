@@ -3,7 +3,7 @@ package io.gossip.messaging.internal.connection;
 
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameCodec;
-import io.gossip.messaging.internal.vertx.VertxInternals;
+import io.gossip.messaging.internal.vertx.VertxBufferSocketInternals;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ final class OutgoingFrameBuffer {
     /** Returns all added bytes and empties the batch. */
     Buffer take() {
         endTail();
-        Buffer all = pieces.size() == 1 ? pieces.get(0) : VertxInternals.concatenate(pieces);
+        Buffer all = pieces.size() == 1 ? pieces.get(0) : VertxBufferSocketInternals.concatenate(pieces);
         pieces.clear();
         piecesBytes = 0;
         return all;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.internal.connection;
 
-import io.gossip.messaging.internal.vertx.VertxInternals;
+import io.gossip.messaging.internal.vertx.VertxBufferSocketInternals;
 import io.gossip.transport.ByteStream;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -47,6 +47,6 @@ public record TcpStream(NetSocket socket) implements ByteStream {
 
     @Override
     public void abort() {
-        VertxInternals.abort(socket);
+        VertxBufferSocketInternals.abort(socket);
     }
 }

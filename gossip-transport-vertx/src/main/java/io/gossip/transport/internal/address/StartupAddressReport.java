@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.address;
 
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.List;
@@ -48,8 +48,8 @@ public record StartupAddressReport(
     public String logLine(@Nullable String bus, int members) {
         StringJoiner line = new StringJoiner(
                 ", ",
-                "Member " + ErrorText.oneLine(self.nodeId()) + " of cluster '" + ErrorText.oneLine(clusterId)
-                        + "' started: ",
+                "Member " + ErrorTextSanitizer.oneLine(self.nodeId()) + " of cluster '"
+                        + ErrorTextSanitizer.oneLine(clusterId) + "' started: ",
                 "");
         line.add("gossip " + listen + "/udp"
                 + (listen.equals(self.gossipAddress()) ? "" : " advertised as " + self.gossipAddress())
@@ -58,7 +58,7 @@ public record StartupAddressReport(
         if (bus != null) {
             line.add("event bus " + bus + "/tcp");
         }
-        line.add(seeds.isEmpty() ? "no seeds" : "seeds " + ErrorText.oneLine(String.join(" ", seeds)));
+        line.add(seeds.isEmpty() ? "no seeds" : "seeds " + ErrorTextSanitizer.oneLine(String.join(" ", seeds)));
         if (!localRange.isEmpty()) {
             line.add("local discovery on ports " + localRange.get(0).port() + "-"
                     + localRange.get(localRange.size() - 1).port());

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.event;
 
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
@@ -161,7 +161,7 @@ public final class NodeActivityLogger {
 
     private void write(Level level, String text) {
         if (logger.isLoggable(level)) {
-            logger.log(level, ErrorText.oneLine(self.nodeId() + ": " + text));
+            logger.log(level, ErrorTextSanitizer.oneLine(self.nodeId() + ": " + text));
         }
     }
 

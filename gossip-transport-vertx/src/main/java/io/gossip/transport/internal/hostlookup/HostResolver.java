@@ -46,7 +46,8 @@ public interface HostResolver {
      * worker thread.
      */
     static HostResolver system(NodeEventLoopContext context) {
-        JdkHostResolver resolver = new JdkHostResolver(System.getProperty(JdkHostResolver.HOSTS_FILE));
+        CacheBypassingHostResolver resolver =
+                new CacheBypassingHostResolver(System.getProperty(CacheBypassingHostResolver.HOSTS_FILE));
         return host -> context.callBlocking(() -> resolver.resolve(host, System.nanoTime()));
     }
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.hostlookup;
 
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.internal.timer.ExponentialBackoff;
 import io.gossip.transport.internal.timer.TimerScheduler;
 import io.vertx.core.Future;
@@ -43,7 +43,7 @@ public final class RetryingHostResolver implements HostResolver {
             logger.log(
                     Level.WARNING,
                     "cannot resolve " + setting + " " + host + ", the node will start once it resolves: "
-                            + ErrorText.oneLine(failure) + ". If this lasts, check the name and DNS");
+                            + ErrorTextSanitizer.oneLine(failure) + ". If this lasts, check the name and DNS");
             Promise<List<byte[]>> found = Promise.promise();
             retryLater(host, new ExponentialBackoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS), found);
             return found.future();

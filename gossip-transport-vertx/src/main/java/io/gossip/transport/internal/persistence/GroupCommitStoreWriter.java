@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.persistence;
 
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
@@ -66,7 +66,7 @@ public final class GroupCommitStoreWriter {
     private final Logger logger;
     private final RateLimitedLog rateLimitedLog;
     private final Limits limits;
-    private final CoalescingRecordBuffer waiting;
+    private final CoalescingMemberRecordBuffer waiting;
     private Supplier<List<MemberMemory.Key>> allKeys = List::of;
     private @Nullable Future<Void> batchInProgress;
     private long batchBytes;
@@ -87,7 +87,7 @@ public final class GroupCommitStoreWriter {
         this.logger = logger;
         this.rateLimitedLog = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
         this.limits = limits;
-        this.waiting = new CoalescingRecordBuffer(limits.waitingBytes(), () -> allKeys.get());
+        this.waiting = new CoalescingMemberRecordBuffer(limits.waitingBytes(), () -> allKeys.get());
         this.next = context.promise();
     }
 
@@ -207,7 +207,7 @@ public final class GroupCommitStoreWriter {
         if (failure == null) {
             done.complete();
         } else {
-            done.fail(new NotStoredException(notStored(ErrorText.oneLine(failure)), failure));
+            done.fail(new NotStoredException(notStored(ErrorTextSanitizer.oneLine(failure)), failure));
         }
     }
 
@@ -233,7 +233,7 @@ public final class GroupCommitStoreWriter {
         boolean wasFailing = state == State.FAILING || (overdueSinceNanos != null && state == State.STORING);
         overdueSinceNanos = null;
         if (failure != null) {
-            failed(ErrorText.oneLine(failure));
+            failed(ErrorTextSanitizer.oneLine(failure));
         } else if (wasFailing) {
             state = State.STORING;
             logger.log(Level.INFO, "the store works again" + (waiting.isEmpty() ? ", everything is stored" : ""));

@@ -29,7 +29,7 @@ final class DatagramCipher {
     private final byte[] purpose;
     private final Random128 self;
     private final Cipher scratchCipher = SessionKeyAndCipher.newCipher();
-    private final Deque<PeerEncryptionSession> cachedSessions = new ArrayDeque<>();
+    private final Deque<VerifiedPeerSession> cachedSessions = new ArrayDeque<>();
     private List<SharedSecret> secrets;
     private SessionKeyAndCipher encryptor;
     private long counter;
@@ -64,14 +64,14 @@ final class DatagramCipher {
     }
 
     byte[] encrypt(byte kind, byte[] content) {
-        EncryptionHeader header = new EncryptionHeader(kind, encryptor.secret(), self, ++counter);
-        byte[] encrypted = new byte[EncryptionHeader.BYTES + content.length + EncryptionHeader.TAG_BYTES];
+        EncryptedDatagramHeader header = new EncryptedDatagramHeader(kind, encryptor.secret(), self, ++counter);
+        byte[] encrypted = new byte[EncryptedDatagramHeader.BYTES + content.length + EncryptedDatagramHeader.TAG_BYTES];
         header.writeTo(encrypted);
         try {
             Cipher cipher = encryptor.cipher();
             cipher.init(Cipher.ENCRYPT_MODE, encryptor.key(), header.nonce());
-            cipher.updateAAD(encrypted, 0, EncryptionHeader.BYTES);
-            cipher.doFinal(content, 0, content.length, encrypted, EncryptionHeader.BYTES);
+            cipher.updateAAD(encrypted, 0, EncryptedDatagramHeader.BYTES);
+            cipher.doFinal(content, 0, content.length, encrypted, EncryptedDatagramHeader.BYTES);
             return encrypted;
         } catch (GeneralSecurityException e) {
             throw new AssertionError(
@@ -85,7 +85,7 @@ final class DatagramCipher {
      * @param sender the session that the header names, or null if it is not verified. Nothing is cached for those,
      *     because a forged or replayed datagram can name any session
      */
-    byte @Nullable [] decrypt(EncryptionHeader header, byte[] encrypted, @Nullable PeerEncryptionSession sender) {
+    byte @Nullable [] decrypt(EncryptedDatagramHeader header, byte[] encrypted, @Nullable VerifiedPeerSession sender) {
         SessionKeyAndCipher kept = sender == null ? null : sender.cipher;
         if (kept != null && kept.secret() == header.secret()) {
             return decryptWith(
@@ -104,12 +104,13 @@ final class DatagramCipher {
     }
 
     private static byte @Nullable [] decryptWith(
-            SessionKeyAndCipher decryptor, EncryptionHeader header, byte[] encrypted) {
+            SessionKeyAndCipher decryptor, EncryptedDatagramHeader header, byte[] encrypted) {
         try {
             Cipher cipher = decryptor.cipher();
             cipher.init(Cipher.DECRYPT_MODE, decryptor.key(), header.nonce());
-            cipher.updateAAD(encrypted, 0, EncryptionHeader.BYTES);
-            return cipher.doFinal(encrypted, EncryptionHeader.BYTES, encrypted.length - EncryptionHeader.BYTES);
+            cipher.updateAAD(encrypted, 0, EncryptedDatagramHeader.BYTES);
+            return cipher.doFinal(
+                    encrypted, EncryptedDatagramHeader.BYTES, encrypted.length - EncryptedDatagramHeader.BYTES);
         } catch (AEADBadTagException forged) {
             return null;
         } catch (GeneralSecurityException e) {
@@ -118,7 +119,7 @@ final class DatagramCipher {
         }
     }
 
-    private void cache(PeerEncryptionSession sender, SessionKeyAndCipher cipher) {
+    private void cache(VerifiedPeerSession sender, SessionKeyAndCipher cipher) {
         if (sender.cipher == null) {
             cachedSessions.addLast(sender);
         }

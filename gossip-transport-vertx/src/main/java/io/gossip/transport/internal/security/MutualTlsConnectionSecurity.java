@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.channel.Channel;
@@ -123,6 +123,7 @@ public final class MutualTlsConnectionSecurity implements ConnectionSecurity {
         log.log(
                 Level.WARNING,
                 this,
-                () -> ErrorText.oneLine("rejected the connection with " + channel.remoteAddress() + ": " + reason));
+                () -> ErrorTextSanitizer.oneLine(
+                        "rejected the connection with " + channel.remoteAddress() + ": " + reason));
     }
 }

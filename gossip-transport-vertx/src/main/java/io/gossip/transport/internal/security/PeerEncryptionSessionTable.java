@@ -24,7 +24,7 @@ final class PeerEncryptionSessionTable {
     private final RandomGenerator random;
 
     /** Indexed by the first half of the session id. Object keys would cost two more cache misses per datagram. */
-    private final LongObjectMap<PeerEncryptionSession> sessions = new LongObjectHashMap<>();
+    private final LongObjectMap<VerifiedPeerSession> sessions = new LongObjectHashMap<>();
 
     private final Deque<Long> byAge = new ArrayDeque<>();
     private Mac challengeMac;
@@ -37,8 +37,8 @@ final class PeerEncryptionSessionTable {
 
     /** {@return the session, or null if it is not verified} */
     @Nullable
-    PeerEncryptionSession find(Random128 session) {
-        PeerEncryptionSession found = sessions.get(session.first());
+    VerifiedPeerSession find(Random128 session) {
+        VerifiedPeerSession found = sessions.get(session.first());
         return found != null && found.last == session.last() ? found : null;
     }
 
@@ -50,15 +50,15 @@ final class PeerEncryptionSessionTable {
     }
 
     /** Records a correct response. The oldest session may be evicted, and is challenged again if it is still active. */
-    PeerEncryptionSession verified(Random128 session, long counter, GossipAddress source) {
-        PeerEncryptionSession verified = find(session);
+    VerifiedPeerSession verified(Random128 session, long counter, GossipAddress source) {
+        VerifiedPeerSession verified = find(session);
         if (verified == null) {
             if (sessions.containsKey(session.first())) {
                 evict(session.first());
             } else if (sessions.size() == maxSessions) {
                 evict(byAge.getFirst());
             }
-            verified = new PeerEncryptionSession(session, counter, source);
+            verified = new VerifiedPeerSession(session, counter, source);
             sessions.put(session.first(), verified);
             byAge.addLast(session.first());
         }

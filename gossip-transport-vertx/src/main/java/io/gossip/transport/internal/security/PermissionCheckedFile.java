@@ -3,7 +3,7 @@ package io.gossip.transport.internal.security;
 
 import io.gossip.config.internal.file.SmallFileReader;
 import io.gossip.config.internal.text.CredentialRedactor;
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ record PermissionCheckedFile(String text, Optional<String> warning) {
             // The cause is omitted, because its message repeats the file name, which may be a misplaced secret.
             throw new IOException(CredentialRedactor.ofFile(
                     file,
-                    "cannot read " + content + " from " + file + ": " + ErrorText.ofFile(unreadable)
+                    "cannot read " + content + " from " + file + ": " + ErrorTextSanitizer.ofFile(unreadable)
                             + (isInaccessible ? ". Check the path and the file's permissions" : "")));
         }
         if (isWorldWritable(permissions, Files.isWritable(file))) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplayProtectedDatagramEncryption {
     /** The number of bytes that encryption adds to each message. */
-    public static final int BYTES = EncryptionHeader.BYTES + EncryptionHeader.TAG_BYTES;
+    public static final int BYTES = EncryptedDatagramHeader.BYTES + EncryptedDatagramHeader.TAG_BYTES;
 
     private static final byte MESSAGE = 0;
     private static final byte GREETING = 1;
@@ -81,11 +81,11 @@ public final class ReplayProtectedDatagramEncryption {
         SecureRandom random = new SecureRandom();
         DatagramCipher cipher =
                 new DatagramCipher("", Random128.of(random), List.of(SharedSecret.of(SharedSecret.create(random))));
-        PeerEncryptionSession sender =
-                new PeerEncryptionSession(Random128.NONE, 0, GossipAddress.of(new byte[Integer.BYTES], 0));
+        VerifiedPeerSession sender =
+                new VerifiedPeerSession(Random128.NONE, 0, GossipAddress.of(new byte[Integer.BYTES], 0));
         for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-            byte[] encrypted = cipher.encrypt(MESSAGE, new byte[EncryptionHeader.BYTES]);
-            cipher.decrypt(EncryptionHeader.read(encrypted), encrypted, sender);
+            byte[] encrypted = cipher.encrypt(MESSAGE, new byte[EncryptedDatagramHeader.BYTES]);
+            cipher.decrypt(EncryptedDatagramHeader.read(encrypted), encrypted, sender);
         }
     }
 
@@ -97,12 +97,12 @@ public final class ReplayProtectedDatagramEncryption {
 
     /** {@return whether a datagram starts with the magic number of an encrypted one} */
     public static boolean isEncrypted(byte[] datagram) {
-        return EncryptionHeader.hasMagic(datagram);
+        return EncryptedDatagramHeader.hasMagic(datagram);
     }
 
     /** {@return the name of the secret that the header of an encrypted datagram claims} */
     public static String secretOf(byte[] datagram) {
-        return SharedSecret.name(EncryptionHeader.read(datagram).secret());
+        return SharedSecret.name(EncryptedDatagramHeader.read(datagram).secret());
     }
 
     /** {@return the encrypted message} */
@@ -130,8 +130,8 @@ public final class ReplayProtectedDatagramEncryption {
             sink.rejected(DatagramRejectionReason.NOT_OPENED);
             return;
         }
-        EncryptionHeader header = EncryptionHeader.read(datagram);
-        PeerEncryptionSession sender = sessions.find(header.session());
+        EncryptedDatagramHeader header = EncryptedDatagramHeader.read(datagram);
+        VerifiedPeerSession sender = sessions.find(header.session());
         // These fields are read before decryption, so that the cache misses for the session and the cipher overlap.
         boolean isVerifiedSource = sender != null && sender.source.equals(source);
         boolean isReplay = sender != null && !sender.replayWindow.isNew(header.counter());
@@ -157,7 +157,7 @@ public final class ReplayProtectedDatagramEncryption {
     }
 
     private static void deliver(
-            PeerEncryptionSession sender, long counter, byte[] content, GossipAddress source, Sink sink) {
+            VerifiedPeerSession sender, long counter, byte[] content, GossipAddress source, Sink sink) {
         if (sender.replayWindow.markSeen(counter)) {
             sink.decrypted(content, source);
         } else {
@@ -167,8 +167,8 @@ public final class ReplayProtectedDatagramEncryption {
 
     /** Handles a challenge, a response or both. {@code sender} is null if the session is not verified yet. */
     private void handleGreeting(
-            EncryptionHeader header,
-            @Nullable PeerEncryptionSession sender,
+            EncryptedDatagramHeader header,
+            @Nullable VerifiedPeerSession sender,
             ByteBuffer content,
             GossipAddress source,
             Sink sink) {
@@ -178,7 +178,7 @@ public final class ReplayProtectedDatagramEncryption {
             sender.replayWindow.markSeen(header.counter());
         }
         Random128 expected = sessions.challengeFor(header.session(), source);
-        PeerEncryptionSession verified =
+        VerifiedPeerSession verified =
                 response.equals(expected) ? sessions.verified(header.session(), header.counter(), source) : null;
         if (!challenge.equals(Random128.NONE)) {
             boolean isVerifiedSource = verified != null || (sender != null && sender.source.equals(source));

@@ -2,7 +2,7 @@
 package io.gossip.transport.internal.security;
 
 import io.gossip.config.internal.file.PollingFileWatcher;
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.vertx.core.Future;
@@ -93,7 +93,7 @@ final class SecretFileWatcher {
     /** Logs the failure once. Later polls retry, because fixing the file mode does not change the content. */
     private void readFailed(Throwable failure) {
         watch.retry();
-        String reason = ErrorText.oneLine(failure);
+        String reason = ErrorTextSanitizer.oneLine(failure);
         if (!reason.equals(lastFailure)) {
             lastFailure = reason;
             logger.log(

@@ -2,7 +2,7 @@
 package io.gossip.transport.internal.security;
 
 import io.gossip.config.internal.text.CredentialRedactor;
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;
@@ -86,7 +86,7 @@ public record TlsKeyPair(Buffer certificate, Buffer key) {
             // The cause is omitted, because its message repeats the file name, which may be the key itself.
             throw new IllegalStateException(CredentialRedactor.ofFile(
                     Path.of(path),
-                    "cannot read the TLS " + what + " file " + path + ": " + ErrorText.ofFile(unreadable)
+                    "cannot read the TLS " + what + " file " + path + ": " + ErrorTextSanitizer.ofFile(unreadable)
                             + ". Check the path and the file's permissions"));
         }
     }

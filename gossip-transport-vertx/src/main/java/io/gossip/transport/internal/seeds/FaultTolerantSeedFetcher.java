@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.seeds;
 
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.SeedSource;
 import io.gossip.transport.internal.timer.TimerHandle;
@@ -73,7 +73,7 @@ public final class FaultTolerantSeedFetcher {
             } else if (!isFailing) {
                 logger.log(
                         Level.WARNING,
-                        "The seed source failed: " + ErrorText.oneLine(parsed.cause())
+                        "The seed source failed: " + ErrorTextSanitizer.oneLine(parsed.cause())
                                 + ". The member keeps its previous seeds and asks again. If this lasts, check the"
                                 + " application's SeedSource and the service that it queries");
             }
@@ -88,10 +88,10 @@ public final class FaultTolerantSeedFetcher {
         String problem = null;
         for (String text : texts.subList(0, Math.min(texts.size(), MAX_SEEDS))) {
             try {
-                SeedAddressCheck.check("a seed", String.valueOf(text));
+                SeedSyntaxCheck.check("a seed", String.valueOf(text));
                 seeds.add(HostPort.parse("a seed", text));
             } catch (IllegalArgumentException malformed) {
-                problem = ErrorText.oneLine(malformed);
+                problem = ErrorTextSanitizer.oneLine(malformed);
             }
         }
         if (problem != null && !hasMalformed) {

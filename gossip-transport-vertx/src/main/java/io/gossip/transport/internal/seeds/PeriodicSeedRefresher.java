@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.seeds;
 
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.hostlookup.HostResolver;
@@ -202,7 +202,7 @@ public final class PeriodicSeedRefresher {
     private Future<Void> lookUp(Map<HostPort, Set<GossipAddress>> asked, HostPort name) {
         return resolver.resolve(name.host()).transform(answer -> {
             if (answer.failed()) {
-                failed(name, ErrorText.oneLine(answer.cause()));
+                failed(name, ErrorTextSanitizer.oneLine(answer.cause()));
             } else if (answer.result().isEmpty()) {
                 failed(name, "no addresses");
             } else {

@@ -8,7 +8,7 @@ import io.gossip.config.internal.source.EnvironmentVariableSettings;
 import io.gossip.config.internal.source.ParsedConfigFile;
 import io.gossip.config.internal.source.RawSetting;
 import io.gossip.config.internal.text.CredentialRedactor;
-import io.gossip.config.internal.text.ErrorText;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.config.internal.text.UnquotingTextSplitter;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.option.OptionTable;
@@ -128,7 +128,7 @@ public final class ExternalOptionsReader {
             return name.isBlank() ? ParsedConfigFile.empty() : ConfigFileReader.read(Path.of(name), keys);
         } catch (IOException | InvalidPathException unreadable) {
             throw new IllegalArgumentException(
-                    CredentialRedactor.of("cannot read " + name + ": " + ErrorText.ofFile(unreadable)
+                    CredentialRedactor.of("cannot read " + name + ": " + ErrorTextSanitizer.ofFile(unreadable)
                             + ". Check the configuration file that -Dgossip.config or GOSSIP_CONFIG names"));
         }
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.fallback;
 
-import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
 import io.gossip.core.engine.ReservedKeys;
@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 record GossipEncodedMapEntry(String text, long timestamp, long expiresAtWallMillis, int valueIndex) {
     private static final int RADIX = 36;
 
-    static String gossipKey(MapKey key) {
+    static String gossipKey(QualifiedMapKey key) {
         return ReservedKeys.MAPS + key.map().length() + "/" + key.map() + "/" + key.key();
     }
 
     /** {@return the map key; null if the gossip key is not that of a map entry} */
-    static @Nullable MapKey parseKey(String gossipKey) {
+    static @Nullable QualifiedMapKey parseKey(String gossipKey) {
         if (!gossipKey.startsWith(ReservedKeys.MAPS)) {
             return null;
         }
@@ -32,7 +32,7 @@ record GossipEncodedMapEntry(String text, long timestamp, long expiresAtWallMill
             int name = gossipKey.indexOf('/', ReservedKeys.MAPS.length()) + 1;
             int end = name + Integer.parseInt(gossipKey, ReservedKeys.MAPS.length(), name - 1, 10);
             return gossipKey.charAt(end) == '/'
-                    ? new MapKey(gossipKey.substring(name, end), gossipKey.substring(end + 1))
+                    ? new QualifiedMapKey(gossipKey.substring(name, end), gossipKey.substring(end + 1))
                     : null;
         } catch (NumberFormatException | IndexOutOfBoundsException malformed) {
             return null;

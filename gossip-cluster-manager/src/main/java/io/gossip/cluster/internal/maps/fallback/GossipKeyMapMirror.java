@@ -3,9 +3,9 @@ package io.gossip.cluster.internal.maps.fallback;
 
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
-import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
+import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
-import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.Collection;
@@ -36,8 +36,8 @@ public final class GossipKeyMapMirror {
     /** Writing a gossip key costs about as much as visiting this many entries. */
     private static final int VISITS_PER_WRITE = 10;
 
-    private final ReplicationMemberTracker self;
-    private final Collection<ReplicationMemberTracker> others;
+    private final ReplicationPeerStatus self;
+    private final Collection<ReplicationPeerStatus> others;
     private final LocalMapEntryStore store;
     private final MapReplicator replicator;
     private final MapReplicatorEnvironment clock;
@@ -62,12 +62,12 @@ public final class GossipKeyMapMirror {
      */
     public GossipKeyMapMirror(
             NodeIdentity identity,
-            Collection<ReplicationMemberTracker> others,
+            Collection<ReplicationPeerStatus> others,
             LocalMapEntryStore store,
             MapReplicator replicator,
             MapReplicatorEnvironment clock,
             LongSupplier budgetBytes) {
-        this.self = new ReplicationMemberTracker(identity, clock.nowMillis());
+        this.self = new ReplicationPeerStatus(identity, clock.nowMillis());
         this.self.setLive(true, clock.nowMillis());
         this.others = others;
         this.store = store;
@@ -75,12 +75,12 @@ public final class GossipKeyMapMirror {
         this.clock = clock;
         this.entries = new MapEntryGossipReconciler(self, store, replicator, clock, budgetBytes);
         // Members that cannot coordinate start at different buckets, and so mostly publish different entries.
-        this.cursor = new MapKey(identity.nodeId(), "").bucket();
+        this.cursor = new QualifiedMapKey(identity.nodeId(), "").bucket();
     }
 
     /** Applies a change of any gossip key of another member. */
-    public void keyChanged(ReplicationMemberTracker publisher, String gossipKey, @Nullable String value) {
-        MapKey key = GossipEncodedMapEntry.parseKey(gossipKey);
+    public void keyChanged(ReplicationPeerStatus publisher, String gossipKey, @Nullable String value) {
+        QualifiedMapKey key = GossipEncodedMapEntry.parseKey(gossipKey);
         if (key != null) {
             entries.changed(publisher, key, value);
             hasProgress = true;
@@ -95,12 +95,12 @@ public final class GossipKeyMapMirror {
     }
 
     /** Imports all entries that a member publishes. */
-    public void importAll(ReplicationMemberTracker publisher) {
+    public void importAll(ReplicationPeerStatus publisher) {
         entries.importAll(publisher);
     }
 
     /** Forgets which entries a member publishes; the imported ones stay in the store. */
-    public void forget(ReplicationMemberTracker publisher) {
+    public void forget(ReplicationPeerStatus publisher) {
         entries.forget(publisher);
     }
 
@@ -109,7 +109,7 @@ public final class GossipKeyMapMirror {
         List<NodeIdentity> unreachable = replicator.status().unreachablePeers();
         Set<NodeIdentity> nowPresent = new HashSet<>(Set.of(self.identity()));
         Set<NodeIdentity> nowReaders = new HashSet<>();
-        for (ReplicationMemberTracker member : others) {
+        for (ReplicationPeerStatus member : others) {
             if (member.isPresent()) {
                 nowPresent.add(member.identity());
                 if (!member.replicates()
@@ -132,7 +132,7 @@ public final class GossipKeyMapMirror {
         readers = nowReaders;
         present = nowPresent;
         if (entries.retryRejectedImports()) {
-            others.stream().filter(ReplicationMemberTracker::isPresent).forEach(entries::importAll);
+            others.stream().filter(ReplicationPeerStatus::isPresent).forEach(entries::importAll);
         }
     }
 
@@ -151,7 +151,7 @@ public final class GossipKeyMapMirror {
     }
 
     /** {@return whether this member has the share of the entries that an unreachable member could publish} */
-    public boolean isServedBy(ReplicationMemberTracker member) {
+    public boolean isServedBy(ReplicationPeerStatus member) {
         return readers.contains(member.identity()) && member.hasPublishedFor(self.identity(), present);
     }
 
@@ -170,11 +170,11 @@ public final class GossipKeyMapMirror {
         return entries.hasRejectedImport();
     }
 
-    /** {@return the value for {@link ReplicationMemberTracker#PUBLISHED_KEY}} */
+    /** {@return the value for {@link ReplicationPeerStatus#PUBLISHED_KEY}} */
     public Optional<String> publishedValue() {
         return servedReaders.isEmpty()
                 ? Optional.empty()
-                : Optional.of(ReplicationMemberTracker.publishedValue(omitted, servedView, servedReaders));
+                : Optional.of(ReplicationPeerStatus.publishedValue(omitted, servedView, servedReaders));
     }
 
     /**
@@ -207,11 +207,11 @@ public final class GossipKeyMapMirror {
                 new OrphanedEntryPublisherSelector(self.identity(), others, publishingPeers());
         for (int work = 0; work < VISITS_PER_STEP && bucketsLeft > 0; bucketsLeft--) {
             cursor = (cursor + 1) % LocalMapEntryStore.BUCKETS;
-            Set<MapKey> keys = new HashSet<>(entries.publishedKeys(cursor));
+            Set<QualifiedMapKey> keys = new HashSet<>(entries.publishedKeys(cursor));
             if (isActive()) {
                 store.bucket(cursor).forEach(entry -> keys.add(entry.key()));
             }
-            for (MapKey key : keys) {
+            for (QualifiedMapKey key : keys) {
                 MapEntryGossipReconciler.Result result = isActive()
                         ? entries.reconcile(key, selector, isComplete, gossip)
                         : entries.withdraw(key, gossip);
@@ -229,7 +229,7 @@ public final class GossipKeyMapMirror {
 
     /** {@return the peers that are in sync with this member and serve one of its readers too} */
     private List<NodeIdentity> publishingPeers() {
-        Set<ReplicationMemberTracker> served = others.stream()
+        Set<ReplicationPeerStatus> served = others.stream()
                 .filter(member -> readers.contains(member.identity()))
                 .collect(Collectors.toSet());
         return replicator.status().synchronizedPeers().stream()

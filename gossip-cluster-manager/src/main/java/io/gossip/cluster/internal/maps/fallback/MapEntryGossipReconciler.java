@@ -4,9 +4,9 @@ package io.gossip.cluster.internal.maps.fallback;
 import io.gossip.cluster.internal.maps.fallback.PublishedEntryIndex.Copy;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
-import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
+import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
-import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.core.engine.RefusedWriteException;
 import java.util.HashSet;
@@ -41,19 +41,19 @@ final class MapEntryGossipReconciler {
         OMITTED
     }
 
-    private final ReplicationMemberTracker self;
+    private final ReplicationPeerStatus self;
     private final LocalMapEntryStore store;
     private final MapReplicator replica;
     private final MapReplicatorEnvironment clock;
     private final LongSupplier budgetBytes;
     private final PublishedEntryIndex copies = new PublishedEntryIndex();
     /** Own copies that another member's copy has made redundant; a subset of the own keys. */
-    private final Set<MapKey> redundant = new HashSet<>();
+    private final Set<QualifiedMapKey> redundant = new HashSet<>();
 
     private boolean hasRejectedImport;
 
     MapEntryGossipReconciler(
-            ReplicationMemberTracker self,
+            ReplicationPeerStatus self,
             LocalMapEntryStore store,
             MapReplicator replica,
             MapReplicatorEnvironment clock,
@@ -65,7 +65,7 @@ final class MapEntryGossipReconciler {
         this.budgetBytes = budgetBytes;
     }
 
-    void changed(ReplicationMemberTracker publisher, MapKey key, @Nullable String text) {
+    void changed(ReplicationPeerStatus publisher, QualifiedMapKey key, @Nullable String text) {
         GossipEncodedMapEntry entry = text == null ? null : GossipEncodedMapEntry.parse(text);
         copies.set(key, publisher, entry);
         if (entry != null && publisher.wasLive()) {
@@ -76,15 +76,15 @@ final class MapEntryGossipReconciler {
         }
     }
 
-    void importAll(ReplicationMemberTracker publisher) {
+    void importAll(ReplicationPeerStatus publisher) {
         copies.forEach(publisher, this::importEntry);
     }
 
-    void forget(ReplicationMemberTracker publisher) {
+    void forget(ReplicationPeerStatus publisher) {
         copies.forEach(publisher, (key, entry) -> copies.set(key, publisher, null));
     }
 
-    private void importEntry(MapKey key, GossipEncodedMapEntry entry) {
+    private void importEntry(QualifiedMapKey key, GossipEncodedMapEntry entry) {
         VersionedMapEntry current = store.get(key);
         if (current != null && current.timestamp() > entry.timestamp()) {
             return;
@@ -120,7 +120,7 @@ final class MapEntryGossipReconciler {
     }
 
     void dropRedundantCopies(GossipKeyWriter gossip) {
-        for (MapKey key : redundant) {
+        for (QualifiedMapKey key : redundant) {
             if (isRedundant(key)) {
                 withdraw(key, gossip);
             }
@@ -129,13 +129,13 @@ final class MapEntryGossipReconciler {
     }
 
     /** Of two members that publish the same write, one of release 0.2 keeps it, or else the smaller identity. */
-    private boolean isRedundant(MapKey key) {
+    private boolean isRedundant(QualifiedMapKey key) {
         GossipEncodedMapEntry own = copies.of(key, self);
         if (own == null) {
             return false;
         }
         for (Copy copy : copies.of(key)) {
-            ReplicationMemberTracker other = copy.publisher();
+            ReplicationPeerStatus other = copy.publisher();
             boolean hasPriority = !other.replicates() || other.identity().compareTo(self.identity()) < 0;
             if (!other.equals(self)
                     && other.isLive()
@@ -156,7 +156,7 @@ final class MapEntryGossipReconciler {
         return publish(entry.key(), GossipEncodedMapEntry.of(entry, clock.nowMillis(), clock.wallMillis()), gossip);
     }
 
-    private long publish(MapKey key, GossipEncodedMapEntry entry, GossipKeyWriter gossip) {
+    private long publish(QualifiedMapKey key, GossipEncodedMapEntry entry, GossipKeyWriter gossip) {
         if (!entry.isRemoval()) {
             long growth = PublishedEntryIndex.bytesOf(key, entry);
             for (Copy replaced : copies.of(key)) {
@@ -176,7 +176,7 @@ final class MapEntryGossipReconciler {
     }
 
     /** Deletes this member's copy, if it has one. */
-    Result withdraw(MapKey key, GossipKeyWriter gossip) {
+    Result withdraw(QualifiedMapKey key, GossipKeyWriter gossip) {
         if (copies.of(key, self) == null) {
             return Result.UNCHANGED;
         }
@@ -186,7 +186,7 @@ final class MapEntryGossipReconciler {
     }
 
     /** {@return the keys of a bucket that are in the gossip state} */
-    Set<MapKey> publishedKeys(int bucket) {
+    Set<QualifiedMapKey> publishedKeys(int bucket) {
         return copies.keys(bucket);
     }
 
@@ -195,7 +195,8 @@ final class MapEntryGossipReconciler {
      *
      * @param isComplete whether the store has every entry, so that a missing key has been removed
      */
-    Result reconcile(MapKey key, OrphanedEntryPublisherSelector selector, boolean isComplete, GossipKeyWriter gossip) {
+    Result reconcile(
+            QualifiedMapKey key, OrphanedEntryPublisherSelector selector, boolean isComplete, GossipKeyWriter gossip) {
         VersionedMapEntry entry = store.get(key);
         try {
             if (isRedundant(key)) {
@@ -227,7 +228,7 @@ final class MapEntryGossipReconciler {
     }
 
     private Result reconcileAbsence(
-            MapKey key,
+            QualifiedMapKey key,
             @Nullable VersionedMapEntry tombstone,
             OrphanedEntryPublisherSelector selector,
             boolean isComplete,
@@ -253,11 +254,11 @@ final class MapEntryGossipReconciler {
 
     /** {@return the latest value that other members would show although it has been removed or replaced} */
     private @Nullable GossipEncodedMapEntry latestStaleValue(
-            MapKey key, @Nullable VersionedMapEntry tombstone, boolean isComplete) {
+            QualifiedMapKey key, @Nullable VersionedMapEntry tombstone, boolean isComplete) {
         long settledMillis = replica.hasFullCopy() ? TAKEOVER_MILLIS : SETTLED_MILLIS;
         GossipEncodedMapEntry latest = null;
         for (Copy copy : copies.of(key)) {
-            ReplicationMemberTracker publisher = copy.publisher();
+            ReplicationPeerStatus publisher = copy.publisher();
             GossipEncodedMapEntry value = copy.entry();
             boolean isStale = tombstone != null
                     ? value.timestamp() < tombstone.timestamp()
@@ -277,18 +278,18 @@ final class MapEntryGossipReconciler {
         return current.stream().anyMatch(copy -> copy.publisher().isLive());
     }
 
-    private boolean mustPublish(MapKey key, List<Copy> current, OrphanedEntryPublisherSelector selector) {
+    private boolean mustPublish(QualifiedMapKey key, List<Copy> current, OrphanedEntryPublisherSelector selector) {
         if (isPublished(current)) {
             return false;
         }
-        List<ReplicationMemberTracker> justGone = current.stream()
+        List<ReplicationPeerStatus> justGone = current.stream()
                 .map(Copy::publisher)
                 .filter(publisher -> publisher.wasLive() && sinceChange(publisher) < TAKEOVER_MILLIS)
                 .toList();
         return justGone.isEmpty() ? selector.isOwner(key) : justGone.stream().anyMatch(selector::isSuccessorOf);
     }
 
-    private long sinceChange(ReplicationMemberTracker member) {
+    private long sinceChange(ReplicationPeerStatus member) {
         return clock.nowMillis() - member.changedAtMillis();
     }
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.fallback;
 
-import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
-import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.ReplicationHashFunctions;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.Collection;
@@ -21,23 +21,23 @@ import java.util.stream.Stream;
  * @param connected the members that have this member's entries and publish their share of them
  */
 record OrphanedEntryPublisherSelector(
-        NodeIdentity self, Collection<ReplicationMemberTracker> others, List<NodeIdentity> connected) {
-    boolean isOwner(MapKey key) {
+        NodeIdentity self, Collection<ReplicationPeerStatus> others, List<NodeIdentity> connected) {
+    boolean isOwner(QualifiedMapKey key) {
         long own = score(self, key);
         return connected.stream().allMatch(other -> score(other, key) < own);
     }
 
-    private static long score(NodeIdentity member, MapKey key) {
+    private static long score(NodeIdentity member, QualifiedMapKey key) {
         return ReplicationHashFunctions.add(
                 member.generation() + ReplicationHashFunctions.mix(key.hashCode()), member.nodeId());
     }
 
-    boolean isSuccessorOf(ReplicationMemberTracker gone) {
+    boolean isSuccessorOf(ReplicationPeerStatus gone) {
         NodeIdentity former = gone.identity();
         Comparator<NodeIdentity> ring = Comparator.comparing((NodeIdentity member) -> member.compareTo(former) < 0)
                 .thenComparing(Comparator.naturalOrder());
         Stream<NodeIdentity> candidates =
-                others.stream().filter(member -> canInherit(member, gone)).map(ReplicationMemberTracker::identity);
+                others.stream().filter(member -> canInherit(member, gone)).map(ReplicationPeerStatus::identity);
         return candidates.allMatch(candidate -> ring.compare(self, candidate) < 0);
     }
 
@@ -45,7 +45,7 @@ record OrphanedEntryPublisherSelector(
      * A member that joined later may not have the entries, and a restarted one is not sent the keys of its earlier
      * generation.
      */
-    private static boolean canInherit(ReplicationMemberTracker member, ReplicationMemberTracker gone) {
+    private static boolean canInherit(ReplicationPeerStatus member, ReplicationPeerStatus gone) {
         return member.isPresent()
                 && member.changedAtMillis() <= gone.changedAtMillis()
                 && !member.identity().nodeId().equals(gone.identity().nodeId())

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.fallback;
 
-import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
+import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
-import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.core.identity.Utf8;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,22 +18,22 @@ final class PublishedEntryIndex {
     /** The overhead that the gossip state counts for an entry, plus the fixed part of its key. */
     private static final int OVERHEAD_BYTES = 128 + 16;
 
-    record Copy(ReplicationMemberTracker publisher, GossipEncodedMapEntry entry) {}
+    record Copy(ReplicationPeerStatus publisher, GossipEncodedMapEntry entry) {}
 
-    private final Map<Integer, Map<MapKey, List<Copy>>> buckets = new HashMap<>();
-    private final Map<ReplicationMemberTracker, Long> bytesByPublisher = new HashMap<>();
+    private final Map<Integer, Map<QualifiedMapKey, List<Copy>>> buckets = new HashMap<>();
+    private final Map<ReplicationPeerStatus, Long> bytesByPublisher = new HashMap<>();
 
-    static long bytesOf(MapKey key, GossipEncodedMapEntry entry) {
+    static long bytesOf(QualifiedMapKey key, GossipEncodedMapEntry entry) {
         return (long) OVERHEAD_BYTES + Utf8.length(key.map()) + Utf8.length(key.key()) + Utf8.length(entry.text());
     }
 
     /** {@return an immutable list} */
-    List<Copy> of(MapKey key) {
+    List<Copy> of(QualifiedMapKey key) {
         return buckets.getOrDefault(key.bucket(), Map.of()).getOrDefault(key, List.of());
     }
 
     @Nullable
-    GossipEncodedMapEntry of(MapKey key, ReplicationMemberTracker publisher) {
+    GossipEncodedMapEntry of(QualifiedMapKey key, ReplicationPeerStatus publisher) {
         for (Copy copy : of(key)) {
             if (copy.publisher().equals(publisher)) {
                 return copy.entry();
@@ -43,12 +43,12 @@ final class PublishedEntryIndex {
     }
 
     /** {@return a copy of the keys in a bucket, from 0 to below {@link LocalMapEntryStore#BUCKETS}} */
-    Set<MapKey> keys(int bucket) {
+    Set<QualifiedMapKey> keys(int bucket) {
         return Set.copyOf(buckets.getOrDefault(bucket, Map.of()).keySet());
     }
 
     /** Sets what a member publishes for a key; null for nothing. */
-    void set(MapKey key, ReplicationMemberTracker publisher, @Nullable GossipEncodedMapEntry entry) {
+    void set(QualifiedMapKey key, ReplicationPeerStatus publisher, @Nullable GossipEncodedMapEntry entry) {
         List<Copy> copies = new ArrayList<>();
         long change = 0;
         for (Copy copy : of(key)) {
@@ -65,7 +65,7 @@ final class PublishedEntryIndex {
         if (bytesByPublisher.merge(publisher, change, Long::sum) == 0) {
             bytesByPublisher.remove(publisher);
         }
-        Map<MapKey, List<Copy>> bucket = buckets.computeIfAbsent(key.bucket(), index -> new HashMap<>());
+        Map<QualifiedMapKey, List<Copy>> bucket = buckets.computeIfAbsent(key.bucket(), index -> new HashMap<>());
         if (!copies.isEmpty()) {
             bucket.put(key, List.copyOf(copies));
         } else {
@@ -74,14 +74,14 @@ final class PublishedEntryIndex {
         }
     }
 
-    boolean isPublisher(ReplicationMemberTracker member) {
+    boolean isPublisher(ReplicationPeerStatus member) {
         return bytesByPublisher.containsKey(member);
     }
 
     /** Visits what a member publishes. The action may modify this index. */
-    void forEach(ReplicationMemberTracker publisher, BiConsumer<MapKey, GossipEncodedMapEntry> action) {
+    void forEach(ReplicationPeerStatus publisher, BiConsumer<QualifiedMapKey, GossipEncodedMapEntry> action) {
         for (int bucket = 0; bucket < LocalMapEntryStore.BUCKETS && isPublisher(publisher); bucket++) {
-            for (MapKey key : keys(bucket)) {
+            for (QualifiedMapKey key : keys(bucket)) {
                 GossipEncodedMapEntry entry = of(key, publisher);
                 if (entry != null) {
                     action.accept(key, entry);
@@ -93,7 +93,7 @@ final class PublishedEntryIndex {
     /** {@return the size of what live members publish; the gossip state evicts the rest when it needs the capacity} */
     long liveBytes() {
         long bytes = 0;
-        for (Map.Entry<ReplicationMemberTracker, Long> publisher : bytesByPublisher.entrySet()) {
+        for (Map.Entry<ReplicationPeerStatus, Long> publisher : bytesByPublisher.entrySet()) {
             bytes += publisher.getKey().isLive() ? publisher.getValue() : 0;
         }
         return bytes;

@@ -2,7 +2,7 @@
 package io.gossip.cluster.internal.maps.replication;
 
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
-import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionVector;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import java.util.ArrayDeque;
@@ -35,7 +35,7 @@ final class AntiEntropySync {
     private final BitSet remaining = new BitSet();
     private final Queue<BitSet> fetches = new ArrayDeque<>();
     /** The keys of the current response that the peer has in an older version; they were not removed there. */
-    private final Set<MapKey> olderAtPeer = new HashSet<>();
+    private final Set<QualifiedMapKey> olderAtPeer = new HashSet<>();
 
     private int cursor;
     private boolean hasPlan;

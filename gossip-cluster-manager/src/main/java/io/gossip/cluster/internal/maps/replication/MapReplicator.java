@@ -2,7 +2,7 @@
 package io.gossip.cluster.internal.maps.replication;
 
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
-import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.LinkedHashMap;
@@ -91,7 +91,7 @@ public final class MapReplicator {
      * @param value null to remove the key
      * @param ttlMillis the time to live, or {@link VersionedMapEntry#NEVER}
      */
-    public VersionedMapEntry prepare(MapKey key, byte @Nullable [] value, long ttlMillis) {
+    public VersionedMapEntry prepare(QualifiedMapKey key, byte @Nullable [] value, long ttlMillis) {
         VersionedMapEntry current = store.get(key);
         long wallMillis = environment.wallMillis();
         return new VersionedMapEntry(
@@ -116,7 +116,7 @@ public final class MapReplicator {
     }
 
     /** Stores and forwards the entry that was just prepared and {@linkplain #fits fits}. The callback runs later. */
-    public void write(VersionedMapEntry entry, Consumer<WriteOutcome> callback) {
+    public void write(VersionedMapEntry entry, Consumer<WriteReplicationOutcome> callback) {
         if (store.merge(entry) != LocalMapEntryStore.Merge.APPLIED) {
             throw new IllegalStateException("Cannot write " + entry.key()
                     + ": the local store unexpectedly rejected it. Please report this bug");
@@ -134,7 +134,8 @@ public final class MapReplicator {
     }
 
     /** Merges a write that arrived by other means, with its original timestamp. Only anti-entropy passes it on. */
-    public LocalMapEntryStore.Merge importWrite(MapKey key, byte @Nullable [] value, long timestamp, long ttlMillis) {
+    public LocalMapEntryStore.Merge importWrite(
+            QualifiedMapKey key, byte @Nullable [] value, long timestamp, long ttlMillis) {
         long sequence = VersionedMapEntry.nextTimestamp(lastImportSequence, environment.wallMillis());
         long expiry = VersionedMapEntry.expiry(environment.nowMillis(), value == null ? 0 : ttlMillis);
         LocalMapEntryStore.Merge merge = store.merge(new VersionedMapEntry(

@@ -2,7 +2,7 @@
 package io.gossip.cluster.internal.maps.replication;
 
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
-import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionVector;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import java.nio.BufferUnderflowException;
@@ -196,7 +196,7 @@ public final class ReplicationCodec {
         int count = checkedLength(in, in.getInt(), ENTRY_HEADER_BYTES);
         List<VersionedMapEntry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            MapKey key = new MapKey(readText(in), readText(in));
+            QualifiedMapKey key = new QualifiedMapKey(readText(in), readText(in));
             int length = in.getInt();
             entries.add(new VersionedMapEntry(
                     key,

@@ -26,7 +26,11 @@ final class WriteCompletionTracker {
     static final long MAX_WAIT_MILLIS = 10_000;
 
     private record Write(
-            long sequence, long bytes, long writtenAtMillis, boolean needsCopy, Consumer<WriteOutcome> callback) {}
+            long sequence,
+            long bytes,
+            long writtenAtMillis,
+            boolean needsCopy,
+            Consumer<WriteReplicationOutcome> callback) {}
 
     private final Collection<PeerAckAndBackoffState> peers;
     private final Queue<Write> writes = new ArrayDeque<>();
@@ -39,7 +43,7 @@ final class WriteCompletionTracker {
         this.peers = peers;
     }
 
-    void add(VersionedMapEntry entry, long nowMillis, Consumer<WriteOutcome> callback) {
+    void add(VersionedMapEntry entry, long nowMillis, Consumer<WriteReplicationOutcome> callback) {
         boolean needsCopy = false;
         for (PeerAckAndBackoffState peer : peers) {
             needsCopy |= peer.isAwaited();
@@ -99,8 +103,9 @@ final class WriteCompletionTracker {
             if (lacksCopy && nowMillis - write.writtenAtMillis() < FIRST_COPY_MILLIS) {
                 return;
             }
-            WriteOutcome outcome = lacksCopy ? WriteOutcome.TIMED_OUT : WriteOutcome.REPLICATED;
-            finishOldest(write.sequence() <= rejectedSequence ? WriteOutcome.REJECTED_BY_PEER : outcome);
+            WriteReplicationOutcome outcome =
+                    lacksCopy ? WriteReplicationOutcome.TIMED_OUT : WriteReplicationOutcome.REPLICATED;
+            finishOldest(write.sequence() <= rejectedSequence ? WriteReplicationOutcome.REJECTED_BY_PEER : outcome);
         }
     }
 
@@ -118,11 +123,11 @@ final class WriteCompletionTracker {
 
     void timeOutAll() {
         while (!writes.isEmpty()) {
-            finishOldest(WriteOutcome.TIMED_OUT);
+            finishOldest(WriteReplicationOutcome.TIMED_OUT);
         }
     }
 
-    private void finishOldest(WriteOutcome outcome) {
+    private void finishOldest(WriteReplicationOutcome outcome) {
         Write write = writes.remove();
         bytes -= write.bytes();
         completedSequence = write.sequence();

@@ -47,7 +47,7 @@ public final class LocalMapEntryStore {
      */
     public record Usage(String name, long entries, long bytes) {}
 
-    private final List<Map<MapKey, VersionedMapEntry>> buckets = new ArrayList<>(BUCKETS);
+    private final List<Map<QualifiedMapKey, VersionedMapEntry>> buckets = new ArrayList<>(BUCKETS);
     private final long[] hashes = new long[BUCKETS];
     private final long[] nextSweepMillis = new long[BUCKETS];
     private final Map<String, Usage> usageByMap = new HashMap<>();
@@ -73,7 +73,7 @@ public final class LocalMapEntryStore {
     }
 
     /** {@return the entry of a key, which may be a tombstone or expired; null if there is none} */
-    public @Nullable VersionedMapEntry get(MapKey key) {
+    public @Nullable VersionedMapEntry get(QualifiedMapKey key) {
         return buckets.get(key.bucket()).get(key);
     }
 
@@ -208,9 +208,9 @@ public final class LocalMapEntryStore {
     }
 
     /** Each decoded entry brings its own copy of the map name, which would cost more heap than its key. */
-    private MapKey sharingMapName(MapKey key) {
+    private QualifiedMapKey sharingMapName(QualifiedMapKey key) {
         Usage usage = usageByMap.get(key.map());
-        return usage == null ? key : new MapKey(usage.name(), key.key());
+        return usage == null ? key : new QualifiedMapKey(usage.name(), key.key());
     }
 
     private static long valueBytesOf(@Nullable VersionedMapEntry entry) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param sequence grows with each write of that origin
  */
 public record VersionedMapEntry(
-        MapKey key,
+        QualifiedMapKey key,
         byte @Nullable [] value,
         long timestamp,
         int checksum,
@@ -95,7 +95,7 @@ public record VersionedMapEntry(
         return new VersionedMapEntry(key, null, timestamp, checksum, expiresAtMillis, origin, sequence);
     }
 
-    VersionedMapEntry withKey(MapKey equalKey) {
+    VersionedMapEntry withKey(QualifiedMapKey equalKey) {
         return new VersionedMapEntry(equalKey, value, timestamp, checksum, expiresAtMillis, origin, sequence);
     }
 }

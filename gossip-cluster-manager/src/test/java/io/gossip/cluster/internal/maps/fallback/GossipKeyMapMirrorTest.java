@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
-import io.gossip.cluster.internal.maps.replication.ReplicationMemberTracker;
+import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.cluster.internal.maps.replication.ReplicationProgressView;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
-import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
@@ -32,11 +32,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The fallback of member "b" in virtual time. The texts are those that release 0.2 writes and reads. */
 class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWriter {
     private static final NodeIdentity SELF = identity("b", 1, 2);
-    private static final MapKey KEY = new MapKey("m", "skey");
+    private static final QualifiedMapKey KEY = new QualifiedMapKey("m", "skey");
     private static final String GOSSIP_KEY = "gossip:map/1/m/skey";
 
     private final Map<String, String> published = new HashMap<>();
-    private final List<ReplicationMemberTracker> others = new ArrayList<>();
+    private final List<ReplicationPeerStatus> others = new ArrayList<>();
     private final LocalMapEntryStore store = new LocalMapEntryStore(1 << 20);
     private long now;
     private final MapReplicator replica = new MapReplicator(SELF, store, this, new SplittableRandom(1));
@@ -47,15 +47,15 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
         return new NodeIdentity(nodeId, generation, GossipAddress.of(new byte[] {127, 0, 0, 1}, port));
     }
 
-    private ReplicationMemberTracker listed(NodeIdentity identity) {
-        ReplicationMemberTracker member = new ReplicationMemberTracker(identity, now);
+    private ReplicationPeerStatus listed(NodeIdentity identity) {
+        ReplicationPeerStatus member = new ReplicationPeerStatus(identity, now);
         member.keyChanged(EventBusReservedKeys.NODE, "{}");
         others.add(member);
         return member;
     }
 
-    private ReplicationMemberTracker old(String nodeId) {
-        ReplicationMemberTracker member = listed(identity(nodeId, 1, nodeId.charAt(0)));
+    private ReplicationPeerStatus old(String nodeId) {
+        ReplicationPeerStatus member = listed(identity(nodeId, 1, nodeId.charAt(0)));
         member.setLive(true, now);
         return member;
     }
@@ -70,7 +70,7 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
         }
     }
 
-    private VersionedMapEntry write(MapKey key, @Nullable String value) {
+    private VersionedMapEntry write(QualifiedMapKey key, @Nullable String value) {
         VersionedMapEntry entry = replica.prepare(
                 key, value == null ? null : MapKeyValueSerializer.encode(value), VersionedMapEntry.NEVER);
         if (fallback.isActive()) {
@@ -88,7 +88,7 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
 
     @Test
     void importsTheLatestWriteOfAnyMember() {
-        ReplicationMemberTracker a = old("a");
+        ReplicationPeerStatus a = old("a");
         fallback.keyChanged(old("c"), GOSSIP_KEY, "2  =slater");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =searlier");
         assertThat(value()).isEqualTo("later");
@@ -99,7 +99,7 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
 
     @Test
     void convertsTheExpiryInBothDirections() {
-        ReplicationMemberTracker a = old("a");
+        ReplicationPeerStatus a = old("a");
         String text = "1 " + Long.toString(wallMillis() + 5_000, 36) + " =svalue";
         fallback.keyChanged(a, GOSSIP_KEY, text);
         old("A");
@@ -115,7 +115,7 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
 
     @Test
     void keepsAnEntryWhoseCopyIsDeleted() {
-        ReplicationMemberTracker a = old("a");
+        ReplicationPeerStatus a = old("a");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =svalue");
         fallback.keyChanged(a, GOSSIP_KEY, null);
 
@@ -133,7 +133,7 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
     @Test
     void publishesTheStoreForAnOldMemberAndDeletesItAfterwards() {
         VersionedMapEntry entry = write(KEY, "value");
-        ReplicationMemberTracker a = old("a");
+        ReplicationPeerStatus a = old("a");
         fallback.review();
         assertThat(fallback.isBackfilling()).isTrue();
 
@@ -151,37 +151,34 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
     @Test
     void servesAnUnreachableMemberOnlyAfterItHasReportedTheSame() {
         write(KEY, "value");
-        ReplicationMemberTracker a = old("a");
-        a.keyChanged(ReplicationMemberTracker.ENDPOINT_KEY, ReplicationMemberTracker.endpointValue(7_280, null));
+        ReplicationPeerStatus a = old("a");
+        a.keyChanged(ReplicationPeerStatus.ENDPOINT_KEY, ReplicationPeerStatus.endpointValue(7_280, null));
         replica.setLivePeers(Set.of(a.identity()));
         run(2 * ReplicationProgressView.UNREACHABLE_MILLIS);
         assertThat(published).isEmpty();
 
-        a.keyChanged(
-                ReplicationMemberTracker.UNREACHABLE_KEY, ReplicationMemberTracker.unreachableValue(List.of(SELF)));
+        a.keyChanged(ReplicationPeerStatus.UNREACHABLE_KEY, ReplicationPeerStatus.unreachableValue(List.of(SELF)));
         run(100);
 
         assertThat(published).containsOnlyKeys(GOSSIP_KEY);
         List<NodeIdentity> view = List.of(SELF, a.identity());
         assertThat(fallback.publishedValue())
-                .contains(ReplicationMemberTracker.publishedValue(0, view, List.of(a.identity())));
+                .contains(ReplicationPeerStatus.publishedValue(0, view, List.of(a.identity())));
 
         List<NodeIdentity> withDeadMember = List.of(SELF, a.identity(), identity("dead", 1, 1));
         a.keyChanged(
-                ReplicationMemberTracker.PUBLISHED_KEY,
-                ReplicationMemberTracker.publishedValue(0, withDeadMember, List.of(SELF)));
+                ReplicationPeerStatus.PUBLISHED_KEY,
+                ReplicationPeerStatus.publishedValue(0, withDeadMember, List.of(SELF)));
         assertThat(fallback.isServedBy(a))
                 .as("it left a share to a member that is gone")
                 .isFalse();
-        a.keyChanged(
-                ReplicationMemberTracker.PUBLISHED_KEY,
-                ReplicationMemberTracker.publishedValue(0, view, List.of(SELF)));
+        a.keyChanged(ReplicationPeerStatus.PUBLISHED_KEY, ReplicationPeerStatus.publishedValue(0, view, List.of(SELF)));
         assertThat(fallback.isServedBy(a)).isTrue();
     }
 
     @Test
     void staysWithinItsBudgetAndCountsWhatIsLeftOut() {
-        IntStream.range(0, 200).forEach(i -> write(new MapKey("m", "s" + i), "x".repeat(1_000)));
+        IntStream.range(0, 200).forEach(i -> write(new QualifiedMapKey("m", "s" + i), "x".repeat(1_000)));
         old("a");
         run(100);
 
@@ -189,7 +186,7 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
         assertThat(fallback.omitted()).isEqualTo(200 - published.size());
         assertThatExceptionOfType(FallbackBudgetExceededException.class)
                 .isThrownBy(() -> write(KEY, "x".repeat(2_000)));
-        MapKey carried =
+        QualifiedMapKey carried =
                 GossipEncodedMapEntry.parseKey(published.keySet().iterator().next());
         assertThat(carried).isNotNull();
         write(carried, "y".repeat(1_000));
@@ -199,7 +196,7 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
     @ParameterizedTest
     @CsvSource({"a, c, true", "c, d, false", "d, a, false", "d, c, true"})
     void takesOverOnlyFromItsPredecessor(String gone, String staying, boolean takesOver) {
-        ReplicationMemberTracker writer = old(gone);
+        ReplicationPeerStatus writer = old(gone);
         old(staying);
         fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
         run(1_000);
@@ -213,7 +210,7 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
 
     @Test
     void doesNotChooseTheRestartedWriterAsItsSuccessor() {
-        ReplicationMemberTracker writer = old("a");
+        ReplicationPeerStatus writer = old("a");
         listed(identity("a", 2, 9)).setLive(true, now);
         fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
         writer.setLive(false, now);
@@ -225,7 +222,7 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
 
     @Test
     void takesOverWhenTheSuccessorDoesNot() {
-        ReplicationMemberTracker writer = old("c");
+        ReplicationPeerStatus writer = old("c");
         old("d");
         fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
         writer.setLive(false, now);
@@ -237,7 +234,7 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
 
     @Test
     void dropsItsCopyWhenAnotherMemberPublishesTheSameOrALaterWrite() {
-        ReplicationMemberTracker a = old("a");
+        ReplicationPeerStatus a = old("a");
         run(100);
         VersionedMapEntry entry = write(KEY, "value");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =searlier");
@@ -251,7 +248,7 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
 
     @Test
     void hidesADeadMembersValueThatWasRemovedLongAgoFromARolledBackMember() {
-        ReplicationMemberTracker a = old("a");
+        ReplicationPeerStatus a = old("a");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =ssession");
         a.setLive(false, now);
         run(100);
@@ -259,7 +256,7 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
         run(2 * LocalMapEntryStore.TOMBSTONE_MILLIS);
         assertThat(store.get(KEY)).isNull();
 
-        ReplicationMemberTracker rolledBack = old("c");
+        ReplicationPeerStatus rolledBack = old("c");
         run(100);
         fallback.keyChanged(rolledBack, GOSSIP_KEY, "1  =ssession");
 
@@ -269,7 +266,7 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
 
     @Test
     void importsARejectedEntryWhenThereIsCapacityAgain() {
-        MapKey large = new MapKey("m", "slarge");
+        QualifiedMapKey large = new QualifiedMapKey("m", "slarge");
         replica.importWrite(large, new byte[(3 << 19) - 300], 1, 1_000);
         fallback.keyChanged(old("a"), GOSSIP_KEY, "1  =svalue");
         assertThat(fallback.hasRejectedImport()).isTrue();
@@ -289,7 +286,8 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
 
     @Test
     void distinguishesMapNamesThatContainTheSeparator() {
-        for (MapKey key : List.of(new MapKey("a/b", "c"), new MapKey("a", "b/c"), new MapKey("", ""))) {
+        for (QualifiedMapKey key : List.of(
+                new QualifiedMapKey("a/b", "c"), new QualifiedMapKey("a", "b/c"), new QualifiedMapKey("", ""))) {
             assertThat(GossipEncodedMapEntry.parseKey(GossipEncodedMapEntry.gossipKey(key)))
                     .isEqualTo(key);
         }
@@ -298,7 +296,7 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "1 2", "1  ", "!  =svalue", "1 ! =svalue", "1  =b!"})
     void ignoresMalformedEntries(String text) {
-        ReplicationMemberTracker a = old("a");
+        ReplicationPeerStatus a = old("a");
         fallback.keyChanged(a, GOSSIP_KEY, text);
         fallback.keyChanged(a, "gossip:map/" + text, "1  =svalue");
 

@@ -23,11 +23,11 @@ class MapReplicatorTest {
     private final Member b = cluster.join();
 
     private void fill(Member writer, String prefix, int entries) {
-        List<CompletableFuture<WriteOutcome>> outcomes = IntStream.range(0, entries)
+        List<CompletableFuture<WriteReplicationOutcome>> outcomes = IntStream.range(0, entries)
                 .mapToObj(i -> writer.put(prefix + i, KILOBYTE, VersionedMapEntry.NEVER))
                 .toList();
         cluster.runUntil(outcomes.get(entries - 1)::isDone);
-        assertThat(outcomes).allMatch(outcome -> outcome.join() == WriteOutcome.REPLICATED);
+        assertThat(outcomes).allMatch(outcome -> outcome.join() == WriteReplicationOutcome.REPLICATED);
     }
 
     @Test
@@ -59,9 +59,9 @@ class MapReplicatorTest {
         Member c = cluster.join();
         c.freeze(4_000);
 
-        assertThat(a.write("first", "1")).isEqualTo(WriteOutcome.REPLICATED);
+        assertThat(a.write("first", "1")).isEqualTo(WriteReplicationOutcome.REPLICATED);
         long before = cluster.now();
-        assertThat(a.write("second", "2")).isEqualTo(WriteOutcome.REPLICATED);
+        assertThat(a.write("second", "2")).isEqualTo(WriteReplicationOutcome.REPLICATED);
 
         assertThat(cluster.now() - before).isLessThan(MapReplicator.TICK_MILLIS);
         assertThat(a.timedOutPeers).containsExactly(c.identity);
@@ -115,7 +115,7 @@ class MapReplicatorTest {
     void aWriteThatNoPeerAcknowledgesFails() {
         cluster.isolate(a);
 
-        assertThat(a.write("key", "value")).isEqualTo(WriteOutcome.TIMED_OUT);
+        assertThat(a.write("key", "value")).isEqualTo(WriteReplicationOutcome.TIMED_OUT);
         assertThat(a.replica.handOver()).isFalse();
     }
 
@@ -146,12 +146,12 @@ class MapReplicatorTest {
 
     @Test
     void aPauseOfTheWriterIsNotBlamedOnItsPeers() {
-        CompletableFuture<WriteOutcome> outcome = a.put("key", "value", VersionedMapEntry.NEVER);
+        CompletableFuture<WriteReplicationOutcome> outcome = a.put("key", "value", VersionedMapEntry.NEVER);
         a.freeze(7_000);
 
         cluster.runUntil(outcome::isDone);
 
-        assertThat(outcome).isCompletedWithValue(WriteOutcome.REPLICATED);
+        assertThat(outcome).isCompletedWithValue(WriteReplicationOutcome.REPLICATED);
         assertThat(a.timedOutPeers).isEmpty();
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
-import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ReplicationCodecTest {
     private static final VersionedMapEntry VALUE =
-            new VersionedMapEntry(new MapKey("m", "sé"), new byte[] {1, 2}, 3, 4, 1_005, 6, 7);
+            new VersionedMapEntry(new QualifiedMapKey("m", "sé"), new byte[] {1, 2}, 3, 4, 1_005, 6, 7);
 
     static Stream<ReplicationMessage> messages() {
         long[] hashes = new long[LocalMapEntryStore.BUCKETS];
@@ -31,9 +31,9 @@ class ReplicationCodecTest {
                 new ReplicationMessage.Hello(true, 1 << 20, Map.of(1L, 2L)),
                 new ReplicationMessage.Heartbeat(true, 17, 3),
                 new ReplicationMessage.Writes(
-                        List.of(VALUE, new VersionedMapEntry(new MapKey("", ""), null, 1, -1, 0, 2, 3))),
+                        List.of(VALUE, new VersionedMapEntry(new QualifiedMapKey("", ""), null, 1, -1, 0, 2, 3))),
                 new ReplicationMessage.Repairs(List.of(new VersionedMapEntry(
-                        new MapKey("m", "😀"), new byte[0], 1, 0, VersionedMapEntry.NEVER, 2, 3))),
+                        new QualifiedMapKey("m", "😀"), new byte[0], 1, 0, VersionedMapEntry.NEVER, 2, 3))),
                 new ReplicationMessage.Ack(2, true),
                 new ReplicationMessage.SyncRequest(hashes),
                 new ReplicationMessage.SyncPlan(buckets, Map.of(-1L, 2L, 3L, 4L)),

@@ -2,7 +2,7 @@
 package io.gossip.cluster.internal.maps.replication;
 
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
-import io.gossip.cluster.internal.maps.store.MapKey;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
@@ -44,8 +44,8 @@ final class SimulatedCluster {
         random = new SplittableRandom(randomSeed);
     }
 
-    static MapKey key(String key) {
-        return new MapKey("sessions", key);
+    static QualifiedMapKey key(String key) {
+        return new QualifiedMapKey("sessions", key);
     }
 
     long now() {
@@ -170,8 +170,8 @@ final class SimulatedCluster {
             }
         }
 
-        CompletableFuture<WriteOutcome> put(String key, @Nullable String value, long ttlMillis) {
-            CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
+        CompletableFuture<WriteReplicationOutcome> put(String key, @Nullable String value, long ttlMillis) {
+            CompletableFuture<WriteReplicationOutcome> outcome = new CompletableFuture<>();
             replica.write(prepare(key, value, ttlMillis), outcome::complete);
             return outcome;
         }
@@ -181,8 +181,8 @@ final class SimulatedCluster {
         }
 
         /** Writes without an expiry, and runs until the write completes. */
-        WriteOutcome write(String key, @Nullable String value) {
-            CompletableFuture<WriteOutcome> outcome = put(key, value, VersionedMapEntry.NEVER);
+        WriteReplicationOutcome write(String key, @Nullable String value) {
+            CompletableFuture<WriteReplicationOutcome> outcome = put(key, value, VersionedMapEntry.NEVER);
             runUntil(outcome::isDone);
             return outcome.join();
         }

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.store;
+
+/**
+ * The key of an entry. It is comparable so that hash tables stay fast when users choose colliding keys.
+ *
+ * @param map the name of the map
+ * @param key the serialized key within that map
+ */
+public record QualifiedMapKey(String map, String key) implements Comparable<QualifiedMapKey> {
+    /** {@return the anti-entropy bucket of this key, which is the same at every member} */
+    public int bucket() {
+        return (int) ReplicationHashFunctions.mix(hashCode()) & (LocalMapEntryStore.BUCKETS - 1);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * map.hashCode() + key.hashCode(); // part of the protocol, so not left to the compiler
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof QualifiedMapKey that && key.equals(that.key) && map.equals(that.map);
+    }
+
+    @Override
+    public int compareTo(QualifiedMapKey other) {
+        int byMap = map.compareTo(other.map);
+        return byMap != 0 ? byMap : key.compareTo(other.key);
+    }
+
+    /** Omits the key, because a session id is a secret. */
+    @Override
+    public String toString() {
+        return "an entry of map '" + map + "'";
+    }
+}

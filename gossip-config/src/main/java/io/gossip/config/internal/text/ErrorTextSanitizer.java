@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.config.internal.text;
+
+import io.gossip.core.identity.Utf8;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.util.regex.Pattern;
+
+/** Formats exceptions and untrusted text for logs and error messages. */
+public final class ErrorTextSanitizer {
+    /**
+     * Line breaks could forge log lines. Escape sequences and text direction marks could change what a terminal shows.
+     */
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\s\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+");
+
+    private static final int MAX_LENGTH = 500;
+
+    private ErrorTextSanitizer() {}
+
+    /** Returns the exception's message as one line, or its class name if it has no message. */
+    public static String oneLine(Throwable failure) {
+        String message = failure.getMessage();
+        return message == null || message.isBlank() ? failure.getClass().getSimpleName() : oneLine(message);
+    }
+
+    /**
+     * Returns why a file cannot be read, without the file name. For some failures, the JDK's message is only that name.
+     */
+    public static String ofFile(Exception unreadable) {
+        if (unreadable instanceof NoSuchFileException) {
+            return "no such file";
+        }
+        return unreadable instanceof AccessDeniedException ? "permission denied" : oneLine(unreadable);
+    }
+
+    /** Returns the text as one printable line, truncated to about 500 characters. */
+    public static String oneLine(String text) {
+        String start = text.length() > MAX_LENGTH ? Utf8.start(text, MAX_LENGTH) + " ..." : text;
+        return UNPRINTABLE.matcher(start).replaceAll(" ").strip();
+    }
+}

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.routing;
+
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
+import java.util.function.BiConsumer;
+
+/**
+ * Sends messages directly or through a relay, and forwards those of other members. It keeps no state. Not thread-safe.
+ */
+public final class RelayingRaftMessageRouter {
+    private final String self;
+    private final RaftMemberEnvironment environment;
+    private final BiConsumer<RaftMessageRoute, RaftGroupMessage> receiver;
+
+    /** Creates a router. {@code receiver} is given each message for this member, with the route back to its sender. */
+    public RelayingRaftMessageRouter(
+            String self, RaftMemberEnvironment environment, BiConsumer<RaftMessageRoute, RaftGroupMessage> receiver) {
+        this.self = self;
+        this.environment = environment;
+        this.receiver = receiver;
+    }
+
+    /** Sends a message. One for this member is delivered before the call returns. */
+    public void send(RaftMessageRoute route, RaftGroupMessage message) {
+        String relay = route.relay();
+        if (route.member().equals(self)) {
+            receiver.accept(RaftMessageRoute.direct(self), message);
+        } else if (relay == null) {
+            environment.send(route.member(), RaftGroupMessageCodec.write(message));
+        } else {
+            environment.send(relay, RaftGroupMessageCodec.write(new RaftGroupMessage.Forward(route.member(), message)));
+        }
+    }
+
+    /** Decodes a message from another member, and delivers or forwards it. Malformed messages are dropped. */
+    public void received(String from, byte[] bytes) {
+        RaftGroupMessage message = RaftGroupMessageCodec.read(bytes);
+        if (message instanceof RaftGroupMessage.Forward forward) {
+            environment.send(
+                    forward.target(),
+                    RaftGroupMessageCodec.write(new RaftGroupMessage.Forwarded(from, forward.message())));
+        } else if (message instanceof RaftGroupMessage.Forwarded forwarded) {
+            receiver.accept(new RaftMessageRoute(forwarded.origin(), from), forwarded.message());
+        } else if (message != null) {
+            receiver.accept(RaftMessageRoute.direct(from), message);
+        }
+    }
+}

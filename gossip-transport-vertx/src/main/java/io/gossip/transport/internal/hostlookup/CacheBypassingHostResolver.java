@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.hostlookup;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves host names with the JDK, and gets fresh results for retries without changing the JVM's DNS cache settings.
+ *
+ * <p>By default the JVM caches a result for 30 s and a failure for 10 s. A member that is alone retries its seed names
+ * after 1 s, 2 s, 4 s and so on, and would get the cached result each time. The cache settings belong to the
+ * application. But the cache is keyed by the exact spelling, whereas DNS ignores case (RFC 4343). A retry therefore
+ * also asks for the name with some letters in the other case. The configured spelling is always asked for too, and its
+ * addresses come first, so a name service that does distinguish case loses nothing but speed. The JDK's own hosts file
+ * ({@code -Djdk.net.hosts.file}) is such a service, so a retry reads that file directly.
+ *
+ * <p><b>Threads:</b> thread-safe. Lookups block.
+ */
+final class CacheBypassingHostResolver {
+    /** The system property that makes the JDK use a file as its only name service. */
+    static final String HOSTS_FILE = "jdk.net.hosts.file";
+
+    /** The JVM's default for {@code networkaddress.cache.ttl}. */
+    private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** Allows 127 other spellings, which bounds the entries that one name adds to the JVM's cache. */
+    private static final int MAX_VARIED_LETTERS = 7;
+
+    /** Shared by all nodes of the JVM, as its cache is. */
+    private static final AtomicInteger SPELLINGS = new AtomicInteger();
+
+    /** Has one entry for each configured name. */
+    private final Map<String, Long> lastLookupNanos = new ConcurrentHashMap<>();
+
+    private final @Nullable String hostsFile;
+
+    /** {@code hostsFile} is the value of {@link #HOSTS_FILE}. */
+    CacheBypassingHostResolver(@Nullable String hostsFile) {
+        this.hostsFile = hostsFile;
+    }
+
+    /** {@return all addresses of the host, at least one} */
+    List<byte[]> resolve(String host, long nowNanos) throws UnknownHostException {
+        Long last = lastLookupNanos.put(host, nowNanos);
+        boolean mayBeCached = last != null && nowNanos - last < CACHE_NANOS;
+        List<InetAddress> fresh = mayBeCached ? resolveUncached(host) : List.of();
+        List<InetAddress> usual = List.of();
+        try {
+            usual = Arrays.asList(InetAddress.getAllByName(host));
+        } catch (UnknownHostException unknown) {
+            if (fresh.isEmpty()) {
+                throw unknown;
+            }
+        }
+        return Stream.concat(usual.stream(), fresh.stream())
+                .distinct()
+                .map(InetAddress::getAddress)
+                .toList();
+    }
+
+    private List<InetAddress> resolveUncached(String host) {
+        try {
+            return hostsFile != null
+                    ? readHostsFile(Path.of(hostsFile), host)
+                    : Arrays.asList(InetAddress.getAllByName(respell(host, SPELLINGS.getAndIncrement())));
+        } catch (IOException unknown) {
+            return List.of(); // the lookup of the configured spelling reports the failure
+        }
+    }
+
+    private static List<InetAddress> readHostsFile(Path file, String host) throws IOException {
+        List<InetAddress> addresses = new ArrayList<>();
+        for (String line : Files.readAllLines(file)) {
+            String[] fields = line.split("#", -1)[0].strip().split("\\s+", -1);
+            if (Arrays.stream(fields).skip(1).anyMatch(host::equalsIgnoreCase)) {
+                addresses.add(InetAddress.getByName(fields[0]));
+            }
+        }
+        return addresses;
+    }
+
+    /** {@return the name with at least one letter in the other case, if it has letters; the number selects which} */
+    static String respell(String host, int number) {
+        char[] name = host.toCharArray();
+        int letters = (int) host.chars()
+                .filter(CacheBypassingHostResolver::isAsciiLetter)
+                .limit(MAX_VARIED_LETTERS)
+                .count();
+        int flips = letters == 0 ? 0 : 1 + Math.floorMod(number, (1 << letters) - 1);
+        for (int i = 0; flips != 0; i++) {
+            if (isAsciiLetter(name[i])) {
+                if ((flips & 1) != 0) {
+                    name[i] = (char) (name[i] ^ ('a' - 'A'));
+                }
+                flips >>= 1;
+            }
+        }
+        return new String(name);
+    }
+
+    private static boolean isAsciiLetter(int c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    }
+}
