@@ -42,7 +42,7 @@ class ExternalInterfaceIT {
         assertThat(outside)
                 .as(
                         "What users see has changed. If that is meant, rewrite %s:"
-                                + " mvn -Pquick -pl distribution -am verify -Dtest=none -Dit.test=OutsideIT -Dgossip.rewrite=true"
+                                + " mvn -Pquick -pl distribution -am verify -Dtest=none -Dit.test=ExternalInterfaceIT -Dgossip.rewrite=true"
                                 + " -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false",
                         TODAY)
                 .containsExactlyElementsOf(Files.readAllLines(TODAY));

@@ -136,7 +136,8 @@ abstract class AbstractMessagingEndpoint implements ReconnectingLink.Listener, I
         // Problems with the TLS files are reported when the server loads them.
         return (files == null ? Future.<TlsKeyPair>succeededFuture() : certificate(files))
                 .transform(read -> {
-                    claim = ExclusiveTcpPortClaim.of(vertx, address, "messages of '" + self.nodeId() + "'");
+                    claim = ExclusiveTcpPortClaim.of(
+                            vertx, address, "the direct-message server of '" + self.nodeId() + "'");
                     return server.listen(address);
                 })
                 .compose(actualPort -> {

@@ -77,8 +77,8 @@ class IncomingIT {
         cluster.gossip("b");
 
         assertThat(Waiting.failure(MessageNode.join(cluster.vertx, "b", sameAddress)))
-                .hasMessageContaining("messages of 'b' cannot listen at " + sameAddress.getListenAddress()
-                        + ": messages of 'a' already uses this port");
+                .hasMessageContaining("the direct-message server of 'b' cannot listen at "
+                        + sameAddress.getListenAddress() + ": the direct-message server of 'a' already uses this port");
         cluster.stop("a");
         Waiting.result(MessageNode.join(cluster.vertx, "b", sameAddress));
     }

@@ -160,11 +160,11 @@ final class BindAndAdvertiseAddressSelector {
             if (index + 1 < candidates.size()) {
                 return bind(transport, candidates, index + 1);
             }
-            BindException all =
-                    new BindException("Cannot listen on any of the " + candidates.size() + " UDP addresses from "
+            BindException all = new BindException(
+                    "Cannot listen on any of the " + candidates.size() + " UDP addresses from "
                             + candidates.get(0) + " to " + candidates.get(index)
                             + ". Other members on this machine probably use them all. Stop one, or set"
-                            + " listenAddress (GOSSIP_GOSSIP_ADDR) to a free port and give this member a seed");
+                            + " listenAddress (GOSSIP_GOSSIP_ADDR) to HOST:PORT with a free port, and give this member a seed");
             all.initCause(failure);
             return Future.failedFuture(all);
         });

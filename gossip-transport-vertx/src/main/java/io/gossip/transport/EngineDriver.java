@@ -206,7 +206,7 @@ final class EngineDriver {
                 : persistence.stored(step.wroteKeys(), configured).map(step.value());
     }
 
-    /** Carries out the requests of the liveness monitor. */
+    /** Carries out the requests of the crash detector. */
     private final class LivenessActions implements TcpConnectionCrashDetector.Node {
         @Override
         public void sendSyn(GossipAddress member) {
@@ -258,12 +258,12 @@ final class EngineDriver {
     // ---- effects
 
     /**
-     * Sends datagrams first, so that the application's handlers cannot delay a response. The exception is a datagram
-     * that confirms keys which have only just arrived: their writer may act as soon as it has the confirmation, and
-     * expects that the handlers here have seen them. Each group keeps its order.
+     * Sends datagrams first, so that the application's handlers cannot delay a response. If the step changed another
+     * member's keys, datagrams that may confirm them go last: their writer may act as soon as it has the confirmation,
+     * and expects that the handlers on this event loop have seen them. Each group keeps its order.
      */
     private Future<Void> perform(List<Effect> effects) {
-        boolean holdsConfirmations = hasReceivedKeys(effects);
+        boolean holdsConfirmations = changesKeysOfOthers(effects);
         Future<Void> sent = DONE;
         int sends = 0;
         for (Effect effect : effects) {
@@ -292,7 +292,7 @@ final class EngineDriver {
         return sent;
     }
 
-    private boolean hasReceivedKeys(List<Effect> effects) {
+    private boolean changesKeysOfOthers(List<Effect> effects) {
         for (Effect effect : effects) {
             if (effect instanceof Effect.Changed changed
                     && changed.event() instanceof ClusterEvent.KeysChanged keys

@@ -313,7 +313,7 @@ final class NodeStarter {
                         "Using the slower Java implementation of zstd, because the native one cannot be loaded: "
                                 + reason));
         driver.begin();
-        if (port != null && livenessPort == null) { // otherwise the liveness monitor announces it
+        if (port != null && livenessPort == null) { // otherwise the crash detector announces it
             driver.announce(ReservedKeys.PEER_PORT, Integer.toString(port.number()));
         }
         if (!addressHints.isClusterManager()) {

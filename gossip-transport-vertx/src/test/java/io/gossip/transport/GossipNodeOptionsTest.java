@@ -220,7 +220,7 @@ class GossipNodeOptionsTest {
     void namesTheUnknownOptionAndTheNearestOne(String unknown, String nearest) {
         assertThatThrownBy(() -> new GossipNodeOptions(new JsonObject().put(unknown, 1)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("unknown option '" + unknown + "', did you mean '" + nearest + "'?");
+                .hasMessage("unknown option '" + unknown + "', did you mean '" + nearest + "'? If not, remove it");
     }
 
     @Test

@@ -150,7 +150,7 @@ class GossipNodeTest {
                 .isInstanceOf(BindException.class)
                 .hasMessage("cannot listen on UDP " + node.listenAddress()
                         + ": Address already in use; stop the process that uses the port, or set listenAddress"
-                        + " (GOSSIP_GOSSIP_ADDR) to a free port on an address of this machine");
+                        + " (GOSSIP_GOSSIP_ADDR) to HOST:PORT with a free port and an address of this machine");
     }
 
     @Test

@@ -143,7 +143,7 @@ public class GossipWebVerticle extends VerticleBase {
         GossipWebOptions options = givenOptions != null ? givenOptions : new GossipWebOptions(config());
         HostPort address = new HostPort(options.getHost(), options.getPort());
         ExclusiveTcpPortClaim portClaim =
-                ExclusiveTcpPortClaim.of(vertx, address, "HTTP of '" + options.getAddressPrefix() + "'");
+                ExclusiveTcpPortClaim.of(vertx, address, "the HTTP server of '" + options.getAddressPrefix() + "'");
         return start(options).onFailure(failure -> portClaim.release()).onSuccess(started -> claim = portClaim);
     }
 

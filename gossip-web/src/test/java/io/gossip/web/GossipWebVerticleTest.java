@@ -52,7 +52,7 @@ class GossipWebVerticleTest {
 
         assertThatThrownBy(() -> WebFixture.await(web.vertx.deployVerticle(new GossipWebVerticle(green))))
                 .hasMessageContaining(
-                        "127.0.0.1:" + port + ": HTTP of 'red' already uses this port; set a different one");
+                        "127.0.0.1:" + port + ": the HTTP server of 'red' already uses this port; set a different one");
         WebFixture.await(web.vertx.undeploy(first));
         WebFixture.await(web.vertx.deployVerticle(new GossipWebVerticle(green)));
     }
@@ -67,7 +67,7 @@ class GossipWebVerticleTest {
 
         WebFixture.await(web.vertx.undeploy(first));
         assertThatThrownBy(() -> WebFixture.await(web.vertx.deployVerticle(new GossipWebVerticle(green))))
-                .hasMessageContaining("HTTP of 'red' already uses this port");
+                .hasMessageContaining("the HTTP server of 'red' already uses this port");
 
         WebFixture.await(web.vertx.undeploy(second));
         WebFixture.await(web.vertx.deployVerticle(new GossipWebVerticle(green)));

@@ -61,7 +61,7 @@ final class HexParser {
             }
             int digit = c < 0x80 ? Character.digit(c, 16) : -1;
             if (digit < 0) {
-                throw new NotHexException(i, "not a hexadecimal digit at character " + i + ": " + shown(c));
+                throw new NotHexException(i, "not a hexadecimal digit at offset " + i + ": " + shown(c));
             }
             if (high < 0) {
                 high = digit;

@@ -107,7 +107,7 @@ final class PeerConnectivityChecks {
                 && evidence.others().stream().noneMatch(ListedMember::isLive)) {
             diagnosis.problem(
                     "the member is isolated: none of its seed nodes is a reachable member of its cluster",
-                    "start one of the seed nodes, or set --seed to the gossip address of a running member");
+                    "follow the advice for each seed node. If none is running, start one, or set --seed to the gossip address of a running member");
         }
     }
 

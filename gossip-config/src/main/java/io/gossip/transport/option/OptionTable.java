@@ -110,7 +110,8 @@ public final class OptionTable {
             throw new IllegalArgumentException("unknown option '" + prefix + name + "', "
                     + (options.size() <= MAX_LISTED_NAMES
                             ? "known: " + String.join(", ", options.keySet())
-                            : "did you mean '" + NameSuggester.closest(name, options.keySet()) + "'?"));
+                            : "did you mean '" + NameSuggester.closest(name, options.keySet())
+                                    + "'? If not, remove it"));
         }
         return option;
     }

@@ -15,13 +15,15 @@ final class LocalWriteValidator {
     // strings.
     private static final int OVERHEAD_BYTES = 4 + 1 + 3 * 3 + 17 + 14 + 12;
 
+    private final int configuredEntryBytes;
     private final int maxEntryBytes;
     private final int maxBytes;
     private final boolean protectsRustPeers;
 
     LocalWriteValidator(GossipConfig config) {
         this.maxBytes = maxBytes(config, config.self());
-        this.maxEntryBytes = Math.max(1, Math.min(config.maxEntryBytes(), maxBytes));
+        this.configuredEntryBytes = config.maxEntryBytes();
+        this.maxEntryBytes = Math.max(1, Math.min(configuredEntryBytes, maxBytes));
         this.protectsRustPeers = config.profile() == Profile.INTEROP;
     }
 
@@ -56,8 +58,8 @@ final class LocalWriteValidator {
         // Reserved keys are small and must always be writable, because the graceful leave is one of them.
         int limit = ReservedKeys.isReserved(key) ? maxBytes : maxEntryBytes;
         if (bytes > limit) {
-            String setting = limit < maxBytes ? "max-entry-bytes" : "max-datagram";
-            String alternative = bytes > HIGHEST_ENTRY_LIMIT ? "store it elsewhere" : "raise " + setting;
+            String alternative =
+                    bytes > HIGHEST_ENTRY_LIMIT ? "store it elsewhere" : "raise " + exceededSettings(key, bytes);
             throw new RefusedWriteException(
                     Reason.TOO_LARGE,
                     describe(key) + " and its value take " + bytes + " bytes, the maximum is " + limit
@@ -69,6 +71,15 @@ final class LocalWriteValidator {
                     "key '" + shown(key) + "' starts with a character outside ASCII, which stops Rust peers; "
                             + "choose another first character, or set profile to jvm if the cluster has no Rust members");
         }
+    }
+
+    private String exceededSettings(String key, long bytes) {
+        if (bytes <= maxBytes) {
+            return "max-entry-bytes";
+        }
+        return ReservedKeys.isReserved(key) || bytes <= configuredEntryBytes
+                ? "max-datagram"
+                : "max-datagram and max-entry-bytes";
     }
 
     /** Names a key in a message, unless it is secret. */

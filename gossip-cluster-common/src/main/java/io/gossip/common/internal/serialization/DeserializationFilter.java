@@ -58,8 +58,8 @@ final class DeserializationFilter implements ObjectInputFilter {
         }
         return reject(SerializationExceptionFactory.rejectedByFilter(
                 type == null
-                        ? "the size or depth of the data; raise its maxbytes, maxrefs, maxdepth or maxarray limit"
-                        : type.getTypeName()));
+                        ? "the size or depth of the data; raise its maxbytes, maxrefs or maxdepth limit"
+                        : type.getTypeName() + (type.isArray() ? ", or an array of this length (maxarray)" : "")));
     }
 
     private Status reject(String reason) {

@@ -15,9 +15,9 @@ public final class RaftFailureMessages {
             "the Raft group has no quorum, because no majority of its voters is reachable";
     private static final String REMEDY =
             ". Check the voters and the network: the group resumes when they are reachable again. If they were"
-                    + " restarted or do not come back, run 'gossip group restart' (ConsistentData.restart) at a surviving"
-                    + " voter; quorum-recovery=available automates that while more than half of expected-members are"
-                    + " live, but may lose writes";
+                    + " restarted or have stopped for good, and are not merely partitioned, run 'gossip group restart --node ID'"
+                    + " (ConsistentData.restart) at a surviving voter, which may lose the latest writes."
+                    + " quorum-recovery=available automates that while more than half of expected-members are live";
     public static final String NO_QUORUM = QUORUM_LOST + REMEDY;
     public static final String NO_QUORUM_UNKNOWN_OUTCOME =
             QUORUM_LOST + ". The operation may still be applied" + REMEDY;

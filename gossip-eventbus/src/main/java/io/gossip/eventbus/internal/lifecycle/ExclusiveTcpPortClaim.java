@@ -44,7 +44,7 @@ public final class ExclusiveTcpPortClaim {
                 key, new Holders(name, 1), (existing, one) -> existing.name.equals(name) ? existing.plus(1) : existing);
         if (!now.name.equals(name)) {
             throw new IllegalStateException(name + " cannot listen at " + key + ": " + now.name
-                    + " already uses this port; set a different one");
+                    + " already uses this port; set a different one in the options of either");
         }
         return new ExclusiveTcpPortClaim(claims, key, true);
     }

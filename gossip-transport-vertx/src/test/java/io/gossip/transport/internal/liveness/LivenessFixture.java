@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** A liveness monitor with fake connections, virtual time and a recording node. */
+/** A crash detector with fake connections, virtual time and a recording node. */
 final class LivenessFixture implements PeerPortConnection.Network, TimerScheduler, TcpConnectionCrashDetector.Node {
     /** One connection attempt. */
     record Attempt(
