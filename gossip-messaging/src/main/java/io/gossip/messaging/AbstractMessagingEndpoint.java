@@ -16,7 +16,7 @@ import io.gossip.messaging.internal.connection.IncomingConnectionAcceptor;
 import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
 import io.gossip.messaging.internal.connection.PeerCertificateVerifier;
 import io.gossip.messaging.internal.connection.ReconnectBackoff;
-import io.gossip.messaging.internal.connection.ReconnectingLink;
+import io.gossip.messaging.internal.connection.ReconnectingOutboundConnection;
 import io.gossip.messaging.internal.connection.TcpStreamProvider;
 import io.gossip.messaging.internal.connection.TransportStreamProvider;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
@@ -49,7 +49,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Confined to one event loop, except for {@link #directory}, {@link #snapshot} and {@link #address}.
  */
-abstract class AbstractMessagingEndpoint implements ReconnectingLink.Listener, IncomingConnectionAcceptor.Listener {
+abstract class AbstractMessagingEndpoint
+        implements ReconnectingOutboundConnection.Listener, IncomingConnectionAcceptor.Listener {
     private static final Logger LOG = VertxAwareLoggerFactory.of(AbstractMessagingEndpoint.class);
 
     final Vertx vertx;
@@ -216,8 +217,9 @@ abstract class AbstractMessagingEndpoint implements ReconnectingLink.Listener, I
     }
 
     /** Creates a link to an address, without connecting. */
-    final ReconnectingLink link(HostPort to) {
-        return new ReconnectingLink(vertx, to, () -> sockets.connect(to), this::hello, this::limits, backoffs, this);
+    final ReconnectingOutboundConnection link(HostPort to) {
+        return new ReconnectingOutboundConnection(
+                vertx, to, () -> sockets.connect(to), this::hello, this::limits, backoffs, this);
     }
 
     private Frame.Hello hello() {
@@ -321,14 +323,14 @@ abstract class AbstractMessagingEndpoint implements ReconnectingLink.Listener, I
     }
 
     @Override
-    public void opened(ReconnectingLink link, FrameConnection connection) {
+    public void opened(ReconnectingOutboundConnection link, FrameConnection connection) {
         if (addresses.opened(link.address(), connection.peer())) {
             reroute();
         }
     }
 
     @Override
-    public void failed(ReconnectingLink link, String reason) {
+    public void failed(ReconnectingOutboundConnection link, String reason) {
         LOG.log(
                 Level.DEBUG,
                 () -> "The messaging connection from " + self + " to " + link.address() + " " + reason

@@ -6,7 +6,7 @@ import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.frame.Role;
 import io.gossip.messaging.internal.connection.FrameConnection;
-import io.gossip.messaging.internal.connection.ReconnectingLink;
+import io.gossip.messaging.internal.connection.ReconnectingOutboundConnection;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
 import io.gossip.messaging.internal.metrics.MessagingMeters;
 import io.gossip.messaging.internal.peers.AdvertisedPeer;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class MessageProxyEndpoint extends AbstractMessagingEndpoint {
     private static final Logger LOG = VertxAwareLoggerFactory.of(MessageProxyEndpoint.class);
 
-    private final Map<HostPort, ReconnectingLink> links = new HashMap<>();
+    private final Map<HostPort, ReconnectingOutboundConnection> links = new HashMap<>();
     private @Nullable Map<PeerId, FrameConnection> connected; // built on demand; reset to null after each change
     private volatile long peakQueuedBytes;
 
@@ -66,7 +66,7 @@ final class MessageProxyEndpoint extends AbstractMessagingEndpoint {
     @Override
     void reconfigured(List<Option<?>> changed, boolean isTrustChanged) {
         if (isTrustChanged) {
-            List.copyOf(links.values()).forEach(ReconnectingLink::revalidate);
+            List.copyOf(links.values()).forEach(ReconnectingOutboundConnection::revalidate);
         }
     }
 
@@ -95,7 +95,7 @@ final class MessageProxyEndpoint extends AbstractMessagingEndpoint {
         links.entrySet().removeIf(entry -> {
             boolean unwanted = !wanted.contains(entry.getKey());
             if (unwanted) {
-                entry.getValue().close(ReconnectingLink.UNUSED);
+                entry.getValue().close(ReconnectingOutboundConnection.UNUSED);
             }
             return unwanted;
         });
@@ -154,7 +154,7 @@ final class MessageProxyEndpoint extends AbstractMessagingEndpoint {
         Map<PeerId, FrameConnection> known = connected;
         if (known == null) {
             known = new HashMap<>(server.connections());
-            for (ReconnectingLink link : links.values()) {
+            for (ReconnectingOutboundConnection link : links.values()) {
                 FrameConnection open = link.open();
                 if (open != null && !open.isClosed()) {
                     known.put(open.peer(), open);
@@ -176,7 +176,7 @@ final class MessageProxyEndpoint extends AbstractMessagingEndpoint {
     }
 
     @Override
-    public @Nullable String rejectionReason(ReconnectingLink link, FrameConnection connection) {
+    public @Nullable String rejectionReason(ReconnectingOutboundConnection link, FrameConnection connection) {
         if (connection.peer().equals(self)) {
             addresses.answered(link.address(), self);
             reroute();
@@ -185,13 +185,13 @@ final class MessageProxyEndpoint extends AbstractMessagingEndpoint {
     }
 
     @Override
-    public void opened(ReconnectingLink link, FrameConnection connection) {
+    public void opened(ReconnectingOutboundConnection link, FrameConnection connection) {
         connected = null;
         super.opened(link, connection);
     }
 
     @Override
-    public void failed(ReconnectingLink link, String reason) {
+    public void failed(ReconnectingOutboundConnection link, String reason) {
         connected = null;
         super.failed(link, reason);
     }
@@ -207,5 +207,5 @@ final class MessageProxyEndpoint extends AbstractMessagingEndpoint {
     }
 
     @Override
-    public void writable(ReconnectingLink link) {}
+    public void writable(ReconnectingOutboundConnection link) {}
 }

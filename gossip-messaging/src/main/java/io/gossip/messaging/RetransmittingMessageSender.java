@@ -5,7 +5,7 @@ import io.gossip.messaging.DeliveryException.Reason;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.internal.connection.ReconnectingLink;
+import io.gossip.messaging.internal.connection.ReconnectingOutboundConnection;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
 import io.gossip.messaging.internal.metrics.MessagingCounterValues;
 import io.gossip.messaging.internal.outgoing.InFlightMessage;
@@ -239,7 +239,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
                 path.setPeers(Set.of());
                 if (!persistentAddresses.contains(address)) {
                     paths.remove(address);
-                    path.link().close(ReconnectingLink.UNUSED);
+                    path.link().close(ReconnectingOutboundConnection.UNUSED);
                 }
             }
         }
@@ -250,14 +250,14 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
     }
 
     /** Retransmits all unacknowledged messages on a link that has just connected. */
-    void opened(ReconnectingLink link) {
+    void opened(ReconnectingOutboundConnection link) {
         LinkTransmitter path = paths.get(link.address());
         if (path != null) {
             path.retransmitAll();
         }
     }
 
-    void writable(ReconnectingLink link) {
+    void writable(ReconnectingOutboundConnection link) {
         LinkTransmitter path = paths.get(link.address());
         if (path != null) {
             path.drain();
@@ -265,7 +265,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
     }
 
     /** Handles a failed link. A direct link reconnects only if it has something to send. */
-    void failed(ReconnectingLink link) {
+    void failed(ReconnectingOutboundConnection link) {
         LinkTransmitter path = paths.get(link.address());
         if (path != null && !persistentAddresses.contains(link.address()) && !path.hasUnacknowledged()) {
             link.stopReconnecting();

@@ -8,7 +8,7 @@ import static io.gossip.core.engine.ConfigValueChecks.requireSame;
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
-import io.gossip.core.internal.membership.MemberCapabilities;
+import io.gossip.core.internal.membership.MemberCapabilityAnnouncement;
 import io.gossip.core.signature.SignatureRules;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.core.state.SharedInstances;
@@ -119,7 +119,7 @@ public final class GossipConfig {
     public String abilities() {
         boolean pushes = !settings.pushPause.isZero();
         long intervalMillis = Math.max(1, settings.gossipInterval.toMillis());
-        return new MemberCapabilities(pushes, pushes, settings.quickStart ? intervalMillis : 0).toString();
+        return new MemberCapabilityAnnouncement(pushes, pushes, settings.quickStart ? intervalMillis : 0).toString();
     }
 
     /** {@return whether this node uses faster first rounds and additional SYNs, so that it and others join sooner} */

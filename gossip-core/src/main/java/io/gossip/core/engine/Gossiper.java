@@ -9,7 +9,7 @@ import io.gossip.core.internal.eagerpush.EagerUpdatePusher;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.memberliveness.MemberLivenessEvaluator;
-import io.gossip.core.internal.membership.MemberCapabilities;
+import io.gossip.core.internal.membership.MemberCapabilityAnnouncement;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.negotiation.ProtocolVersionNegotiator;
 import io.gossip.core.internal.receipts.WriteReceiptTracker;
@@ -277,7 +277,8 @@ public final class Gossiper {
         announceVersions(nowNanos);
         if (members.self.get(ReservedKeys.CAN) != null) {
             String former = members.self.value(ReservedKeys.CAN).orElse("");
-            localState.announce(ReservedKeys.CAN, MemberCapabilities.replaceIn(former, wanted.abilities()), nowNanos);
+            localState.announce(
+                    ReservedKeys.CAN, MemberCapabilityAnnouncement.replaceIn(former, wanted.abilities()), nowNanos);
         }
     }
 

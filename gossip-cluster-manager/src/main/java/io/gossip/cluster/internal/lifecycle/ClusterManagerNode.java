@@ -7,7 +7,7 @@ import io.gossip.cluster.internal.eventbus.LocalConsumerSequenceTable;
 import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
 import io.gossip.cluster.internal.logging.MemberListFormatter;
 import io.gossip.cluster.internal.maps.LocalReplicaMapAccess;
-import io.gossip.cluster.internal.maps.MapLimits;
+import io.gossip.cluster.internal.maps.MapByteBudgetCalculator;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.conflict.MapKindConflictDetector;
 import io.gossip.cluster.internal.propagation.ControlKeyWriter;
@@ -131,7 +131,7 @@ public final class ClusterManagerNode {
         // A node has a peer port only if some option asks for one.
         GossipNodeOptions withPeerPort = options.isLifeLine()
                 ? options
-                : new GossipNodeOptions(options).setMaxMapBytes(MapLimits.mapBytes(options));
+                : new GossipNodeOptions(options).setMaxMapBytes(MapByteBudgetCalculator.mapBytes(options));
         return loop.start(() -> NodeInternals.startEmbedded(vertx, withPeerPort, addressHints)
                 .compose(node -> Future.succeededFuture()
                         .compose(started -> {

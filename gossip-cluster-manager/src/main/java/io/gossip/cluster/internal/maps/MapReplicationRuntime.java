@@ -80,8 +80,8 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         boolean usesSignatures =
                 options.getIdentityKey() != null || !options.getTrustedSigners().isEmpty();
         KeyPair keys = usesSignatures ? ReplicationConnectionAuthenticator.newKeyPair() : null;
-        fallbackBudgetBytes = MapLimits.fallbackBytes(options);
-        store = new LocalMapEntryStore(MapLimits.mapBytes(options));
+        fallbackBudgetBytes = MapByteBudgetCalculator.fallbackBytes(options);
+        store = new LocalMapEntryStore(MapByteBudgetCalculator.mapBytes(options));
         replica = new MapReplicator(node.self(), store, this, new SplittableRandom(new SecureRandom().nextLong()));
         fallback =
                 new GossipKeyMapMirror(node.self(), others.values(), store, replica, this, this::fallbackBudgetBytes);
@@ -117,7 +117,8 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         upToDateUntilMillis = replica.upToDateUntilMillis();
         fallback.review();
         if (fallback.isActive()) {
-            fallbackBudgetBytes = MapLimits.fallbackBytes(node.options()); // max-state-bytes can change live
+            fallbackBudgetBytes =
+                    MapByteBudgetCalculator.fallbackBytes(node.options()); // max-state-bytes can change live
         }
         scheduleStep();
         announce();

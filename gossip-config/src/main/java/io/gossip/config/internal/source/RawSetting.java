@@ -108,10 +108,12 @@ public record RawSetting(ConfigKey key, List<String> values, SettingOrigin origi
 
     private Optional<String> itemError(String item) {
         if (key.shape() != Shape.MAP) {
-            return RawValueSyntaxCheck.check(key, item).or(() -> typeError(item));
+            return UnexpandedValueCheck.check(key, item).or(() -> typeError(item));
         }
         boolean startsWithQuote = names.isEmpty() && (item.startsWith("\"") || item.startsWith("'"));
-        return startsWithQuote ? RawValueSyntaxCheck.unmatchedQuote(item).or(() -> entryError(item)) : entryError(item);
+        return startsWithQuote
+                ? UnexpandedValueCheck.unmatchedQuote(item).or(() -> entryError(item))
+                : entryError(item);
     }
 
     private Optional<String> entryError(String entry) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.bootstrap;
 
-import io.gossip.consistent.internal.message.InitialVoters;
+import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.PaxosBallot;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.voters.VoterSpreadScorer;
@@ -30,11 +30,11 @@ final class InitialVotersPaxos {
 
     private PaxosBallot promised = PaxosBallot.NONE;
     private PaxosBallot accepted = PaxosBallot.NONE;
-    private @Nullable InitialVoters acceptedVoters;
+    private @Nullable InitialRaftGroupConfiguration acceptedVoters;
 
     private PaxosBallot ownBallot = PaxosBallot.NONE;
     private PaxosBallot highestAccepted = PaxosBallot.NONE;
-    private @Nullable InitialVoters proposal;
+    private @Nullable InitialRaftGroupConfiguration proposal;
     private Set<String> present = Set.of();
     private final TreeSet<String> promisers = new TreeSet<>();
     private final Set<String> acceptors = new HashSet<>();
@@ -68,7 +68,7 @@ final class InitialVotersPaxos {
         }
         ownBallot = new PaxosBallot(Math.max(promised.round(), ownBallot.round()) + 1, self);
         highestAccepted = PaxosBallot.NONE;
-        proposal = new InitialVoters(group, List.of());
+        proposal = new InitialRaftGroupConfiguration(group, List.of());
         present = new TreeSet<>(members);
         promisers.clear();
         acceptors.clear();
@@ -84,18 +84,18 @@ final class InitialVotersPaxos {
     }
 
     void onPromise(String from, RaftGroupMessage.Promise promise) {
-        InitialVoters current = proposal;
+        InitialRaftGroupConfiguration current = proposal;
         if (current == null || !promise.ballot().equals(ownBallot) || promisers.size() >= majority) {
             return;
         }
-        InitialVoters earlier = promise.initialVoters();
+        InitialRaftGroupConfiguration earlier = promise.initialVoters();
         if (earlier != null && promise.accepted().compareTo(highestAccepted) > 0) {
             highestAccepted = promise.accepted();
             current = earlier; // may have been chosen already
         }
         promisers.add(from);
         if (current.members().isEmpty() && promisers.size() >= majority) {
-            current = new InitialVoters(current.group(), chooseInitialVoters());
+            current = new InitialRaftGroupConfiguration(current.group(), chooseInitialVoters());
         }
         proposal = current;
         if (promisers.size() >= majority) {
@@ -132,7 +132,7 @@ final class InitialVotersPaxos {
 
     /** {@return the chosen value if this message completes the majority, otherwise null} */
     @Nullable
-    InitialVoters onAccepted(String from, RaftGroupMessage.Accepted response) {
+    InitialRaftGroupConfiguration onAccepted(String from, RaftGroupMessage.Accepted response) {
         boolean isNew = response.ballot().equals(ownBallot) && acceptors.add(from);
         return isNew && acceptors.size() == majority ? proposal : null;
     }

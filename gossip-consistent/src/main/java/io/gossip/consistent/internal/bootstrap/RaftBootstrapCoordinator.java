@@ -5,7 +5,7 @@ import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
-import io.gossip.consistent.internal.message.InitialVoters;
+import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.voters.VoterSpreadScorer;
 import java.util.SortedSet;
@@ -76,7 +76,7 @@ public final class RaftBootstrapCoordinator {
      * Handles a bootstrap message. Returns the initial voters if the message completes this member's proposal,
      * otherwise null.
      */
-    public @Nullable InitialVoters received(String from, RaftGroupMessage message) {
+    public @Nullable InitialRaftGroupConfiguration received(String from, RaftGroupMessage message) {
         if (gate.obstacle() != null) {
             return null;
         }

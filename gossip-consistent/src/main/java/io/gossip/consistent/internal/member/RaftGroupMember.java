@@ -14,7 +14,7 @@ import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.locks.LockRequestTracker;
-import io.gossip.consistent.internal.message.InitialVoters;
+import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.message.RaftGroupMessage.Outcome;
 import io.gossip.consistent.internal.message.VoterEndpoint;
@@ -187,7 +187,7 @@ public final class RaftGroupMember {
     private void receivedBootstrap(String from, RaftGroupMessage message) {
         String known = group;
         if (known == null) {
-            InitialVoters initialVoters = bootstrap.received(from, message);
+            InitialRaftGroupConfiguration initialVoters = bootstrap.received(from, message);
             if (initialVoters != null) {
                 joinGroup(initialVoters.group());
                 initialVoters
@@ -251,7 +251,8 @@ public final class RaftGroupMember {
                 ? 0
                 : RaftGroupNameFormat.restarts(group); // a member always joins the latest group that it knows of
         becomeVoter(
-                new InitialVoters(RaftGroupNameFormat.create(restarts + 1, environment.random()), List.of(self)),
+                new InitialRaftGroupConfiguration(
+                        RaftGroupNameFormat.create(restarts + 1, environment.random()), List.of(self)),
                 0,
                 exportedState);
         if (isAutomatic && voter != null) {
@@ -264,7 +265,9 @@ public final class RaftGroupMember {
     }
 
     private void becomeVoter(
-            InitialVoters initialVoters, long admission, List<List<StateMachineSnapshotEntry>> exportedState) {
+            InitialRaftGroupConfiguration initialVoters,
+            long admission,
+            List<List<StateMachineSnapshotEntry>> exportedState) {
         joinGroup(initialVoters.group());
         if (admission <= lastAdmission || !initialVoters.group().equals(group) || gracefulLeave != null) {
             return; // starting the same voter twice would lose its votes and its log

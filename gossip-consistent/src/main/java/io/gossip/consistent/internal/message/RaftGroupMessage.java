@@ -23,10 +23,10 @@ public sealed interface RaftGroupMessage {
     record Promise(
             PaxosBallot ballot,
             PaxosBallot accepted,
-            @Nullable InitialVoters initialVoters) implements RaftGroupMessage {}
+            @Nullable InitialRaftGroupConfiguration initialVoters) implements RaftGroupMessage {}
 
     /** Paxos phase 2a: asks the receiver to accept the initial voters. */
-    record Accept(PaxosBallot ballot, InitialVoters initialVoters) implements RaftGroupMessage {}
+    record Accept(PaxosBallot ballot, InitialRaftGroupConfiguration initialVoters) implements RaftGroupMessage {}
 
     /** Paxos phase 2b: reports that the sender has accepted a ballot. */
     record Accepted(PaxosBallot ballot) implements RaftGroupMessage {}
@@ -35,7 +35,7 @@ public sealed interface RaftGroupMessage {
     record GroupExists(String group) implements RaftGroupMessage {}
 
     /** Asks a member to start a Raft replica. A member must never start one twice with the same admission number. */
-    record StartReplica(InitialVoters initialVoters, long admission) implements RaftGroupMessage {}
+    record StartReplica(InitialRaftGroupConfiguration initialVoters, long admission) implements RaftGroupMessage {}
 
     /** A Raft message between replicas. {@code admission} is the receiver's admission number. */
     record Raft(long admission, RaftMessage message) implements RaftGroupMessage {}

@@ -52,7 +52,7 @@ public final class RaftGroupMessageCodec {
             out.code(5);
             write(out, promise.ballot());
             write(out, promise.accepted());
-            InitialVoters initialVoters = promise.initialVoters();
+            InitialRaftGroupConfiguration initialVoters = promise.initialVoters();
             out.flag(initialVoters != null);
             if (initialVoters != null) {
                 write(out, initialVoters);
@@ -133,12 +133,12 @@ public final class RaftGroupMessageCodec {
         return new PaxosBallot(in.number(), in.text());
     }
 
-    private static void write(RaftWireWriter out, InitialVoters initialVoters) {
+    private static void write(RaftWireWriter out, InitialRaftGroupConfiguration initialVoters) {
         out.text(initialVoters.group());
         out.all(initialVoters.members(), out::text);
     }
 
-    private static InitialVoters readInitialVoters(RaftWireReader in) {
-        return new InitialVoters(in.text(), in.all(in::text));
+    private static InitialRaftGroupConfiguration readInitialVoters(RaftWireReader in) {
+        return new InitialRaftGroupConfiguration(in.text(), in.all(in::text));
     }
 }

@@ -100,7 +100,7 @@ public final class MicroRaftNodeAdapter {
     private final InlineRaftNodeExecutor tasks;
     private final RaftNode node;
     private final RaftState state;
-    private final ThrottlingLogCompactor compactor;
+    private final CatchUpAwareLogCompactor compactor;
     private final EvenVoterQuorumWorkaround quorum = new EvenVoterQuorumWorkaround();
     private final SlowSnapshotTransferWorkaround snapshots = new SlowSnapshotTransferWorkaround();
 
@@ -129,7 +129,7 @@ public final class MicroRaftNodeAdapter {
                         .setLeaderHeartbeatPeriodSecs(1)
                         .setLeaderHeartbeatTimeoutSecs(AcceleratedRaftClock.SPEED_FACTOR)
                         .setAppendEntriesRequestBatchSize(MAX_BATCH_ENTRIES)
-                        .setCommitCountToTakeSnapshot(ThrottlingLogCompactor.upstreamInterval(snapshotEntries))
+                        .setCommitCountToTakeSnapshot(CatchUpAwareLogCompactor.upstreamInterval(snapshotEntries))
                         .setMaxPendingLogEntryCount(MAX_PENDING)
                         .setTransferSnapshotsFromFollowersEnabled(false)
                         .build())
@@ -141,7 +141,7 @@ public final class MicroRaftNodeAdapter {
                 .setRaftNodeReportListener(this::reported)
                 .build();
         this.state = ((RaftNodeImpl) node).state();
-        this.compactor = new ThrottlingLogCompactor(state, clock, host, snapshotEntries);
+        this.compactor = new CatchUpAwareLogCompactor(state, clock, host, snapshotEntries);
     }
 
     private long delayMillis(Runnable task, long requestedMillis) {

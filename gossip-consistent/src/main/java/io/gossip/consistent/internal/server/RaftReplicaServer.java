@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.server;
 
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
-import io.gossip.consistent.internal.message.InitialVoters;
+import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.message.VoterEndpoint;
 import io.gossip.consistent.internal.microraft.MicroRaftNodeAdapter;
@@ -36,7 +36,7 @@ public final class RaftReplicaServer {
     /** The time that a recovered group waits for a second voter before it serves alone. */
     private static final long SECOND_VOTER_NANOS = TimeUnit.SECONDS.toNanos(4);
 
-    private final InitialVoters initialVoters;
+    private final InitialRaftGroupConfiguration initialVoters;
     private final VoterEndpoint self;
     private final RaftMemberEnvironment environment;
     private final BiConsumer<RaftMessageRoute, RaftGroupMessage> sender;
@@ -57,7 +57,7 @@ public final class RaftReplicaServer {
     private long startNanos;
 
     public RaftReplicaServer(
-            InitialVoters initialVoters,
+            InitialRaftGroupConfiguration initialVoters,
             VoterEndpoint self,
             RaftMemberSettings settings,
             RaftMemberEnvironment environment,

@@ -4,7 +4,7 @@ package io.gossip.consistent.internal.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.group.GossipedRaftMemberProfile;
-import io.gossip.consistent.internal.message.InitialVoters;
+import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.PaxosBallot;
 import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.voters.VoterSpreadScorer;
@@ -33,7 +33,7 @@ class InitialVotersPaxosTest {
     void neverChoosesTwoValues(int expected) {
         int bootstrapped = 0;
         for (int seed = 0; seed < 300; seed++) {
-            Set<InitialVoters> chosen = run(expected, new SplittableRandom(seed));
+            Set<InitialRaftGroupConfiguration> chosen = run(expected, new SplittableRandom(seed));
             assertThat(chosen).as("random seed %d", seed).hasSizeLessThanOrEqualTo(1);
             bootstrapped += chosen.size();
         }
@@ -51,10 +51,10 @@ class InitialVotersPaxosTest {
 
         assertThat(paxos.onAccepted("a", new RaftGroupMessage.Accepted(ballot))).isNull();
         assertThat(paxos.onAccepted("b", new RaftGroupMessage.Accepted(ballot)))
-                .isEqualTo(new InitialVoters("group", List.of("a", "b", "c")));
+                .isEqualTo(new InitialRaftGroupConfiguration("group", List.of("a", "b", "c")));
     }
 
-    private static Set<InitialVoters> run(int expected, SplittableRandom random) {
+    private static Set<InitialRaftGroupConfiguration> run(int expected, SplittableRandom random) {
         List<Envelope> inFlight = new ArrayList<>();
         Map<String, InitialVotersPaxos> members = new TreeMap<>();
         for (int i = 0; i < expected; i++) {
@@ -68,7 +68,7 @@ class InitialVotersPaxosTest {
                             ANYWHERE,
                             (to, message) -> inFlight.add(new Envelope(name, to, message))));
         }
-        Set<InitialVoters> chosen = new HashSet<>();
+        Set<InitialRaftGroupConfiguration> chosen = new HashSet<>();
         List<String> names = List.copyOf(members.keySet());
         for (int step = 0; step < 400; step++) {
             if (inFlight.isEmpty() || random.nextInt(30) == 0) {
@@ -80,7 +80,8 @@ class InitialVotersPaxosTest {
             }
             Envelope envelope = inFlight.remove(random.nextInt(inFlight.size()));
             if (random.nextInt(10) != 0) {
-                InitialVoters initialVoters = deliver(Objects.requireNonNull(members.get(envelope.to)), envelope);
+                InitialRaftGroupConfiguration initialVoters =
+                        deliver(Objects.requireNonNull(members.get(envelope.to)), envelope);
                 if (initialVoters != null) {
                     chosen.add(initialVoters);
                 }
@@ -89,7 +90,7 @@ class InitialVotersPaxosTest {
         return chosen;
     }
 
-    private static @Nullable InitialVoters deliver(InitialVotersPaxos receiver, Envelope envelope) {
+    private static @Nullable InitialRaftGroupConfiguration deliver(InitialVotersPaxos receiver, Envelope envelope) {
         if (envelope.message instanceof RaftGroupMessage.Prepare prepare) {
             receiver.onPrepare(envelope.from, prepare);
         } else if (envelope.message instanceof RaftGroupMessage.Promise promise) {

@@ -34,7 +34,7 @@ class RaftGroupMessageCodecTest {
             StateMachineCommand.put(StateMachineCommand.Verb.PUT_IF_EQUAL, "map", "k", "old", "new", Long.MAX_VALUE));
 
     static Stream<RaftGroupMessage> messages() {
-        InitialVoters initialVoters = new InitialVoters("group", List.of("a", "b"));
+        InitialRaftGroupConfiguration initialVoters = new InitialRaftGroupConfiguration("group", List.of("a", "b"));
         PaxosBallot ballot = new PaxosBallot(3, "a");
         return Stream.concat(
                 raft().map(message -> new RaftGroupMessage.Raft(77, message)),

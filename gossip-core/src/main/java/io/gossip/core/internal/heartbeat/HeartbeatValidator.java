@@ -63,7 +63,7 @@ public final class HeartbeatValidator {
     private static final int STRONG_EVIDENCE = 4;
     private static final int WEAK_EVIDENCE = 1;
 
-    private final MeanHeartbeatIncrements meanIncrements = new MeanHeartbeatIncrements();
+    private final HeartbeatJumpBaseline meanIncrements = new HeartbeatJumpBaseline();
 
     private float evidencePhi;
     private int evidenceIntervals; // the same value, rounded down

@@ -38,7 +38,7 @@ public final class MemberLifecycleRegistry {
     public final MemberIndex index;
     public final PhiAccrualDetector detector;
     public final ValidatedHeartbeatTable heartbeats;
-    public final MemberKeyEvictor evicted = new MemberKeyEvictor(this);
+    public final NonLiveMemberKeyEvictor evicted = new NonLiveMemberKeyEvictor(this);
     public final DigestSenderIdentifier sender;
 
     private Hearing hearing;

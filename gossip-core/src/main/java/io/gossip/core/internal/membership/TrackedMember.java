@@ -90,7 +90,7 @@ public final class TrackedMember {
     private @Nullable V1Probe v1Probe;
     private @Nullable ProtocolVersion announcedVersion;
     private String capabilitiesText = "";
-    private MemberCapabilities capabilities = MemberCapabilities.NONE;
+    private MemberCapabilityAnnouncement capabilities = MemberCapabilityAnnouncement.NONE;
 
     private boolean contactedOnJoin;
     private boolean warnedOfLongEntry;
@@ -380,11 +380,11 @@ public final class TrackedMember {
     // Announced features
 
     /** Returns the optional features that the member announces. */
-    public MemberCapabilities capabilities() {
+    public MemberCapabilityAnnouncement capabilities() {
         String text = node.value(ReservedKeys.CAN).orElse("");
         if (!text.equals(capabilitiesText)) {
             capabilitiesText = text;
-            capabilities = MemberCapabilities.of(text);
+            capabilities = MemberCapabilityAnnouncement.of(text);
         }
         return capabilities;
     }

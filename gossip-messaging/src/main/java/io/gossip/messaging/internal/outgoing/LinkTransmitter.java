@@ -3,7 +3,7 @@ package io.gossip.messaging.internal.outgoing;
 
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.FrameConnection;
-import io.gossip.messaging.internal.connection.ReconnectingLink;
+import io.gossip.messaging.internal.connection.ReconnectingOutboundConnection;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to one event loop.
  */
 public final class LinkTransmitter {
-    private final ReconnectingLink link;
+    private final ReconnectingOutboundConnection link;
     private final MessageSource source;
     private final Set<PeerId> busy = new LinkedHashSet<>(); // the peers that may have messages to transmit
     private final List<PeerSendQueue> candidates = new ArrayList<>(); // reused by next() to avoid allocation
@@ -39,12 +39,12 @@ public final class LinkTransmitter {
     }
 
     /** Creates a path without peers. */
-    public LinkTransmitter(ReconnectingLink link, MessageSource source) {
+    public LinkTransmitter(ReconnectingOutboundConnection link, MessageSource source) {
         this.link = link;
         this.source = source;
     }
 
-    public ReconnectingLink link() {
+    public ReconnectingOutboundConnection link() {
         return link;
     }
 

@@ -50,8 +50,7 @@ public final class MapReplicator {
     private final MapReplicatorEnvironment environment;
     private final Map<NodeIdentity, PeerAckAndBackoffState> peers = new LinkedHashMap<>();
     private final WriteCompletionTracker pending = new WriteCompletionTracker(peers.values());
-    private final ReplicationProgressView status =
-            new ReplicationProgressView(peers.values(), pending, this::runningMillis);
+    private final PeerSyncStatusView status = new PeerSyncStatusView(peers.values(), pending, this::runningMillis);
     private final AntiEntropyScheduler scheduler;
     private final long writeOrigin;
     /** Imports are not forwarded, so they need an origin of their own to keep the forwarded writes free of gaps. */
@@ -355,7 +354,7 @@ public final class MapReplicator {
     }
 
     /** {@return a live view of the progress of replication with each peer} */
-    public ReplicationProgressView status() {
+    public PeerSyncStatusView status() {
         return status;
     }
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
+import io.gossip.cluster.internal.maps.replication.PeerSyncStatusView;
 import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
-import io.gossip.cluster.internal.maps.replication.ReplicationProgressView;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
@@ -154,7 +154,7 @@ class GossipKeyMapMirrorTest implements MapReplicatorEnvironment, GossipKeyWrite
         ReplicationPeerStatus a = old("a");
         a.keyChanged(ReplicationPeerStatus.ENDPOINT_KEY, ReplicationPeerStatus.endpointValue(7_280, null));
         replica.setLivePeers(Set.of(a.identity()));
-        run(2 * ReplicationProgressView.UNREACHABLE_MILLIS);
+        run(2 * PeerSyncStatusView.UNREACHABLE_MILLIS);
         assertThat(published).isEmpty();
 
         a.keyChanged(ReplicationPeerStatus.UNREACHABLE_KEY, ReplicationPeerStatus.unreachableValue(List.of(SELF)));

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * less than the peer has. These versions only mean "do not send this". Readers see an empty state at version 0, and the
  * copy is never relayed. Its owner is shown version 0, because it would treat the versions as a confirmation.
  */
-public final class MemberKeyEvictor {
+public final class NonLiveMemberKeyEvictor {
     private final MemberLifecycleRegistry members;
     private final Map<GossipAddress, List<TrackedMember>> byAddress = new HashMap<>();
 
-    MemberKeyEvictor(MemberLifecycleRegistry members) {
+    NonLiveMemberKeyEvictor(MemberLifecycleRegistry members) {
         this.members = members;
     }
 

@@ -5,10 +5,10 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.node.NodeInternals;
 
 /** The limits of the eventually consistent maps, derived from the options and the heap. */
-public final class MapLimits {
+public final class MapByteBudgetCalculator {
     private static final long MIN_BYTES = 1 << 20;
 
-    private MapLimits() {}
+    private MapByteBudgetCalculator() {}
 
     /** {@return {@code max-map-bytes}} The default is never below the limit that release 0.2 applied to the maps. */
     public static long mapBytes(GossipNodeOptions options) {

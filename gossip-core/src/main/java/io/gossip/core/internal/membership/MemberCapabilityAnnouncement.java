@@ -13,22 +13,22 @@ import java.util.regex.Pattern;
  * @param supportsReceipts whether it responds to receipt requests: {@code receipts}
  * @param intervalMillis its gossip interval in milliseconds, as in {@code interval=1000}, or 0 if it announces none
  */
-public record MemberCapabilities(boolean forwardsPushes, boolean supportsReceipts, long intervalMillis) {
-    static final MemberCapabilities NONE = new MemberCapabilities(false, false, 0);
+public record MemberCapabilityAnnouncement(boolean forwardsPushes, boolean supportsReceipts, long intervalMillis) {
+    static final MemberCapabilityAnnouncement NONE = new MemberCapabilityAnnouncement(false, false, 0);
 
     private static final String PUSH = "push";
     private static final String RECEIPTS = "receipts";
     private static final String INTERVAL = "interval=";
     private static final Pattern INTERVAL_WORD = Pattern.compile(INTERVAL + "[0-9]{1,9}");
 
-    private record Parsed(String text, MemberCapabilities abilities) {}
+    private record Parsed(String text, MemberCapabilityAnnouncement abilities) {}
 
     /**
      * The last parsed value. The members of a cluster mostly announce the same, and each parses that of every other.
      */
     private static volatile Parsed last = new Parsed("", NONE);
 
-    static MemberCapabilities of(String text) {
+    static MemberCapabilityAnnouncement of(String text) {
         Parsed read = last;
         if (!read.text.equals(text)) {
             read = new Parsed(text, parse(text));
@@ -37,7 +37,7 @@ public record MemberCapabilities(boolean forwardsPushes, boolean supportsReceipt
         return read.abilities;
     }
 
-    private static MemberCapabilities parse(String text) {
+    private static MemberCapabilityAnnouncement parse(String text) {
         boolean forwardsPushes = false;
         boolean supportsReceipts = false;
         long intervalMillis = 0;
@@ -48,7 +48,7 @@ public record MemberCapabilities(boolean forwardsPushes, boolean supportsReceipt
                 intervalMillis = Long.parseLong(word.substring(INTERVAL.length()));
             }
         }
-        return new MemberCapabilities(forwardsPushes, supportsReceipts, intervalMillis);
+        return new MemberCapabilityAnnouncement(forwardsPushes, supportsReceipts, intervalMillis);
     }
 
     /** {@return the engine's new words, followed by those words of the former value that other modules had added} */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Confined to one event loop.
  */
-public final class ReconnectingLink implements FrameConnection.Listener {
+public final class ReconnectingOutboundConnection implements FrameConnection.Listener {
     /** The reason for closing a link that has become unnecessary. */
     public static final String UNUSED = "no route uses it any more; no action is needed";
 
@@ -42,13 +42,13 @@ public final class ReconnectingLink implements FrameConnection.Listener {
     public interface Listener {
         /** Returns the reason to reject the peer that responded, or null to accept it. */
         @Nullable
-        String rejectionReason(ReconnectingLink link, FrameConnection connection);
+        String rejectionReason(ReconnectingOutboundConnection link, FrameConnection connection);
 
         /** Called when the handshake is complete and frames may be sent. */
-        void opened(ReconnectingLink link, FrameConnection connection);
+        void opened(ReconnectingOutboundConnection link, FrameConnection connection);
 
         /** Called when a full write queue has drained. */
-        void writable(ReconnectingLink link);
+        void writable(ReconnectingOutboundConnection link);
 
         /** Called for each data or ack frame. */
         void received(FrameConnection connection, Frame frame);
@@ -57,11 +57,11 @@ public final class ReconnectingLink implements FrameConnection.Listener {
          * Called when the connection has closed, and after each failed connection attempt. {@code reason}
          * completes the sentence "The connection …".
          */
-        void failed(ReconnectingLink link, String reason);
+        void failed(ReconnectingOutboundConnection link, String reason);
     }
 
     /** Creates a link that does not connect until it is enabled. */
-    public ReconnectingLink(
+    public ReconnectingOutboundConnection(
             Vertx vertx,
             HostPort address,
             Supplier<Future<ByteStream>> connector,

@@ -9,8 +9,8 @@ import java.util.List;
  * @param group the unique name of the group
  * @param members the names of the initial voters
  */
-public record InitialVoters(String group, List<String> members) {
-    public InitialVoters {
+public record InitialRaftGroupConfiguration(String group, List<String> members) {
+    public InitialRaftGroupConfiguration {
         members = List.copyOf(members);
     }
 

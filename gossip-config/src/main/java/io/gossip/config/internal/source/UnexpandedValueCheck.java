@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Detects values that a shell or a template engine should have expanded or unquoted, but did not. */
-final class RawValueSyntaxCheck {
+final class UnexpandedValueCheck {
     /** Matches <code>${NAME}</code>, {@code $(NAME)}, {@code $NAME}, <code>{{ name }}</code> and {@code %NAME%}. */
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\$\\{[^}]*}|\\$\\([^)]*\\)|\\$[A-Z_]{2,}|\\{\\{.*}}|%[A-Z_]{2,}%");
 
     private static final Pattern HOME = Pattern.compile("(^|/)~(/|$)");
 
-    private RawValueSyntaxCheck() {}
+    private UnexpandedValueCheck() {}
 
     /** {@return the error in one value of a key, or empty if there is none} */
     static Optional<String> check(ConfigKey key, String value) {

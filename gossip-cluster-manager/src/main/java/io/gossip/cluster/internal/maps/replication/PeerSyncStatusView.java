@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  *
  * <p><b>Threads:</b> confined to the thread of the replica.
  */
-public final class ReplicationProgressView {
+public final class PeerSyncStatusView {
     /** The time without a connection after which a live peer counts as unreachable. */
     public static final long UNREACHABLE_MILLIS = 5_000;
 
@@ -26,7 +26,7 @@ public final class ReplicationProgressView {
     private final WriteCompletionTracker pending;
     private final LongSupplier runningMillis;
 
-    ReplicationProgressView(
+    PeerSyncStatusView(
             Collection<PeerAckAndBackoffState> peers, WriteCompletionTracker pending, LongSupplier runningMillis) {
         this.peers = peers;
         this.pending = pending;

@@ -36,7 +36,7 @@ import java.util.Set;
  *
  * <p><b>Threads:</b> not thread-safe.
  */
-final class ThrottlingLogCompactor {
+final class CatchUpAwareLogCompactor {
     /** The size of the entries after which a snapshot is due, and the most that stays in the log behind a snapshot. */
     static final long SNAPSHOT_BYTES = 8 << 20;
 
@@ -61,7 +61,7 @@ final class ThrottlingLogCompactor {
     private boolean isPostponing;
     private long creditBytes;
 
-    ThrottlingLogCompactor(
+    CatchUpAwareLogCompactor(
             RaftState raft, AcceleratedRaftClock clock, MicroRaftNodeAdapter.Host host, int snapshotEntries) {
         this.raft = raft;
         this.clock = clock;

@@ -10,7 +10,7 @@ import java.util.Arrays;
  * <p>It uses fixed-point arithmetic, because conversions to floating point would take longer than all other work for a
  * heartbeat.
  */
-final class MeanHeartbeatIncrements {
+final class HeartbeatJumpBaseline {
     private static final int SCALE = 256;
 
     /** The initial value. A heartbeat rises by about ten per round. */
