@@ -34,6 +34,9 @@ public final class ClusterSingleton extends VerticleBase {
     /** The name is part of a gossip key, which must fit into the smallest datagram. */
     private static final int MAX_NAME_BYTES = 128;
 
+    /** The upper limit of the setting {@code lock-lease}. */
+    private static final long MAX_LEASE_MILLIS = 600_000;
+
     private final ConsistentData data;
     private final String name;
     private final LongFunction<? extends Deployable> factory;
@@ -100,9 +103,10 @@ public final class ClusterSingleton extends VerticleBase {
         long millis = inRange("stop margin", margin).toMillis();
         long maxMillis = SingletonStopTimeouts.maxMarginMillis(data.leaseMillis());
         if (millis > maxMillis) {
+            long leaseMillis = (millis + SingletonStopTimeouts.ELECTION_MILLIS) * 10 / 9 + 1;
             throw new IllegalArgumentException("A stop margin of " + millis + " ms would let a Raft election stop the"
-                    + " singleton. Lower it to " + maxMillis + " ms, or raise lock-lease to "
-                    + ((millis + SingletonStopTimeouts.ELECTION_MILLIS) * 10 / 9 + 1) + " ms");
+                    + " singleton. Lower it to " + maxMillis + " ms"
+                    + (leaseMillis <= MAX_LEASE_MILLIS ? ", or raise lock-lease to " + leaseMillis + " ms" : ""));
         }
         stopMarginMillis = millis;
         return this;

@@ -93,7 +93,8 @@ public final class DoctorCommand extends AbstractHttpApiCommand {
                                     + group.path("trouble").asText(),
                             "run 'gossip group status' to list the voters, start the members that are down,"
                                     + " and check that all can reach each other's peer port. Use"
-                                    + " 'gossip group restart' only if that does not help"))
+                                    + " 'gossip group restart --node ID' only if the cluster has two groups or the lost"
+                                    + " voters have stopped for good, because it can lose recent writes"))
                     : List.of();
         } catch (CommandException unanswered) {
             // Older releases do not have this route.

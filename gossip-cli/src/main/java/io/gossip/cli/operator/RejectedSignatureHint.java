@@ -23,7 +23,8 @@ final class RejectedSignatureHint {
                     return Optional.of("the signature of " + nodeId + " is not trusted ("
                             + member.path("not_believed").asText() + "), so " + node.url()
                             + " hides its unverified keys. If you trust that member, start it with an"
-                            + " --identity-key, and add the public key to --trusted-signer on the contacted"
+                            + " --identity-key and the contacted member's --signature-form, and add its"
+                            + " public key to --trusted-signer on the contacted"
                             + " member");
                 }
             }

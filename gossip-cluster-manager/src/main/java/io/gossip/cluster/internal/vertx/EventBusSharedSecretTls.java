@@ -68,7 +68,8 @@ public final class EventBusSharedSecretTls {
             LOG.log(
                     Level.WARNING,
                     "The event bus accepts unauthenticated connections, because the setting 'plain' allows plaintext."
-                            + " Set it to 'refuse' once all members have the secret");
+                            + " Once all members have the secret and none uses 'send' (change that to 'accept' first),"
+                            + " set it to 'refuse'");
         }
         isServerUnprotected = true;
         write("client", withTls((NetClient) read("client")));
