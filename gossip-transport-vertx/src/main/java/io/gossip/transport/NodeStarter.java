@@ -355,7 +355,9 @@ final class NodeStarter {
             logger.log(
                     Level.WARNING,
                     "Gossip at " + report.listen() + " is open to the network without a secret: anyone who can reach it"
-                            + " can join, and read and change the cluster's data. Set secret-file (GOSSIP_SECRET_FILE)");
+                            + " can join, and read and change the cluster's data. Run 'gossip secret new' once, and"
+                            + " give all members that secret with secret-file (GOSSIP_SECRET_FILE). In a running"
+                            + " cluster, also set plain=send, and then follow 'gossip secret status'");
         }
         if (isLoopback && !AddressSelectionRules.ip(advertised).isLoopbackAddress()) {
             logger.log(

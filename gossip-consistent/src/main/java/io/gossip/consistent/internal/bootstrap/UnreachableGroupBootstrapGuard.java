@@ -42,7 +42,8 @@ final class UnreachableGroupBootstrapGuard {
                     + timeoutMillis / 1_000 + " s, although " + ignored
                     + ". If a group is running behind a network partition, there will be two, and locks are not exclusive."
                     + " Repair the network, and if 'gossip group status' then reports two groups, run"
-                    + " 'gossip group restart' at a voter of the one whose data you want to keep."
+                    + " 'gossip group restart --node ID' at a voter of the one whose data you want to keep, with"
+                    + " that voter's node id."
                     + " Remove seed nodes that no longer exist to avoid this wait");
         }
     }

@@ -76,7 +76,8 @@ final class SignedPayloadBuilder {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every Java runtime has SHA-256", e);
+            throw new AssertionError(
+                    "this Java runtime lacks SHA-256; use a full JDK, and check its security providers", e);
         }
     }
 }
