@@ -15,7 +15,8 @@ public final class RaftFailureMessages {
             "the Raft group has no quorum, because no majority of its voters is reachable";
     private static final String REMEDY =
             ". Check the voters and the network: the group resumes when they are reachable again. If they were"
-                    + " restarted or have stopped for good, and are not merely partitioned, run 'gossip group restart --node ID'"
+                    + " restarted or have stopped for good, and are not merely partitioned, run"
+                    + " 'gossip group restart --url URL --node ID'"
                     + " (ConsistentData.restart) at a surviving voter, which may lose the latest writes."
                     + " quorum-recovery=available automates that while more than half of expected-members are live";
     public static final String NO_QUORUM = QUORUM_LOST + REMEDY;
@@ -49,7 +50,9 @@ public final class RaftFailureMessages {
     public static String twoGroups(String one, String other) {
         return "the cluster has two groups, " + one + " and " + other
                 + " (split brain), because each side of a network partition started its own."
-                + " Run 'gossip group restart' at a voter of the group whose data you want to keep";
+                + " Choose a voter of the group whose data you want to keep, and run"
+                + " 'gossip group restart --url URL --node ID' with its URL and node id (or call ConsistentData.restart there)."
+                + " The other group's data is lost";
     }
 
     public static RejectedOperationException overloaded(String cause) {
@@ -66,7 +69,7 @@ public final class RaftFailureMessages {
     public static IllegalStateException stateLimit(long limitBytes, boolean isCertain) {
         String message = "Consistent maps and counters have reached their limit of " + limitBytes + " bytes. "
                 + (isCertain ? "The write was not applied" : "An earlier attempt of this write may have been applied")
-                + ". Remove entries, or raise max-consistent-bytes on all members";
+                + ". Remove entries, or raise max-consistent-bytes, and the heap with it, on all members";
         return isCertain
                 ? new RejectedOperationException(RejectedOperationException.Kind.STATE_LIMIT, message)
                 : new IllegalStateException(message);

@@ -46,7 +46,7 @@ public record MessagingAdvertisement(
     public static HostPort address(HostPort configured, int port) {
         if (WILDCARDS.contains(configured.host())) {
             throw new IllegalArgumentException("Cannot advertise the wildcard address '" + configured
-                    + "': set advertiseAddress to an address of this host");
+                    + "': set advertiseAddress to HOST:PORT with an address of this host");
         }
         return configured.port() == 0 ? new HostPort(configured.host(), port) : configured;
     }

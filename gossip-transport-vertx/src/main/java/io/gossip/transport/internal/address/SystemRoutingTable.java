@@ -61,7 +61,7 @@ public final class SystemRoutingTable implements HostRoutingTable {
             throw new UncheckedIOException(
                     "Cannot list the network interfaces: " + failure.getMessage()
                             + ". Allow the process to list them (AF_NETLINK on Linux), or set listenAddress (GOSSIP_GOSSIP_ADDR)"
-                            + " to a network address of this machine",
+                            + " to HOST:PORT with a network address of this machine",
                     failure);
         }
         return addresses;

@@ -83,7 +83,7 @@ public final class RaftGroupResources {
                                 409,
                                 "this member is " + self
                                         + ", which does not match 'node_id'; send the request to the member"
-                                        + " whose data the new group should keep, with that member's id in 'node_id' (--node)");
+                                        + " whose data the new group should keep (--url), with that member's id in 'node_id' (--node)");
                     }
                     return service.restartGroup(allowEmpty);
                 })
