@@ -83,8 +83,8 @@ final class RequestFailureTranslator {
                 detail.isPresent()
                         ? new CommandException(status + ": " + detail.get())
                         : new CommandException("the server at " + url + " responded with HTTP status " + status
-                                + " and no details. Check that --url points to a gossip member whose version supports this"
-                                + " command");
+                                + " and no details. Check that --url points to a running gossip member whose version"
+                                + " supports this command");
         };
     }
 

@@ -25,7 +25,7 @@ public final class DeprecatedPeerChannelAdapter {
         try {
             MethodHandles.lookup().ensureInitialized(facade);
         } catch (IllegalAccessException e) {
-            throw new AssertionError("the facade is public", e);
+            throw new AssertionError("cannot access " + facade.getName() + "; please report this bug", e);
         }
         return facade.cast(Objects.requireNonNull(constructor).apply(channel));
     }

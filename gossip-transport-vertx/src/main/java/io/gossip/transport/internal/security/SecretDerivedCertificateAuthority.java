@@ -71,7 +71,9 @@ final class SecretDerivedCertificateAuthority {
             return (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(signed));
         } catch (GeneralSecurityException e) {
-            throw new AssertionError("signing with a generated Ed25519 key cannot fail", e);
+            throw new AssertionError(
+                    "cannot sign a certificate with Ed25519; check the JVM's security providers, or report this bug",
+                    e);
         }
     }
 

@@ -54,7 +54,7 @@ public final class HostHeaderCheck {
                     403,
                     "the name in the Host header, '"
                             + Utf8.shortened(request.authority().host(), 253)
-                            + "', is not allowed: use an IP address or localhost, or allow the name"
+                            + "', is not allowed: use an IP address or localhost, or allow the name on the member"
                             + " with --allowed-host NAME (allowedHosts)");
         }
     }
