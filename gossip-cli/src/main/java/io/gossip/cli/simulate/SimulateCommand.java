@@ -134,7 +134,8 @@ public final class SimulateCommand implements Callable<Integer> {
             throw usageError("specify exactly one of FILE, --explore, --detection-study, --scale-study and --list");
         }
         if (nodeDefaults && file == null) {
-            throw usageError("--node-defaults applies only to a single scenario; specify FILE");
+            throw usageError("--node-defaults applies only to a single scenario; remove it, or specify FILE instead of"
+                    + " --explore, --detection-study, --scale-study or --list");
         }
         if (study.scale) {
             return studyScale();

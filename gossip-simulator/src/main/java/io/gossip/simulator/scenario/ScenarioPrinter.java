@@ -85,7 +85,7 @@ final class ScenarioPrinter {
         } else if (change instanceof NetworkSettings.Change.ToDatagramLimit to) {
             return "datagram-limit " + to.bytes();
         }
-        throw new AssertionError("unhandled change: " + change);
+        throw new AssertionError("unhandled change: " + change + "; please report this bug");
     }
 
     private static String of(NetworkSettings.Loss loss) {
@@ -97,7 +97,7 @@ final class ScenarioPrinter {
         } else if (loss instanceof NetworkSettings.Loss.PerFragment perFragment) {
             return "per-fragment " + QuantityFormat.text(perFragment.share()) + " mtu " + perFragment.mtu();
         }
-        throw new AssertionError("unhandled loss: " + loss);
+        throw new AssertionError("unhandled loss: " + loss + "; please report this bug");
     }
 
     private static String of(NetworkSettings.Latency latency) {
@@ -108,7 +108,7 @@ final class ScenarioPrinter {
         } else if (latency instanceof NetworkSettings.Latency.LogNormal log) {
             return "log-normal " + QuantityFormat.text(log.median()) + " " + QuantityFormat.number(log.sigma());
         }
-        throw new AssertionError("unhandled latency: " + latency);
+        throw new AssertionError("unhandled latency: " + latency + "; please report this bug");
     }
 
     static String of(Action action) {
@@ -154,7 +154,7 @@ final class ScenarioPrinter {
             return "hostile " + a.kind().word() + " " + QuantityFormat.rate(a.perSecond()) + " for "
                     + QuantityFormat.text(a.forHow());
         }
-        throw new AssertionError("unhandled action: " + action);
+        throw new AssertionError("unhandled action: " + action + "; please report this bug");
     }
 
     static String of(Expectation expectation) {
@@ -173,7 +173,7 @@ final class ScenarioPrinter {
             return "at " + QuantityFormat.text(e.at()) + " expect " + e.who() + " reads " + e.owner() + " " + e.key()
                     + " " + what + " within " + QuantityFormat.text(e.within());
         }
-        throw new AssertionError("unhandled expectation: " + expectation);
+        throw new AssertionError("unhandled expectation: " + expectation + "; please report this bug");
     }
 
     /** Prints a setting unless its line equals the line for the default. */

@@ -117,7 +117,7 @@ public final class GroupCommitStoreWriter {
             return Future.failedFuture(new IOException(store + " has not responded for "
                     + TimeUnit.MILLISECONDS.toSeconds(limits.startMillis())
                     + " s: its disk or network file system hangs. Check the disk or mount, or start without"
-                    + " a data directory (stored keys will not be loaded)"));
+                    + " a data directory (the stored keys, node id and member addresses will not be loaded)"));
         });
     }
 
