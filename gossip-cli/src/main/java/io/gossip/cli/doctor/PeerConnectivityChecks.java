@@ -36,10 +36,9 @@ final class PeerConnectivityChecks {
                             "no peer could be queried for its view of this member. The request to "
                                     + name(first.member()) + " failed: "
                                     + first.error().orElse(""),
-                            "run the doctor on a machine that can reach the peers' HTTP ports. If they require"
-                                    + " the"
-                                    + " same token, add --token-for-peers, and if their certificates are not"
-                                    + " trusted, add --tls-trust"));
+                            "run the doctor on a machine that can reach the peers' HTTP ports. If they require the"
+                                    + " same token and you trust all members, add --token-for-peers. If their"
+                                    + " certificates are not trusted, add --tls-trust FILE"));
         }
     }
 
@@ -63,14 +62,16 @@ final class PeerConnectivityChecks {
                     "if the member has just started, run the doctor again. Otherwise, allow UDP from "
                             + self.gossipAddress() + " to " + theirs);
         } else {
+            NodeIdentity known =
+                    examinedMemberEntries.get(examinedMemberEntries.size() - 1).identity();
+            // If the peer knows only an earlier generation, a still higher one would not reach it either.
+            String remedy = Long.compareUnsigned(known.generation(), self.generation()) < 0
+                    ? "allow UDP from " + self.gossipAddress() + " to " + theirs
+                    : "restart it with a --generation above the one that " + name
+                            + " knows, and check that no other process uses its --node-id";
             diagnosis.problem(
-                    name + " knows this member as "
-                            + describe(examinedMemberEntries
-                                    .get(examinedMemberEntries.size() - 1)
-                                    .identity()) + ", not as " + describe(self),
-                    "if the member has just started, run the doctor again. Otherwise, restart it with a --generation"
-                            + " above the one that "
-                            + name + " knows, and check that no other process uses its --node-id");
+                    name + " knows this member as " + describe(known) + ", not as " + describe(self),
+                    "if the member has just started, run the doctor again. Otherwise, " + remedy);
         }
     }
 

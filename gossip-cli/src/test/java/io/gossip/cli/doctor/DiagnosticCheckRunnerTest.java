@@ -184,6 +184,12 @@ final class DiagnosticCheckRunnerTest {
     }
 
     @Test
+    void advisesNoRestartIfPeerKnowsOnlyAnEarlierGeneration() {
+        peers.set(0, peer(two, 0, "v0", listed(identity("one", 6, "10.0.0.1:7000"), "dead")));
+        assertFinds(Finding.Level.PROBLEM, "generation 6 at 10.0.0.1:7000", "allow UDP from 10.0.0.1:7000");
+    }
+
+    @Test
     void notesThatNoPeerCouldBeQueried() {
         peers.set(0, new PeerReport(two, Optional.of("401: no token"), Optional.empty(), List.of()));
         assertFinds(Finding.Level.NOTE, "two failed: 401", "--token-for-peers");

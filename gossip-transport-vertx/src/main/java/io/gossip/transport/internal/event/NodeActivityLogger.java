@@ -104,7 +104,7 @@ public final class NodeActivityLogger {
                                 .toList());
             }
         } else {
-            throw new AssertionError("unhandled event: " + event);
+            throw new AssertionError("unhandled event: " + event + "; please report this bug");
         }
     }
 
