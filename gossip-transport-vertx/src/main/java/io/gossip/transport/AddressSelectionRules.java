@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AddressSelectionRules {
     private static final String ADVICE =
-            "; set listenAddress (GOSSIP_GOSSIP_ADDR) to an address that the other members can reach";
+            "; set listenAddress (GOSSIP_GOSSIP_ADDR) to a HOST:PORT of this machine that the other members can reach";
 
     /** A seed and its addresses, which are empty if its name did not resolve. */
     record Seed(String name, int port, List<GossipAddress> addresses) {}

@@ -17,8 +17,6 @@ import java.util.stream.Collectors;
 
 /** Checks of the examined member itself, based on its own report and on probes of its advertised address. */
 final class ExaminedNodeChecks {
-    private static final String ADDRESS_ADVICE =
-            "set --advertise-addr to an address of the member's machine that the other members can reach";
     private static final double HIGH_DIGEST = 0.7; // the member logs a warning at the same level
     private static final double V2_BYTES_PER_MEMBER = 2.5;
     private static final long MANY_DEAD = 10;
@@ -59,7 +57,7 @@ final class ExaminedNodeChecks {
         if (own.isWildcard() || own.isGroup() || own.port() == 0) {
             diagnosis.problem(
                     "the advertised address " + own + " is a wildcard, multicast or broadcast address, or has port 0",
-                    ADDRESS_ADVICE);
+                    "set --advertise-addr to the HOST:PORT at which the other members reach this member");
             return;
         }
         boolean isForRemote = evidence.others().stream()
@@ -69,7 +67,8 @@ final class ExaminedNodeChecks {
         if (EvidenceCollector.isLoopback(own) && isForRemote) {
             diagnosis.problem(
                     "the member advertises the loopback address " + own + " to members on other machines",
-                    ADDRESS_ADVICE);
+                    "set --gossip-addr to a HOST:PORT of the member's machine that the other members can reach, and"
+                            + " remove or correct --advertise-addr if it is set");
         }
     }
 
@@ -98,8 +97,8 @@ final class ExaminedNodeChecks {
                     if (probe.tcp() == Tcp.SILENT) {
                         diagnosis.problem(
                                 "the advertised address " + own + " responds to neither UDP nor TCP",
-                                "set --advertise-addr to an address of the member's machine, or run the doctor from the"
-                                        + " members' network");
+                                "run the doctor from the members' network. If the result is the same, allow UDP to this"
+                                        + " port in firewalls, or set --advertise-addr to the member's gossip address");
                     } else {
                         diagnosis.problem(
                                 "the advertised address " + own
@@ -151,7 +150,9 @@ final class ExaminedNodeChecks {
         }
         String advice = "the digest grows with the member list, including dead members. On all members, lower"
                 + " --dead-node-grace-period"
-                + (isCompact ? " or raise --max-datagram" : ", set --protocol auto, or use shorter node ids");
+                + (isCompact
+                        ? " or raise --max-datagram"
+                        : ", raise --max-datagram if it is below 65507, set --protocol auto, or use shorter node ids");
         if (digest.partial() > 0) {
             diagnosis.problem(
                     "the digest does not fit in a datagram, so " + digest.partial()
@@ -185,7 +186,8 @@ final class ExaminedNodeChecks {
             diagnosis.warning(
                     gone + " of " + evidence.members().size() + " listed members are dead or have left",
                     "lower --dead-node-grace-period on all members and give each a fixed --node-id, or run"
-                            + " 'gossip remove NODE' against each live member");
+                            + " 'gossip remove NODE' against each live member. If NODE has restarted, add --generation N"
+                            + " with the generation of its dead entry");
         }
     }
 
