@@ -461,7 +461,8 @@ public final class GossipConfig {
                     maxDatagramBytes >= needed,
                     "maxDatagramBytes leaves " + maxDatagramBytes
                             + " bytes for a message, but this node id and cluster id need " + needed
-                            + "; raise it by at least " + (needed - maxDatagramBytes) + ", or shorten the ids");
+                            + "; raise that option (max-datagram) by at least " + (needed - maxDatagramBytes)
+                            + ", or shorten the ids");
             return new GossipConfig(copy());
         }
     }

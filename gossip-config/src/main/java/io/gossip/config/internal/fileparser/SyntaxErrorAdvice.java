@@ -29,7 +29,7 @@ record SyntaxErrorAdvice(int line, int column, String advice) {
         if (malformed.getCause() instanceof ReaderException unreadable) {
             return forbiddenCharacter(text, unreadable);
         }
-        return at(malformed, "a key must be plain text; write one KEY: VALUE per line");
+        return at(malformed, "a key must be plain text; write one KEY: VALUE per line, and quote IPv6 addresses");
     }
 
     static SyntaxErrorAdvice inJson(String text, JsonProcessingException malformed) {
@@ -71,7 +71,10 @@ record SyntaxErrorAdvice(int line, int column, String advice) {
         }
         if (context != null && (opening == '[' || opening == '{')) {
             String closing = opening == '[' ? "]" : "}";
-            return errorAt(context, "unclosed bracket; add '" + closing + "' and separate the items with ','");
+            return errorAt(
+                    context,
+                    "unclosed bracket; add '" + closing
+                            + "', separate the items with ',' and quote those that contain brackets");
         }
         if (found == '\t') {
             return errorAt(problem, "tabs are not allowed; indent with spaces");

@@ -112,7 +112,11 @@ public final class PeerHttpClient {
                         404,
                         "the member responded with 404; if you passed keys_of, check that node id and retry if the node"
                                 + " has just joined; otherwise check that the member's --http-advertise-addr leads to it");
-            default -> new HttpProblemException(502, "the member responded with " + status + "; see its log");
+            default ->
+                new HttpProblemException(
+                        502,
+                        "the member responded with " + status
+                                + "; retry if it is starting or stopping, otherwise see its log");
         };
     }
 

@@ -36,12 +36,13 @@ public record ValidatedPeerHttpAddress(GossipAddress address, boolean secure) {
         }
         String advertised = other.value(ReservedKeys.HTTP)
                 .orElseThrow(() -> conflict("the member does not advertise an HTTP address in " + ReservedKeys.HTTP
-                        + "; enable its web interface, or set its --http-advertise-addr"));
+                        + "; run its web interface on a host other than loopback (GossipWebOptions.setHost),"
+                        + " or set its --http-advertise-addr if a proxy forwards to it"));
         boolean secure = advertised.startsWith(SECURE);
         GossipAddress address = parse(secure ? advertised.substring(SECURE.length()) : advertised);
         if (!Arrays.equals(address.ip(), other.identity().gossipAddress().ip())) {
             throw conflict("the member's advertised HTTP address does not have its gossip IP address;"
-                    + " set its --http-advertise-addr to that IP address");
+                    + " set its --http-advertise-addr to IP:PORT, with that IP address and its HTTP port");
         }
         checkScope(self.gossipAddress(), address);
         return new ValidatedPeerHttpAddress(address, secure);
