@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.core.event.MemberState;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
@@ -290,11 +291,12 @@ class WebSecurityTest {
     }
 
     private NetSocket connect(NetClient client, AtomicBoolean closed) {
-        // Runs on the event loop, before any other event of the socket.
-        return WebFixture.await(client.connect(web.port(), "127.0.0.1").map(socket -> {
-            socket.closeHandler(nothing -> closed.set(true));
-            return socket;
-        }));
+        // Connects from the event loop, so that the handler is set before the server can close the socket.
+        Promise<NetSocket> connected = Promise.promise();
+        web.vertx.runOnContext(now -> client.connect(web.port(), "127.0.0.1")
+                .map(socket -> socket.closeHandler(nothing -> closed.set(true)))
+                .onComplete(connected));
+        return WebFixture.await(connected.future());
     }
 
     private boolean answers(NetClient client) {
