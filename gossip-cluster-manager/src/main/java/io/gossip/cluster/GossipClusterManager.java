@@ -205,7 +205,8 @@ public class GossipClusterManager implements ClusterManager {
                     Level.WARNING,
                     "expectedMembers is set, but gossip-consistent is not on the class path:"
                             + " locks, counters and all maps that are not listed in setEventualMaps will fail."
-                            + " Add the dependency io.gossip:gossip-consistent, or remove the setting");
+                            + " Add the dependency io.gossip:gossip-consistent. If you need no locks, counters or consistent"
+                            + " maps, remove the setting instead; all maps are then eventually consistent");
             return Future.succeededFuture();
         }
     }

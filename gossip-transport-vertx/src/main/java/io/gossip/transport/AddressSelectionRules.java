@@ -190,11 +190,10 @@ final class AddressSelectionRules {
                 + (remote.isEmpty() ? "" : "no seed resolves (" + names(remote) + "), ")
                 + "there is no default route, and this machine has "
                 + (candidates.isEmpty()
-                        ? "no network address"
+                        ? "no network address; connect it to the network, and start the member again"
                         : candidates.stream()
                                 .map(InetAddress::getHostAddress)
-                                .collect(Collectors.joining(", ", "several addresses (", ")")))
-                + ADVICE);
+                                .collect(Collectors.joining(", ", "several addresses (", ")" + ADVICE))));
     }
 
     private List<InetAddress> networkAddresses(Predicate<InetAddress> usable) {

@@ -26,9 +26,8 @@ final class SerializationExceptionFactory {
     static IllegalStateException notReadable(String reason, @Nullable Throwable cause) {
         return new IllegalStateException(
                 "Cannot read a key or value of a shared map: " + reason
-                        + ". Check that this member has compatible versions of the writer's classes and that its"
-                        + " deserialization filter allows them, or remove the entry (clear the map if its key is"
-                        + " unreadable)",
+                        + ". If a class is missing, incompatible or filtered, correct this member's class path or"
+                        + " deserialization filter. Otherwise remove the entry (clear the map if its key is unreadable)",
                 redacted(cause, MAX_CAUSES));
     }
 

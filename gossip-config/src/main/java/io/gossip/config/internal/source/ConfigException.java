@@ -21,7 +21,7 @@ public final class ConfigException extends IllegalArgumentException {
     }
 
     private static String andMore(int others) {
-        return others == 0 ? "" : " (and " + others + " more; 'gossip config' lists all errors)";
+        return others == 0 ? "" : " (and " + others + " more; 'gossip config' with the same options lists all errors)";
     }
 
     /** {@return all errors, each a single line} */

@@ -22,14 +22,17 @@ public final class IdnHostNameConverter {
         if (name.chars().allMatch(c -> c < 0x80)) {
             return name;
         }
-        try {
-            if (!DEVIATION_CHARACTERS.matcher(name).find()) {
-                return IDN.toASCII(name);
-            }
-        } catch (IllegalArgumentException noSuchForm) {
-            // reported below
+        if (DEVIATION_CHARACTERS.matcher(name).find()) {
+            throw new IllegalArgumentException(
+                    "cannot convert the host name '" + name + "' to ASCII; write it in Punycode (xn--...)");
         }
-        throw new IllegalArgumentException(
-                "cannot convert the host name '" + name + "' to ASCII; write it in Punycode (xn--...)");
+        try {
+            return IDN.toASCII(name);
+        } catch (IllegalArgumentException noSuchForm) {
+            throw new IllegalArgumentException(
+                    "the host name '" + name + "' has an empty or overlong label, or an unsupported character;"
+                            + " correct it or, if it is spelled correctly, write it in Punycode (xn--...)",
+                    noSuchForm);
+        }
     }
 }

@@ -102,7 +102,9 @@ public record SecretFile(List<SharedSecret> secrets, boolean endsWithNewline, Op
             }
         }
         if (secrets.isEmpty()) {
-            throw new IllegalArgumentException("there is no secret in " + file + "; add one from 'gossip secret new'");
+            throw new IllegalArgumentException(
+                    "there is no secret in " + file + "; copy the secret file of another member or, for a new"
+                            + " cluster, create one with 'gossip secret new'");
         }
         if (secrets.size() > MAX_SECRETS) {
             throw new IllegalArgumentException(file + " has " + secrets.size() + " secrets, but at most " + MAX_SECRETS
