@@ -16,7 +16,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of a {@link GossipVerticle}.
+ * The options of a {@link GossipVerticle}: its event bus addresses, keys and service, and the nested
+ * {@link GossipNodeOptions} of its node.
  *
  * <p>The JSON form is {@code {"addressPrefix","node":{…},"initialKeyValues":{…},"service":{"type","shard","host"},
  * "serviceTypes":{NAME:SHARDED…},"requiredKeys":[KEY…],"jsonPublications","readyTimeoutMillis"}}. Every field is

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The health of a node's socket.
+ * The state of a node's socket, and the counts of its failures.
  *
  * @param state the state of the socket
  * @param reopens the number of times that a broken socket was replaced

@@ -2,7 +2,7 @@
 package io.gossip.core.engine;
 
 /**
- * The result of a local write.
+ * The effect of an accepted local write on its key, and the key's version.
  *
  * @param outcome the effect on the key
  * @param version the key's version after the write, unsigned, or 0 if the key is absent

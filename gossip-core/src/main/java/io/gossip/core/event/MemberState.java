@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.event;
 
-/** The liveness of a member as the local node sees it. */
+/** The liveness of a member as the local node sees it: live, dead or left. */
 public enum MemberState {
     /** The member's heartbeats arrive as expected. The local node is always live. */
     LIVE,

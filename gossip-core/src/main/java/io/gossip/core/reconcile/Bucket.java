@@ -2,7 +2,7 @@
 package io.gossip.core.reconcile;
 
 /**
- * The part of a V2 digest that describes the members of one hash range. A bucket omits their identities and lists their
+ * A compact summary of the members of one hash range, as part of a V2 digest. A bucket omits their identities and lists their
  * values in the order of their hash positions, so only a receiver with the same members can interpret it. A checksum
  * tells the receiver whether that is the case.
  *

@@ -4,7 +4,7 @@ package io.gossip.core.state;
 import java.util.List;
 
 /**
- * The result of applying a node delta, or of replacing a whole node state.
+ * The verdict and the key changes that result from applying a node delta, or from replacing a whole node state.
  *
  * @param verdict whether and how the delta was applied
  * @param reset whether all entries were dropped before the changes were applied

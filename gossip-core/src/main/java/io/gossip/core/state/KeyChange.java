@@ -2,7 +2,7 @@
 package io.gossip.core.state;
 
 /**
- * A change of one key.
+ * The new value and version of one key, with the kind of change.
  *
  * @param key the key
  * @param value the new value; empty if the key was deleted, and the last value if it expired

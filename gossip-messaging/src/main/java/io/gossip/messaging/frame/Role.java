@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.frame;
 
-/** The role that a member announces in its hello. */
+/** The kind of endpoint that a peer announces in its hello: a member, a subscriber or a proxy. */
 public enum Role {
     /** A member that sends its own messages and reaches other members without this connection. */
     MEMBER(0),
