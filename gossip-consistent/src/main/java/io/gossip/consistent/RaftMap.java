@@ -19,7 +19,7 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
     private final String name;
 
     RaftMap(ConsistentData data, String name) {
-        super(MapValueCodec.TEXT);
+        super(name, MapValueCodec.TEXT);
         this.data = data;
         this.name = name;
     }

@@ -103,10 +103,11 @@ public interface GossipService {
      *     consistent data or rejects the restart
      */
     default Future<Boolean> restartGroup(boolean allowEmpty) {
-        return Future.failedFuture(new ReplyException(
-                ReplyFailure.RECIPIENT_FAILURE,
-                422,
-                "this member does not use consistent data; send the request to a member that has expectedMembers set"));
+        return Future.failedFuture(
+                new ReplyException(
+                        ReplyFailure.RECIPIENT_FAILURE,
+                        422,
+                        "this member does not use consistent data; send the request to a member that has gossip-consistent and expectedMembers set, once it has started"));
     }
 
     /**

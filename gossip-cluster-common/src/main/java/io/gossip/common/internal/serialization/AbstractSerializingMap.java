@@ -54,10 +54,12 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     /** The fixed cost of decoding one object, expressed in bytes. */
     private static final int BYTES_PER_OBJECT = 128;
 
+    private final String name;
     private final MapValueCodec<E> codec;
 
-    /** Creates a map whose values are stored with the given codec. */
-    protected AbstractSerializingMap(MapValueCodec<E> codec) {
+    /** Creates a map whose values are stored with the given codec. Errors name the map. */
+    protected AbstractSerializingMap(String name, MapValueCodec<E> codec) {
+        this.name = name;
         this.codec = codec;
     }
 
@@ -193,12 +195,20 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
 
     @SuppressWarnings("unchecked")
     private K decodeKey(String encoded, ClassLoader loader) {
-        return (K) MapKeyCodec.decode(encoded, loader);
+        try {
+            return (K) MapKeyCodec.decode(encoded, loader);
+        } catch (IllegalArgumentException | IllegalStateException unreadable) {
+            throw SerializationExceptionFactory.unreadableKey(name, unreadable);
+        }
     }
 
     @SuppressWarnings("unchecked")
     private V decodeValue(E encoded, ClassLoader loader) {
-        return (V) codec.decode(encoded, loader);
+        try {
+            return (V) codec.decode(encoded, loader);
+        } catch (IllegalArgumentException | IllegalStateException unreadable) {
+            throw SerializationExceptionFactory.unreadableValue(name, unreadable);
+        }
     }
 
     private static <T> boolean isLarge(Collection<T> encoded, ToIntFunction<T> length) {

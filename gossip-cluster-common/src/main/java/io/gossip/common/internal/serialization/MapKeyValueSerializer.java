@@ -309,9 +309,6 @@ public final class MapKeyValueSerializer {
     }
 
     private static IllegalArgumentException malformed(String reason) {
-        return new IllegalArgumentException("Malformed key or value of a shared map: " + reason
-                + ". If another member runs a later release,"
-                + " upgrade this one. Otherwise the stored data is corrupt:"
-                + " remove the entry (clear the map if its key is unreadable), and report this bug");
+        return new IllegalArgumentException("the encoding is malformed: " + reason);
     }
 }

@@ -23,12 +23,34 @@ final class SerializationExceptionFactory {
                 redacted(cause, MAX_CAUSES));
     }
 
+    /** {@return the failure of a decoder} {@link #unreadableKey} and {@link #unreadableValue} add the context. */
     static IllegalStateException notReadable(String reason, @Nullable Throwable cause) {
-        return new IllegalStateException(
-                "Cannot read a key or value of a shared map: " + reason
-                        + ". If a class is missing, incompatible or filtered, correct this member's class path or"
-                        + " deserialization filter. Otherwise remove the entry (clear the map if its key is unreadable)",
-                redacted(cause, MAX_CAUSES));
+        return new IllegalStateException(reason, redacted(cause, MAX_CAUSES));
+    }
+
+    static RuntimeException unreadableKey(String map, RuntimeException failure) {
+        return unreadable("a key", map, failure, "clear the map");
+    }
+
+    static RuntimeException unreadableValue(String map, RuntimeException failure) {
+        return unreadable(
+                "a value", map, failure, "overwrite or remove the entry; get() fails for it among the map's keys()");
+    }
+
+    // A malformed encoding is an IllegalArgumentException, and an object that cannot be rebuilt an
+    // IllegalStateException.
+    private static RuntimeException unreadable(String part, String map, RuntimeException failure, String lastResort) {
+        String problem = "Cannot read " + part + " of the shared map '" + map + "': " + failure.getMessage();
+        return failure instanceof IllegalArgumentException
+                ? new IllegalArgumentException(
+                        problem + ". If another member runs a later release, upgrade this one. Otherwise report this"
+                                + " bug, and " + lastResort,
+                        failure.getCause())
+                : new IllegalStateException(
+                        problem
+                                + ". If a class is missing or incompatible, or the JVM's filter rejects it, correct that"
+                                + " on this member. Otherwise " + lastResort,
+                        failure.getCause());
     }
 
     static String rejectedByFilter(String what) {

@@ -36,12 +36,17 @@ class AbstractSerializingMapTest {
 
         assertThat(await(map.keys())).containsExactly("bad");
         assertThatIllegalStateException().isThrownBy(() -> await(map.get("bad")));
-        assertThatIllegalStateException().isThrownBy(() -> await(map.values()));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> await(map.values()))
+                .withMessageContainingAll("a value of the shared map 'carts'", "remove the entry");
         assertThat(await(map.remove("bad"))).isNull();
         assertThat(map.stored).isEmpty();
 
         map.stored.put(MapKeyValueSerializer.toText(UNREADABLE), MapKeyValueSerializer.encode(1));
         assertThat(await(map.values())).containsExactly(1);
+        assertThatIllegalStateException()
+                .isThrownBy(() -> await(map.keys()))
+                .withMessageContainingAll("a key of the shared map 'carts'", "clear the map");
     }
 
     @Test
@@ -192,7 +197,7 @@ class AbstractSerializingMapTest {
         private Future<Void> gate = Future.succeededFuture();
 
         LocalMap() {
-            super(MapValueCodec.BINARY);
+            super("carts", MapValueCodec.BINARY);
         }
 
         @Override

@@ -21,7 +21,7 @@ public final class EventuallyConsistentMap<K, V> extends AbstractSerializingMap<
     private final LocalReplicaMapAccess replica;
 
     public EventuallyConsistentMap(String name, LocalReplicaMapAccess replica) {
-        super(MapValueCodec.BINARY);
+        super(name, MapValueCodec.BINARY);
         this.name = name;
         this.replica = replica;
     }

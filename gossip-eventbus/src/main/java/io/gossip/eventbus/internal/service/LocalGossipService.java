@@ -150,7 +150,7 @@ public final class LocalGossipService implements GossipService {
         return part.map(own -> own.restart(allowEmpty))
                 .orElseGet(
                         () -> Future.failedFuture(
-                                "this member does not use consistent data; send the request to a member that has expectedMembers set"))
+                                "this member does not use consistent data; send the request to a member that has gossip-consistent and expectedMembers set, once it has started"))
                 .recover(failure ->
                         Future.failedFuture(ReplyExceptionFactory.of(422, ReplyExceptionFactory.messageOf(failure))));
     }
