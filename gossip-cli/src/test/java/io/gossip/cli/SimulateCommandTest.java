@@ -143,4 +143,13 @@ final class SimulateCommandTest {
         assertThat(mistake.status()).isEqualTo(2);
         assertThat(mistake.err()).contains("line 2: expected about, members");
     }
+
+    @Test
+    void rejectsALossOutsideZeroToHundredPercent() {
+        for (String event : new String[] {"deaf:150", "deaf:-5", "deaf:NaN"}) {
+            CommandResult result = CommandResult.of("simulate", "--detection-study", "--event", event);
+            assertThat(result.status()).isEqualTo(2);
+            assertThat(result.err()).contains(event, "from 0 to 100");
+        }
+    }
 }

@@ -43,7 +43,9 @@ import org.jspecify.annotations.Nullable;
 final class GossipPortSynProbe {
     private static final int MAX_DATAGRAM = 65_507;
     private static final int MAX_STREAM = 1 << 24;
-    private static final String NO_CLUSTER = "gossip doctor asks whether anybody is here";
+
+    /** The probed member quotes this cluster id in a warning. */
+    private static final String NO_CLUSTER = "a probe by gossip doctor; no action needed";
 
     /** Larger than one packet, even with jumbo frames. */
     private static final int LONG_BYTES = 9_500;

@@ -127,8 +127,8 @@ final class PeerConnectivityChecks {
             diagnosis.warning(
                     "seed node " + seedNode + " does not respond",
                     "start it, or remove it from --seed. If it is running, check that no firewall blocks"
-                            + " its port, and that both members have the"
-                            + " same secret or none");
+                            + " its port, and that both members have the same --cluster-id, and the same secret or none."
+                            + " The seed node's log says why it rejects datagrams");
         }
     }
 

@@ -132,7 +132,11 @@ final class StudyOptions {
                 } else if (text.startsWith("pause:")) {
                     return new Event.Pause(DurationFormat.parse(text.substring("pause:".length())));
                 } else if (text.startsWith("deaf:")) {
-                    return new Event.Deaf(Double.parseDouble(text.substring("deaf:".length())) / 100);
+                    double percent = Double.parseDouble(text.substring("deaf:".length()));
+                    if (percent >= 0 && percent <= 100) {
+                        return new Event.Deaf(percent / 100);
+                    }
+                    throw new TypeConversionException("'" + text + "': the percentage must be from 0 to 100");
                 }
             } catch (IllegalArgumentException e) {
                 String reason = text.startsWith("deaf:") ? "the percentage must be a plain number" : e.getMessage();
