@@ -48,8 +48,7 @@ class SlowReaderIT {
             new NetServerOptions().setSendBufferSize(KERNEL_BYTES).setReceiveBufferSize(KERNEL_BYTES));
     private final MessagingOptions options =
             MessagingCluster.longTimeoutOptions().setMaxIncomingMessages(2);
-    private final ReliableReceiver<Frame.Data> receiver =
-            new ReliableReceiver<>(SELF, context, options::limits, counters, data -> data, more -> {}, reply -> {});
+    private final ReliableReceiver<Frame.Data> receiver = newReceiver();
     private final AtomicLong readCount = new AtomicLong();
     private final AtomicReference<@Nullable String> disorder = new AtomicReference<>();
     private final AtomicLong writtenBytes = new AtomicLong();
@@ -92,6 +91,14 @@ class SlowReaderIT {
         }
         assertThat(counters.sum(MessagingCounter.REPEATED)).isZero();
         assertThat(disorder).hasNullValue();
+    }
+
+    /** Creates the receiver on the event loop, because its stream takes the creating thread to be that loop. */
+    private ReliableReceiver<Frame.Data> newReceiver() {
+        Promise<ReliableReceiver<Frame.Data>> created = Promise.promise();
+        context.runOnContext(turn -> created.complete(new ReliableReceiver<>(
+                SELF, context, options::limits, counters, data -> data, more -> {}, reply -> {})));
+        return Waiting.result(created.future());
     }
 
     private Future<NetServer> listen() {
