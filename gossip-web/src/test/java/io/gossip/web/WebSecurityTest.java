@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.event.MemberState;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
-import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
@@ -292,11 +292,10 @@ class WebSecurityTest {
 
     private NetSocket connect(NetClient client, AtomicBoolean closed) {
         // Connects from the event loop, so that the handler is set before the server can close the socket.
-        Promise<NetSocket> connected = Promise.promise();
-        web.vertx.runOnContext(now -> client.connect(web.port(), "127.0.0.1")
-                .map(socket -> socket.closeHandler(nothing -> closed.set(true)))
-                .onComplete(connected));
-        return WebFixture.await(connected.future());
+        return WebFixture.await(Waiting.onContext(
+                web.vertx,
+                () -> client.connect(web.port(), "127.0.0.1")
+                        .map(socket -> socket.closeHandler(nothing -> closed.set(true)))));
     }
 
     private boolean answers(NetClient client) {
