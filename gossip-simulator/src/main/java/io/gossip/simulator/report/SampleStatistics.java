@@ -10,7 +10,7 @@ final class SampleStatistics {
     /**
      * {@return the smallest value that a fraction {@code share} of the values do not exceed, or NaN if there are none}
      */
-    static double of(List<Double> ascending, double share) {
+    static double percentile(List<Double> ascending, double share) {
         if (ascending.isEmpty()) {
             return Double.NaN;
         }

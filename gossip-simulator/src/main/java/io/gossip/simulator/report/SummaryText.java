@@ -70,9 +70,9 @@ public final class SummaryText {
         if (!detected.isEmpty()) {
             line(
                     "  crash detection took %.2f s (median), %.2f s (p99), %.2f s (maximum), in %d detections",
-                    SampleStatistics.of(detected, 0.5),
-                    SampleStatistics.of(detected, 0.99),
-                    SampleStatistics.of(detected, 1),
+                    SampleStatistics.percentile(detected, 0.5),
+                    SampleStatistics.percentile(detected, 0.99),
+                    SampleStatistics.percentile(detected, 1),
                     detected.size());
         }
         result.spreads().forEach(this::spread);
