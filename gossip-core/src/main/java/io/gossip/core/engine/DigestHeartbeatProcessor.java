@@ -15,6 +15,7 @@ import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.protocolv2.ResolvedCompactDigest;
 import io.gossip.core.internal.receipts.WriteReceiptTracker;
 import io.gossip.core.reconcile.Digest;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the heartbeats from a received digest, and admits the unknown members that it lists. */
@@ -39,7 +40,27 @@ final class DigestHeartbeatProcessor {
             boolean isAuthenticated,
             long nowNanos,
             long listenedNanos,
-            RelayedHeartbeatBatch batch) {}
+            RelayedHeartbeatBatch batch) {
+
+        /** Returns whether the digest lists an identity, in an entry or in a bucket that could be resolved. */
+        boolean lists(NodeIdentity identity) {
+            return anyListed(identity::equals);
+        }
+
+        boolean anyListed(Predicate<NodeIdentity> condition) {
+            for (int i = 0; i < digest.size(); i++) {
+                if (condition.test(digest.identity(i))) {
+                    return true;
+                }
+            }
+            for (int i = 0; resolved != null && i < resolved.heard(); i++) {
+                if (condition.test(resolved.identity(i))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
 
     DigestHeartbeatProcessor(
             MemberLifecycleRegistry members,
@@ -103,7 +124,7 @@ final class DigestHeartbeatProcessor {
         }
         if (context.level() == SourceAddressTrustTracker.Level.TRUSTED) {
             if (resolved.showsOwnVersion()) {
-                receipts.heard(context.address(), members.self.maxVersion());
+                receipts.digestShows(context.address(), members.self.maxVersion(), context::lists);
             }
             localState.reconcileWithPeer(resolved.ownHeartbeat(), 0, 0, context.nowNanos());
         }
@@ -147,7 +168,7 @@ final class DigestHeartbeatProcessor {
                 admit(identity, digest.heartbeat(i), context);
             } else if (context.level() == SourceAddressTrustTracker.Level.TRUSTED && !selfSeen) {
                 selfSeen = true;
-                receipts.heard(context.address(), digest.maxVersion(i));
+                receipts.digestShows(context.address(), digest.maxVersion(i), context::lists);
                 localState.reconcileWithPeer(
                         digest.heartbeat(i), digest.lastGcVersion(i), digest.maxVersion(i), context.nowNanos());
             }
@@ -240,19 +261,9 @@ final class DigestHeartbeatProcessor {
 
     /** Returns whether a member whose process was reported as ended is the sender of the digest. */
     private boolean isSender(TrackedMember gone, Context context) {
-        Digest digest = context.digest();
-        for (int i = 0; i < digest.size(); i++) {
-            if (members.sender.rulesOut(digest.identity(i), gone)) {
-                return false;
-            }
-        }
         ResolvedCompactDigest resolved = context.resolved();
-        for (int i = 0; resolved != null && i < resolved.heard(); i++) {
-            if (members.sender.rulesOut(resolved.identity(i), gone)) {
-                return false;
-            }
-        }
-        return (resolved == null || resolved.includesSender())
+        return !context.anyListed(listed -> members.sender.rulesOut(listed, gone))
+                && (resolved == null || resolved.includesSender())
                 && gone.identity().gossipAddress().equals(context.address());
     }
 

@@ -45,7 +45,10 @@ public sealed interface Effect {
          * An unsolicited ACK with updates (eager push). It is sent only if {@link GossipConfig#pushPause} is positive.
          */
         PUSH,
-        /** An ACK that requests or confirms the version up to which a member's state was received. */
+        /**
+         * An ACK that requests or confirms the version up to which a member's state was received, or a SYN that requests
+         * it.
+         */
         RECEIPT
     }
 

@@ -60,7 +60,7 @@ final class ReceivedDeltaApplier {
             // A receipt counts wherever a digest does, because it corrects the digest of a read-ahead request.
             if (isReceipt(nodeDelta) && level == SourceAddressTrustTracker.Level.TRUSTED) {
                 isReceipt = push.isOn() && members.trust.isLiveMember(source);
-                receipts.confirmed(source, nodeDelta.maxVersion());
+                receipts.receiptShows(source, nodeDelta.maxVersion());
             } else if (member == null || !mayUpdate(member, source, level)) {
                 counters.nodeDeltasIgnored++;
             } else {

@@ -175,6 +175,25 @@ class ReceiptTest {
     }
 
     @Test
+    void memberThatJoinedAfterTheWriteConfirmsItWithoutARound() {
+        startAll(3, 0);
+        VirtualCluster.Node writer = nodes.get(0);
+        long version = writer.with(access -> access.set("color", "red")).version();
+        VirtualCluster.Node joined = start("joined", 4, PUSH_PAUSE);
+        cluster.runUntil(
+                () -> writer.valueOf(joined, ReservedKeys.CAN) != null
+                        && writer.live().size() == 4,
+                TIMEOUT);
+        joined.reconfigure(s -> s.gossipInterval(TIMEOUT));
+        cluster.run(VirtualCluster.INTERVAL);
+
+        writer.handle(new Input.KnowledgeAwaited(1, version, Set.of(joined.identity()), MOMENT.toNanos()));
+        cluster.run(MOMENT);
+
+        assertThat(settled(writer)).containsExactly(Set.of());
+    }
+
+    @Test
     void membersWithoutReceiptsConfirmThroughDigests() {
         startAll(6, 2);
 

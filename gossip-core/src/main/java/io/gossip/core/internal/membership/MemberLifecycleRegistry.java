@@ -143,7 +143,7 @@ public final class MemberLifecycleRegistry {
 
     public TrackedMember admit(NodeIdentity identity, TrackedMember.Origin origin, long heartbeat, long nowNanos) {
         deadNodes.forget(identity);
-        TrackedMember member = new TrackedMember(cluster.create(identity), origin, nowNanos);
+        TrackedMember member = new TrackedMember(cluster.create(identity), origin, self.maxVersion(), nowNanos);
         if (config.signatures().areRequired()) {
             member.resetVerifiedState();
         }

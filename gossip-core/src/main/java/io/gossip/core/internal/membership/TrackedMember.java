@@ -55,6 +55,8 @@ public final class TrackedMember {
     /** The replicated copy of the member's state. Readers see {@link #shown()} instead. */
     public final NodeState node;
 
+    private final long localVersionAtAdmission;
+
     private MemberState state = MemberState.DEAD;
     private boolean everLive;
     private long deadSinceNanos;
@@ -96,8 +98,9 @@ public final class TrackedMember {
     private boolean warnedOfLongEntry;
     private long probedInSweep;
 
-    public TrackedMember(NodeState node, Origin origin, long nowNanos) {
+    public TrackedMember(NodeState node, Origin origin, long localVersion, long nowNanos) {
         this.node = node;
+        this.localVersionAtAdmission = localVersion;
         this.origin = origin;
         this.relayable = origin == Origin.VERIFIED;
         this.deadSinceNanos = nowNanos;
@@ -105,6 +108,14 @@ public final class TrackedMember {
 
     public NodeIdentity identity() {
         return node.identity();
+    }
+
+    /**
+     * Returns the max version of this node's own state when it learned of the member, unsigned. A process that had the
+     * member's address earlier had ended by then, so it cannot have received a later version.
+     */
+    public long localVersionAtAdmission() {
+        return localVersionAtAdmission;
     }
 
     /** Returns the member's row in the tables that are indexed by slot. */

@@ -2,7 +2,7 @@
 package io.gossip.core.internal.receipts;
 
 import io.gossip.core.engine.Effect;
-import io.gossip.core.engine.EngineStats;
+import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.engine.Input;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
@@ -12,6 +12,7 @@ import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.negotiation.ProtocolVersionNegotiator;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
+import io.gossip.core.wire.ProtocolVersion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -19,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -29,16 +31,27 @@ import java.util.stream.Collectors;
  * through their digests.
  *
  * <p>At most one request per member is in flight. Writes that are made meanwhile go with the next one.
+ *
+ * <p>Datagrams do not name their sender, and those of a predecessor at the same address can arrive arbitrarily late. A
+ * version therefore counts for a member only if a predecessor cannot have reported it: either it was written after this node
+ * learned of the member, or it comes in a digest that lists the member. If a receipt is not enough for that, a SYN fetches a
+ * digest.
  */
 public final class WriteReceiptTracker {
     /** The time after which a request without a response is considered lost. */
     private static final long RETRY_NANOS = 100_000_000;
 
-    /** Another member, and the version of the local state that it has at least. Versions are unsigned. */
+    /** Another member, and how far it has received the local state. Versions are unsigned. */
     private static final class Peer {
         final TrackedMember member;
-        long knows;
-        /** Whether the member itself has reported {@link #knows}, which may be 0. */
+        /** The version that the member has at least. */
+        long confirmed;
+        /**
+         * The version at which the next request starts. It exceeds {@link #confirmed} after a receipt that a predecessor may
+         * have sent.
+         */
+        long reported;
+        /** Whether {@link #reported}, which may be 0, has come from the member's address. */
         boolean hasReported;
 
         boolean isAsked;
@@ -50,7 +63,16 @@ public final class WriteReceiptTracker {
         }
 
         boolean lacks(long version) {
-            return Long.compareUnsigned(knows, version) < 0;
+            return Long.compareUnsigned(confirmed, version) < 0;
+        }
+
+        boolean predecessorMayHave(long version) {
+            return Long.compareUnsigned(version, member.localVersionAtAdmission()) <= 0;
+        }
+
+        void report(long version) {
+            reported = version;
+            hasReported = true;
         }
     }
 
@@ -110,21 +132,29 @@ public final class WriteReceiptTracker {
         return peer;
     }
 
-    /** Records the version of the local state that a member's digest showed. */
-    public void heard(GossipAddress source, long version) {
+    /**
+     * Records the version of the local state that a digest shows.
+     *
+     * @param isListed tests whether the digest lists an identity
+     */
+    public void digestShows(GossipAddress source, long version, Predicate<NodeIdentity> isListed) {
         for (Peer peer : mayKnow(source, version)) {
-            if (peer.lacks(version)) {
-                peer.knows = version;
-                peer.hasReported = true;
+            boolean isNew = peer.lacks(version);
+            if ((isNew || peer.lacks(peer.reported))
+                    && (!peer.predecessorMayHave(version) || isListed.test(peer.member.identity()))) {
+                peer.confirmed = isNew ? version : peer.confirmed;
+                peer.report(peer.confirmed);
             }
         }
     }
 
-    /** Records the version of the local state that a member's receipt confirmed. */
-    public void confirmed(GossipAddress source, long version) {
+    /** Records the version of the local state that a receipt shows, which may be lower than an earlier one. */
+    public void receiptShows(GossipAddress source, long version) {
         for (Peer peer : mayKnow(source, version)) {
-            peer.knows = version;
-            peer.hasReported = true;
+            if (!peer.lacks(version) || !peer.predecessorMayHave(version)) {
+                peer.confirmed = version;
+            }
+            peer.report(version);
             // Repeating a request that did not advance the member would not help before the rounds have.
             if (version != peer.askedFrom) {
                 peer.isAsked = false;
@@ -143,7 +173,7 @@ public final class WriteReceiptTracker {
     /** Sends a member a receipt for its state. */
     public void answer(TrackedMember member) {
         GossipAddress target = member.identity().gossipAddress();
-        send(outgoing.receipt(versions.towards(target), member, 0, false), target);
+        send(outgoing.receipt(versions.towards(target), member, 0, false), DatagramType.ACK, target);
     }
 
     public void stepEnds(long nowNanos) {
@@ -183,12 +213,18 @@ public final class WriteReceiptTracker {
         peer.isAsked = true;
         peer.askedNanos = nowNanos;
         // A member that lacks more reports that, and gets it with the next request.
-        peer.askedFrom = peer.hasReported ? peer.knows : push.reachBack(members.self, version - 1);
+        peer.askedFrom = peer.hasReported ? peer.reported : push.reachBack(members.self, version - 1);
         GossipAddress target = peer.member.identity().gossipAddress();
-        send(outgoing.receipt(versions.towards(target), peer.member, peer.askedFrom, true), target);
+        ProtocolVersion protocol = versions.towards(target);
+        if (Long.compareUnsigned(peer.reported, version) < 0) {
+            send(outgoing.receipt(protocol, peer.member, peer.askedFrom, true), DatagramType.ACK, target);
+        } else { // a receipt has shown the version, and only its sender is in doubt
+            byte[] syn = protocol == ProtocolVersion.V2 ? outgoing.synAboutSelf() : outgoing.syn(protocol, target);
+            send(syn, DatagramType.SYN, target);
+        }
     }
 
-    private void send(byte[] datagram, GossipAddress target) {
-        effects.send(new Effect.Send(datagram, target, Effect.Purpose.RECEIPT, EngineStats.DatagramType.ACK));
+    private void send(byte[] datagram, DatagramType type, GossipAddress target) {
+        effects.send(new Effect.Send(datagram, target, Effect.Purpose.RECEIPT, type));
     }
 }

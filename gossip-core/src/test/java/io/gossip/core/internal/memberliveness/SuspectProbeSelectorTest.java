@@ -32,7 +32,7 @@ class SuspectProbeSelectorTest {
     }
 
     private TrackedMember member(String nodeId) {
-        TrackedMember member = new TrackedMember(cluster.create(identity(nodeId)), TrackedMember.Origin.VERIFIED, 0);
+        TrackedMember member = new TrackedMember(cluster.create(identity(nodeId)), TrackedMember.Origin.VERIFIED, 0, 0);
         detector.begin(member.slot());
         for (int second = 0; second < 5; second++) {
             detector.signOfLife(member.slot(), second * SECOND);
