@@ -111,7 +111,7 @@ public final class Gossiper {
                 members, effects, counters, random, versions::needsFullDigests, LocalWriteValidator::describe);
 
         this.push = new EagerUpdatePusher(members, outgoing, versions, effects, random);
-        this.receipts = new WriteReceiptTracker(members, outgoing, versions, push, effects);
+        this.receipts = new WriteReceiptTracker(members, outgoing, versions, push, solicited, effects);
         this.localState = new LocalStateWriter(members::config, members.self, effects, counters, push, limiter);
         this.readAhead =
                 new ControlKeyReadAheadRequester(members, limiter, outgoing, versions, solicited, effects, random);

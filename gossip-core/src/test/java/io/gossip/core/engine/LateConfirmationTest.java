@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
@@ -139,6 +140,23 @@ class LateConfirmationTest {
 
         digest(successor, 0);
         cluster.runUntil(() -> requests().size() > 2, Duration.ofSeconds(1));
+
+        assertThat(requests()).containsExactly(DatagramType.ACK, DatagramType.SYN, DatagramType.ACK);
+        cluster.run(Duration.ofMillis(2));
+        assertThat(peer.last(Message.Ack.class).delta().nodeDeltas())
+                .flatExtracting(NodeDelta::mutations)
+                .extracting(KeyMutation::value)
+                .contains("red");
+    }
+
+    @Test
+    void requestsTheNextWriteAtOnceAfterTheDigest() {
+        NodeIdentity successor = restart(2);
+        await(version, successor);
+        receipt(version);
+        digest(successor, version);
+
+        await(write("blue"), successor);
 
         assertThat(requests()).containsExactly(DatagramType.ACK, DatagramType.SYN, DatagramType.ACK);
     }

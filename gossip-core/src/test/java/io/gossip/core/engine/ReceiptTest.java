@@ -194,6 +194,44 @@ class ReceiptTest {
     }
 
     @Test
+    void membersWithoutReceiptsConfirmAWriteFromBeforeTheyJoined() {
+        startAll(3, 0);
+        VirtualCluster.Node writer = nodes.get(0);
+        long version = writer.with(access -> access.set("color", "red")).version();
+        VirtualCluster.Node joined = start("joined", 4, Duration.ZERO);
+        cluster.run(TIMEOUT); // in V2, digests now consist of buckets only
+        assertThat(writer.live()).contains("joined");
+
+        writer.handle(new Input.KnowledgeAwaited(1, version, Set.of(joined.identity()), TIMEOUT.toNanos()));
+        cluster.run(TIMEOUT);
+
+        assertThat(settled(writer)).containsExactly(Set.of());
+    }
+
+    @Test
+    void acceptsReceiptsIfOnlySolicitedResponsesCount() {
+        nodes.add(cluster.start(
+                "strict",
+                1,
+                1,
+                Map.of(),
+                s -> s.pushPause(PUSH_PAUSE).protocolVersion(protocol).solicitedAnswersOnly(true)));
+        VirtualCluster.Node writer = nodes.get(0);
+        nodes.add(start("reader", 2, PUSH_PAUSE));
+        cluster.run(TIMEOUT);
+        // Without rounds, both stay live while the time in which responses are accepted runs out.
+        nodes.forEach(VirtualCluster.Node::stop);
+        cluster.run(Duration.ofSeconds(6));
+        nodes.forEach(node -> node.running = true);
+
+        writeAndAwait(writer, "red");
+        cluster.run(Duration.ofMillis(3));
+
+        assertThat(writer.live()).contains("reader");
+        assertThat(settled(writer)).containsExactly(Set.of());
+    }
+
+    @Test
     void membersWithoutReceiptsConfirmThroughDigests() {
         startAll(6, 2);
 

@@ -6,6 +6,7 @@ import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.engine.Input;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.admission.SolicitedResponseFilter;
 import io.gossip.core.internal.eagerpush.EagerUpdatePusher;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
@@ -70,6 +71,18 @@ public final class WriteReceiptTracker {
             return Long.compareUnsigned(version, member.localVersionAtAdmission()) <= 0;
         }
 
+        boolean hasDoubtfulReceipt() {
+            return lacks(reported);
+        }
+
+        void confirmByDigest(long version) {
+            if (lacks(version)) {
+                isAsked &= !hasDoubtfulReceipt(); // the SYN has its response, so the next request need not wait
+                confirmed = version;
+            }
+            report(confirmed);
+        }
+
         void report(long version) {
             reported = version;
             hasReported = true;
@@ -82,6 +95,7 @@ public final class WriteReceiptTracker {
     private final OutgoingMessageEncoder outgoing;
     private final ProtocolVersionNegotiator versions;
     private final EagerUpdatePusher push;
+    private final SolicitedResponseFilter solicited;
     private final EffectBuffer effects;
 
     /**
@@ -97,11 +111,13 @@ public final class WriteReceiptTracker {
             OutgoingMessageEncoder outgoing,
             ProtocolVersionNegotiator versions,
             EagerUpdatePusher push,
+            SolicitedResponseFilter solicited,
             EffectBuffer effects) {
         this.members = members;
         this.outgoing = outgoing;
         this.versions = versions;
         this.push = push;
+        this.solicited = solicited;
         this.effects = effects;
     }
 
@@ -139,11 +155,9 @@ public final class WriteReceiptTracker {
      */
     public void digestShows(GossipAddress source, long version, Predicate<NodeIdentity> isListed) {
         for (Peer peer : mayKnow(source, version)) {
-            boolean isNew = peer.lacks(version);
-            if ((isNew || peer.lacks(peer.reported))
-                    && (!peer.predecessorMayHave(version) || isListed.test(peer.member.identity()))) {
-                peer.confirmed = isNew ? version : peer.confirmed;
-                peer.report(peer.confirmed);
+            boolean isUseful = peer.lacks(version) || peer.hasDoubtfulReceipt();
+            if (isUseful && (!peer.predecessorMayHave(version) || isListed.test(peer.member.identity()))) {
+                peer.confirmByDigest(version);
             }
         }
     }
@@ -215,6 +229,7 @@ public final class WriteReceiptTracker {
         // A member that lacks more reports that, and gets it with the next request.
         peer.askedFrom = peer.hasReported ? peer.reported : push.reachBack(members.self, version - 1);
         GossipAddress target = peer.member.identity().gossipAddress();
+        solicited.asked(target, nowNanos);
         ProtocolVersion protocol = versions.towards(target);
         if (Long.compareUnsigned(peer.reported, version) < 0) {
             send(outgoing.receipt(protocol, peer.member, peer.askedFrom, true), DatagramType.ACK, target);
