@@ -9,16 +9,18 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Blocks a test's thread until a future completes or a condition holds. A timeout is an {@link AssertionError}. */
 public final class Waiting {
     /** The longest wait of the methods that take no timeout. It is generous because only a failing test waits that long. */
     public static final int TIMEOUT_SECONDS = 180;
 
-    private static final long POLL_MILLIS = 5;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(10);
 
@@ -45,7 +47,7 @@ public final class Waiting {
         } catch (ExecutionException e) {
             throw new AssertionError("Failed: " + what + ": " + e.getCause(), e);
         } catch (TimeoutException e) {
-            throw new AssertionError("Timed out after " + timeout.toSeconds() + " s: " + what, e);
+            throw new AssertionError(timeoutMessage(timeout, what), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("Interrupted: " + what, e);
@@ -71,12 +73,9 @@ public final class Waiting {
 
     /** Polls a condition until it holds. {@code details} describes the state after a timeout. */
     public static void until(BooleanSupplier condition, Supplier<?> details) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("Timed out after " + TIMEOUT_SECONDS + " s: " + details.get());
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+        Duration timeout = Duration.ofSeconds(TIMEOUT_SECONDS);
+        if (!poll(timeout, POLL_INTERVAL, condition)) {
+            throw new AssertionError(timeoutMessage(timeout, details.get()));
         }
     }
 
@@ -87,18 +86,19 @@ public final class Waiting {
 
     /** Repeats an assertion until it holds, and reports its last failure after the timeout. An exception ends the wait at once. */
     public static void untilAsserted(Duration timeout, Duration interval, Runnable assertion) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (true) {
+        AtomicReference<AssertionError> lastFailure = new AtomicReference<>();
+        boolean passed = poll(timeout, interval, () -> {
             try {
                 assertion.run();
-                return;
+                return true;
             } catch (AssertionError failure) {
-                if (System.nanoTime() - deadline > 0) {
-                    throw new AssertionError(
-                            "Timed out after " + timeout.toSeconds() + " s: " + failure.getMessage(), failure);
-                }
+                lastFailure.set(failure);
+                return false;
             }
-            LockSupport.parkNanos(interval.toNanos());
+        });
+        if (!passed) {
+            AssertionError failure = Objects.requireNonNull(lastFailure.get());
+            throw new AssertionError(timeoutMessage(timeout, failure.getMessage()), failure);
         }
     }
 
@@ -111,6 +111,22 @@ public final class Waiting {
                 throw new AssertionError(e);
             }
         });
+    }
+
+    /** Evaluates a condition at least once, and returns whether it held before the wait timed out. Anything that it throws ends the wait. */
+    private static boolean poll(Duration timeout, Duration interval, BooleanSupplier condition) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - deadline > 0) {
+                return false;
+            }
+            LockSupport.parkNanos(interval.toNanos());
+        }
+        return true;
+    }
+
+    private static String timeoutMessage(Duration timeout, @Nullable Object details) {
+        return "Timed out after " + timeout.toSeconds() + " s: " + details;
     }
 
     private static <T> T await(Future<T> future) throws ExecutionException {
