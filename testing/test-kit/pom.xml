@@ -29,5 +29,11 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <!-- Optional, so that modules without an architecture test get neither ArchUnit nor its SLF4J, which Vert.x would detect. -->
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 </project>

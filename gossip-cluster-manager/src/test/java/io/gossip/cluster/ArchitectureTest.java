@@ -3,17 +3,17 @@ package io.gossip.cluster;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static io.gossip.testkit.ArchitectureChecks.packagesOf;
+import static io.gossip.testkit.ArchitectureChecks.productionClasses;
+import static io.gossip.testkit.ArchitectureChecks.use;
+import static io.gossip.testkit.ArchitectureChecks.useVertxInternalsOrReflection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.PackageMatchers;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.gossip.testkit.ConstantPool;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +42,7 @@ class ArchitectureTest {
                     Stream.of(ROOT))
             .toList();
 
-    private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
+    private static final JavaClasses CLASSES = productionClasses();
 
     @Test
     void everyPackageIsALayer() {
@@ -69,7 +69,7 @@ class ArchitectureTest {
     @Test
     void onlyOnePackageUsesVertxInternalsAndReflection() {
         classes()
-                .that(use("io.vertx..internal..", "io.vertx..impl..", "java.lang.reflect..", "java.lang.invoke.."))
+                .that(useVertxInternalsOrReflection())
                 .should()
                 .resideInAPackage(INTERNAL + "vertx")
                 .check(CLASSES);
@@ -111,21 +111,5 @@ class ArchitectureTest {
     private static DescribedPredicate<JavaClass> useClasses(String regex) {
         return describe(
                 "use " + regex, type -> ConstantPool.classesOf(type.getName()).anyMatch(name -> name.matches(regex)));
-    }
-
-    private static Set<String> packagesOf(JavaClasses types) {
-        return types.stream().map(JavaClass::getPackageName).collect(Collectors.toSet());
-    }
-
-    /** Matches the classes that depend on one of the packages, even if only through an inlined constant. */
-    private static DescribedPredicate<JavaClass> use(String... packages) {
-        return describe(
-                "use " + List.of(packages),
-                type -> Stream.concat(
-                                type.getDirectDependenciesFromSelf().stream()
-                                        .map(dependency ->
-                                                dependency.getTargetClass().getPackageName()),
-                                ConstantPool.packagesOf(type.getName()))
-                        .anyMatch(PackageMatchers.of(packages)));
     }
 }

@@ -1,19 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config;
 
-import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static io.gossip.testkit.ArchitectureChecks.packagesOf;
+import static io.gossip.testkit.ArchitectureChecks.productionClasses;
+import static io.gossip.testkit.ArchitectureChecks.use;
+import static io.gossip.testkit.ArchitectureChecks.useVertxInternalsOrReflection;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.PackageMatchers;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import io.gossip.testkit.ConstantPool;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +25,7 @@ class ArchitectureTest {
             .map(name -> INTERNAL + name)
             .toList();
 
-    private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
+    private static final JavaClasses CLASSES = productionClasses();
 
     @Test
     void everyPackageIsALayerOrTheReleasedPackage() {
@@ -60,25 +56,6 @@ class ArchitectureTest {
 
     @Test
     void noPackageUsesVertxInternalsOrReflection() {
-        assertThat(CLASSES)
-                .isNotEmpty()
-                .noneMatch(
-                        use("io.vertx..internal..", "io.vertx..impl..", "java.lang.reflect..", "java.lang.invoke.."));
-    }
-
-    private static Set<String> packagesOf(JavaClasses types) {
-        return types.stream().map(JavaClass::getPackageName).collect(Collectors.toSet());
-    }
-
-    /** Matches the classes that depend on one of the packages, even if only through an inlined constant. */
-    private static DescribedPredicate<JavaClass> use(String... packages) {
-        return describe(
-                "use " + List.of(packages),
-                type -> Stream.concat(
-                                type.getDirectDependenciesFromSelf().stream()
-                                        .map(dependency ->
-                                                dependency.getTargetClass().getPackageName()),
-                                ConstantPool.packagesOf(type.getName()))
-                        .anyMatch(PackageMatchers.of(packages)));
+        assertThat(CLASSES).isNotEmpty().noneMatch(useVertxInternalsOrReflection());
     }
 }

@@ -3,19 +3,16 @@ package io.gossip.messaging;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static io.gossip.testkit.ArchitectureChecks.productionClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
 /** Checks the dependencies between the packages of this module. */
 class ArchitectureTest {
     private static final String ROOT = "io.gossip.messaging";
 
-    private static final JavaClasses ALL = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages(ROOT);
+    private static final JavaClasses ALL = productionClasses();
 
     @Test
     void subpackagesDoNotDependOnRootPackage() {

@@ -3,14 +3,14 @@ package io.gossip.transport;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static io.gossip.testkit.ArchitectureChecks.packagesOf;
+import static io.gossip.testkit.ArchitectureChecks.productionClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,17 +56,11 @@ class ArchitectureTest {
             "internal.node",
             Set.of("GossipNode", "GossipNodeOptions"));
 
-    private static final JavaClasses TRANSPORT = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages(ROOT)
-            .that(describe(
-                    "are not the option API of gossip-config",
-                    type -> !type.getPackageName().equals(ROOT + ".option")));
+    private static final JavaClasses TRANSPORT = productionClasses();
 
     @Test
     void everyPackageIsALayer() {
-        Set<String> packages = TRANSPORT.stream()
-                .map(JavaClass::getPackageName)
+        Set<String> packages = packagesOf(TRANSPORT).stream()
                 .filter(name -> !name.equals(ROOT))
                 .map(name -> name.substring(ROOT.length() + 1))
                 .collect(Collectors.toSet());

@@ -2,13 +2,13 @@
 package io.gossip.web;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static io.gossip.testkit.ArchitectureChecks.packagesOf;
+import static io.gossip.testkit.ArchitectureChecks.productionClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -33,16 +33,12 @@ class ArchitectureTest {
             "monitoring",
             "security");
 
-    private static final JavaClasses WEB = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages(ROOT);
+    private static final JavaClasses WEB = productionClasses();
 
     @Test
     void everyPackageIsAKnownLayer() {
-        Set<String> packages = WEB.stream()
-                .map(JavaClass::getPackageName)
-                .filter(name -> !name.equals(ROOT))
-                .collect(Collectors.toSet());
+        Set<String> packages =
+                packagesOf(WEB).stream().filter(name -> !name.equals(ROOT)).collect(Collectors.toSet());
 
         assertThat(packages)
                 .containsExactlyInAnyOrderElementsOf(

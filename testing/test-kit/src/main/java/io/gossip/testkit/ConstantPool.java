@@ -34,7 +34,7 @@ public final class ConstantPool {
     }
 
     /** Returns the packages of {@link #classesOf}. */
-    public static Stream<String> packagesOf(String className) {
+    static Stream<String> packagesOf(String className) {
         return classesOf(className).map(name -> name.substring(0, name.lastIndexOf('.')));
     }
 }
