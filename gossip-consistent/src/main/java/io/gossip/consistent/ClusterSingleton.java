@@ -3,6 +3,7 @@ package io.gossip.consistent;
 
 import io.gossip.consistent.internal.singleton.SingletonStopTimeouts;
 import io.gossip.core.identity.Utf8;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -33,9 +34,6 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterSingleton extends VerticleBase {
     /** The name is part of a gossip key, which must fit into the smallest datagram. */
     private static final int MAX_NAME_BYTES = 128;
-
-    /** The upper limit of the setting {@code lock-lease}. */
-    private static final long MAX_LEASE_MILLIS = 600_000;
 
     private final ConsistentData data;
     private final String name;
@@ -106,7 +104,9 @@ public final class ClusterSingleton extends VerticleBase {
             long leaseMillis = (millis + SingletonStopTimeouts.ELECTION_MILLIS) * 10 / 9 + 1;
             throw new IllegalArgumentException("A stop margin of " + millis + " ms would let a Raft election stop the"
                     + " singleton. Lower it to " + maxMillis + " ms"
-                    + (leaseMillis <= MAX_LEASE_MILLIS ? ", or raise lock-lease to " + leaseMillis + " ms" : ""));
+                    + (leaseMillis <= NodeInternals.maxLockLeaseMillis()
+                            ? ", or raise lock-lease to " + leaseMillis + " ms"
+                            : ""));
         }
         stopMarginMillis = millis;
         return this;

@@ -277,6 +277,24 @@ class ClusterSingletonIT {
     }
 
     @Test
+    void suggestsALongerLeaseOnlyIfTheOptionAcceptsIt() {
+        ClusterSingleton singleton =
+                new ClusterSingleton(join("only").data, "job", token -> job("only", Future::succeededFuture));
+        GossipNodeOptions options = new GossipNodeOptions();
+
+        assertThatThrownBy(() -> singleton.setStopMargin(Duration.ofMillis(537_499)))
+                .hasMessageEndingWith("raise lock-lease to 599999 ms");
+        assertThat(options.setLockLease(Duration.ofMillis(599_999)).getLockLease())
+                .hasMillis(599_999);
+
+        // This margin needs a lease of 600,002 ms.
+        assertThatThrownBy(() -> singleton.setStopMargin(Duration.ofMillis(537_501)))
+                .hasMessageEndingWith("Lower it to 51500 ms");
+        assertThatThrownBy(() -> options.setLockLease(Duration.ofMillis(600_002)))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
     @SuppressWarnings("NullAway") // null is the invalid use
     void rejectsInvalidUseWithAdvice() {
         Member member = join("only");

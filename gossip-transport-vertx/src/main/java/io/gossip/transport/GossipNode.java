@@ -582,6 +582,11 @@ public final class GossipNode {
         }
 
         @Override
+        public long maxLockLeaseMillis() {
+            return NodeOptionTable.MAX_LOCK_LEASE_MILLIS;
+        }
+
+        @Override
         public Future<GossipNode> startEmbedded(
                 Vertx vertx, GossipNodeOptions options, NodeAddressSelectionInputs addressInputs) {
             return NodeStarter.on(

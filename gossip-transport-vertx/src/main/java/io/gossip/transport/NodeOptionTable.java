@@ -49,6 +49,7 @@ public final class NodeOptionTable {
     static final int MIN_DATAGRAM_BYTES = 512;
     static final int MIN_STREAM_BYTES = 65_535;
     static final long MIN_STATE_BYTES = 1L << 20;
+    static final long MAX_LOCK_LEASE_MILLIS = 600_000;
     private static final long HOUR = 3_600_000;
     private static final long YEAR = 365 * 24 * HOUR;
 
@@ -420,7 +421,7 @@ public final class NodeOptionTable {
             .fixed();
 
     static final Option<Long> LOCK_LEASE = OPTIONS.define(
-                    CONSISTENT_DATA, "lockLeaseMillis", Form.millis(3_000, 600_000))
+                    CONSISTENT_DATA, "lockLeaseMillis", Form.millis(3_000, MAX_LOCK_LEASE_MILLIS))
             .scopes(VERTICLE, CLUSTER_MANAGER)
             .defaultValue(DEFAULT_LOCK_LEASE.toMillis())
             .description("The time for which this member keeps its locks while it is unresponsive.")

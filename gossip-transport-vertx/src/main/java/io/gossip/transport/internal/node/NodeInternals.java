@@ -36,6 +36,8 @@ public abstract class NodeInternals {
                 Vertx vertx, GossipNodeOptions options, NodeAddressSelectionInputs addressHints);
 
         long maxStateBytes(GossipNodeOptions options);
+
+        long maxLockLeaseMillis();
     }
 
     private static volatile @Nullable Provider provider;
@@ -63,6 +65,11 @@ public abstract class NodeInternals {
     /** Returns the limit of the gossip state that a node with these options has in this JVM. */
     public static long maxStateBytes(GossipNodeOptions options) {
         return initializedProvider().maxStateBytes(options);
+    }
+
+    /** Returns the upper limit of the option {@code lock-lease}. */
+    public static long maxLockLeaseMillis() {
+        return initializedProvider().maxLockLeaseMillis();
     }
 
     private static Provider initializedProvider() {
