@@ -83,7 +83,7 @@ final class NodeStarter {
         this.context = context;
         this.options = options;
         this.initialKeyValues = initialKeyValues;
-        this.transport = transport;
+        this.transport = new PortProbeFilteringTransport(transport);
         this.writer = store == null ? null : new GroupCommitStoreWriter(context, store, logger, storeLimits);
         this.clock = clock;
         this.resolver = network.resolver();

@@ -91,7 +91,7 @@ class NodeActivityLoggerTest {
 
     @Test
     void advisesOnRejectedDatagramsAccordingToTheCause() {
-        assertThat(rejection(DecodeError.SHORT_HEADER, 1)).endsWith("needs no action");
+        assertThat(rejection(DecodeError.SHORT_HEADER, 1)).contains("check which program");
         assertThat(rejection(DecodeError.SHORT_HEADER, 2)).contains("check which program");
         assertThat(rejection(DecodeError.BAD_MAGIC, 100)).contains("the same secret file");
         assertThat(rejection(DecodeError.STREAM_TOO_LARGE, 100)).contains("max-stream-bytes");

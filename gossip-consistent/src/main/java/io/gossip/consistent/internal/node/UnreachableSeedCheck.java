@@ -5,6 +5,7 @@ import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.peer.PortProbeDatagram;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -140,7 +141,8 @@ final class UnreachableSeedCheck {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.setSoTimeout(PROBE_TIMEOUT_MILLIS);
             socket.connect(host, port);
-            DatagramPacket packet = new DatagramPacket(new byte[1], 1);
+            byte[] probe = PortProbeDatagram.bytes();
+            DatagramPacket packet = new DatagramPacket(probe, probe.length);
             socket.send(packet);
             socket.receive(packet);
             return false;

@@ -173,9 +173,6 @@ public final class NodeActivityLogger {
     }
 
     private static String advice(Effect.Refused refused) {
-        if (refused.bytes() == 1) {
-            return "Members send one byte to test whether this one has crashed, which needs no action";
-        }
         DecodeError error = refused.malformed().error();
         if (error == DecodeError.STREAM_TOO_LARGE) {
             return "If the sender is a member, raise max-stream-bytes here, or the heap from which its default is derived";

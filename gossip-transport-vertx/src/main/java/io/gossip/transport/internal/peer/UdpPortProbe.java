@@ -8,8 +8,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 
 /**
- * Tests a UDP port by sending it one byte. If no process holds the port, its machine responds with ICMP "port unreachable",
- * which only a connected socket gets to see. A paused process still holds its port, and later drops the byte. Never blocks.
+ * Tests a UDP port by sending it a {@link PortProbeDatagram}. If no process holds the port, its machine responds with ICMP
+ * "port unreachable", which only a connected socket gets to see. A paused process still holds its port, and later drops the
+ * probe. Never blocks.
  */
 final class UdpPortProbe implements PeerPortConnection.PortProbe {
     private final DatagramChannel channel;
@@ -23,7 +24,7 @@ final class UdpPortProbe implements PeerPortConnection.PortProbe {
             UdpPortProbe probe = new UdpPortProbe(DatagramChannel.open());
             try {
                 probe.channel.configureBlocking(false);
-                probe.channel.connect(target).write(ByteBuffer.allocate(1));
+                probe.channel.connect(target).write(ByteBuffer.wrap(PortProbeDatagram.bytes()));
                 return probe;
             } catch (IOException | RuntimeException e) {
                 probe.channel.close();

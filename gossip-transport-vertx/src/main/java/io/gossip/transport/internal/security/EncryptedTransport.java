@@ -81,10 +81,8 @@ public final class EncryptedTransport implements Transport {
         return "rejected a datagram of " + datagram.bytes().length + " bytes from " + datagram.source() + ": "
                 + switch (reason) {
                     case PLAIN ->
-                        datagram.bytes().length == 1
-                                ? "members send one unencrypted byte to test whether this one has crashed, which needs no action"
-                                : "it is not encrypted; give the sender the secret file. While a running cluster is"
-                                        + " being switched to encryption, keep plain=send on this member until all members have the file";
+                        "it is not encrypted; give the sender the secret file. While a running cluster is"
+                                + " being switched to encryption, keep plain=send on this member until all members have the file";
                     case UNKNOWN_SECRET ->
                         "it is encrypted with the secret "
                                 + ReplayProtectedDatagramEncryption.secretOf(datagram.bytes())

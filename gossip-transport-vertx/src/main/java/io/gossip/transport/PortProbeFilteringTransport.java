@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport;
+
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.transport.internal.peer.PortProbeDatagram;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import java.util.Optional;
+
+/**
+ * A decorator that silently drops incoming {@linkplain PortProbeDatagram port probes}. They are normal traffic, so it
+ * sits below the encryption and the engine, which would both count and log them as rejected datagrams.
+ */
+final class PortProbeFilteringTransport implements Transport {
+    private final Transport delegate;
+
+    PortProbeFilteringTransport(Transport delegate) {
+        this.delegate = delegate;
+    }
+
+    @Override
+    public Future<GossipSocket> open(Vertx vertx, GossipAddress listenAddress) {
+        return delegate.open(vertx, listenAddress).map(FilteringSocket::new);
+    }
+
+    @Override
+    public int payloadBytes(int datagramBytes) {
+        return delegate.payloadBytes(datagramBytes);
+    }
+
+    @Override
+    public boolean hasTcp() {
+        return delegate.hasTcp();
+    }
+
+    @Override
+    public Optional<StreamTransport> streams() {
+        return delegate.streams();
+    }
+
+    private static final class FilteringSocket extends GossipSocket.Forwarding {
+        FilteringSocket(GossipSocket socket) {
+            super(socket);
+        }
+
+        @Override
+        public GossipSocket datagramHandler(Handler<Datagram> handler) {
+            return super.datagramHandler(datagram -> {
+                if (!PortProbeDatagram.matches(datagram.bytes())) {
+                    handler.handle(datagram);
+                }
+            });
+        }
+    }
+}
