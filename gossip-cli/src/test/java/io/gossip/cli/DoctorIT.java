@@ -7,11 +7,14 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.web.AccessToken;
+import io.gossip.web.TokenRole;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +60,20 @@ final class DoctorIT {
             assertThat(run.status()).isZero();
             assertThat(each.run("doctor", "--json").out()).isEqualTo("{\"healthy\":true,\"findings\":[]}\n");
         }
+    }
+
+    @Test
+    void reportsWhyAPeerCannotBeQueriedWithoutTheAdviceOfTheRequest() {
+        LocalNode one = node("one").start();
+        LocalNode two = node("two").seedNodes(one.gossipAddress());
+        two.web.getSecurity().setTokens(List.of(new AccessToken("t".repeat(32), TokenRole.READ)));
+        two.start();
+        LocalNode.await("the peer is queried", () -> one.run("doctor").out().contains("no peer could be queried"));
+
+        assertThat(one.run("doctor").out())
+                .contains(
+                        "failed: 401: the member at " + two.url() + " requires a bearer token. Advice: run the doctor")
+                .doesNotContain("--token-file");
     }
 
     @Test

@@ -160,8 +160,9 @@ public final class NodeHttpClient {
             throw errors.of(failure);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new CommandException("interrupted while waiting for a response from " + url
-                    + ". The member may still execute the request, so check its state before you retry");
+            throw CommandException.withAdvice(
+                    "interrupted while waiting for a response from " + url,
+                    "The member may still execute the request, so check its state before you retry");
         }
     }
 

@@ -29,82 +29,86 @@ final class RequestFailureTranslator {
     CommandException of(IOException failure) {
         if (failure instanceof HttpTimeoutException) {
             return CommandException.retryable(
-                    "no response from " + url + " within " + timeout.toMillis()
-                            + " ms. Check that --url is the member's HTTP address and that no firewall blocks it, or"
-                            + " raise --timeout",
+                    "no response from " + url + " within " + timeout.toMillis() + " ms",
+                    "Check that --url is the member's HTTP address and that no firewall blocks it, or raise --timeout",
                     failure);
         }
         if (failure instanceof SSLException tls) {
-            return new CommandException(tls(tls));
+            return tls(tls);
         }
         if (failure instanceof ConnectException || failure instanceof UnknownHostException) {
             boolean unknown =
                     failure instanceof UnknownHostException || isCausedBy(failure, UnresolvedAddressException.class);
-            return CommandException.retryable(
-                    unknown
-                            ? "cannot resolve host '" + url.address().host()
-                                    + "'. Check the address in --url or GOSSIP_URL"
-                            : "cannot connect to " + url
-                                    + ". Check that a member is running there, or set its HTTP address with --url or GOSSIP_URL",
-                    failure);
+            return unknown
+                    ? CommandException.retryable(
+                            "cannot resolve host '" + url.address().host() + "'",
+                            "Check the address in --url or GOSSIP_URL",
+                            failure)
+                    : CommandException.retryable(
+                            "cannot connect to " + url,
+                            "Check that a member is running there, or set its HTTP address with --url or GOSSIP_URL",
+                            failure);
         }
         boolean closed = isCausedBy(failure, EOFException.class)
                 || String.valueOf(failure.getMessage()).contains("received no bytes");
-        return CommandException.retryable(
-                closed && !url.isSecure()
-                        ? url
-                                + " closed the connection without a response. If the member uses TLS, use https:// in"
-                                + " --url. Otherwise, check its log"
-                        : "the connection to " + url + " failed: " + FailureMessageFormatter.reason(failure)
-                                + ". Check that the member is running, and try again",
-                failure);
+        return closed && !url.isSecure()
+                ? CommandException.retryable(
+                        url + " closed the connection without a response",
+                        "If the member uses TLS, use https:// in --url. Otherwise, check its log",
+                        failure)
+                : CommandException.retryable(
+                        "the connection to " + url + " failed: " + FailureMessageFormatter.reason(failure),
+                        "Check that the member is running, and try again",
+                        failure);
     }
 
     /** Returns the error for a response with an unsuccessful status. */
     CommandException httpError(int status, Optional<String> detail, boolean tokenSent) {
-
         return switch (status) {
             case 401 ->
-                new CommandException(
-                        tokenSent
-                                ? "401: the member at " + url
-                                        + " rejected the token. Pass one that the member is configured with, in --token-file,"
-                                        + " --token, GOSSIP_TOKEN or GOSSIP_TOKEN_FILE"
-                                : "401: the member at " + url
-                                        + " requires a bearer token. Pass it with --token-file, GOSSIP_TOKEN_FILE or GOSSIP_TOKEN");
+                tokenSent
+                        ? CommandException.withAdvice(
+                                "401: the member at " + url + " rejected the token",
+                                "Pass one that the member is configured with, in --token-file, --token, GOSSIP_TOKEN or"
+                                        + " GOSSIP_TOKEN_FILE")
+                        : CommandException.withAdvice(
+                                "401: the member at " + url + " requires a bearer token",
+                                "Pass it with --token-file, GOSSIP_TOKEN_FILE or GOSSIP_TOKEN");
             case 503 ->
                 CommandException.retryable(
                         "503: the member at " + url + " is unavailable: "
-                                + detail.orElse(
-                                        "no reason was given, so a proxy may have responded. Check that the member is"
-                                                + " running, and try again"),
+                                + detail.orElse("no reason was given, so a proxy may have responded"),
+                        detail.isPresent() ? null : "Check that the member is running, and try again",
                         null);
             default ->
                 detail.isPresent()
                         ? new CommandException(status + ": " + detail.get())
-                        : new CommandException("the server at " + url + " responded with HTTP status " + status
-                                + " and no details. Check that --url points to a running gossip member whose version"
-                                + " supports this command");
+                        : CommandException.withAdvice(
+                                "the server at " + url + " responded with HTTP status " + status + " and no details",
+                                "Check that --url points to a running gossip member whose version supports this command");
         };
     }
 
     CommandException notANode() {
-        return new CommandException(
-                "the server at " + url + " is not a gossip member: its response has an unexpected format. Check --url");
+        return CommandException.withAdvice(
+                "the server at " + url + " is not a gossip member: its response has an unexpected format",
+                "Check --url");
     }
 
-    private String tls(SSLException failure) {
+    private CommandException tls(SSLException failure) {
         String message = String.valueOf(failure.getMessage());
         if (message.toLowerCase(Locale.ROOT).contains("unrecognized ssl message")
                 || message.contains("not an SSL/TLS record")) {
-            return url + " does not use TLS. Use http:// in --url";
+            return CommandException.withAdvice(url + " does not use TLS", "Use http:// in --url");
         }
         if (message.contains("certification path") || message.contains("PKIX")) {
-            return "the certificate of " + url
-                    + " is not trusted. Pass the certificate, or that of its issuer, with --tls-trust FILE";
+            return CommandException.withAdvice(
+                    "the certificate of " + url + " is not trusted",
+                    "Pass the certificate, or that of its issuer, with --tls-trust FILE");
         }
-        return "the TLS connection to " + url + " failed: " + message
-                + ". Check that the member's certificate is valid for the host in --url";
+        return CommandException.withAdvice(
+                "the TLS connection to " + url + " failed: " + message,
+                "Check that the member's certificate is valid for the host in --url");
     }
 
     private static boolean isCausedBy(Throwable failure, Class<? extends Throwable> type) {

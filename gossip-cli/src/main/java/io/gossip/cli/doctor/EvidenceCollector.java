@@ -171,14 +171,16 @@ public final class EvidenceCollector {
                     Optional.empty(),
                     Optional.of(reader.node()),
                     reader.members(Map.of("node_id", self.nodeId())));
-        } catch (CommandException | IllegalArgumentException failure) {
-            return new PeerReport(peer, Optional.of(withoutAdvice(failure)), Optional.empty(), List.of());
+        } catch (CommandException failure) {
+            // The exception's advice is about --url, which does not name this peer. The finding has its own advice.
+            return unqueried(peer, failure.problem());
+        } catch (IllegalArgumentException malformedUrl) {
+            return unqueried(peer, String.valueOf(malformedUrl.getMessage()));
         }
     }
 
-    /** Returns the first sentence of a request's error. The rest is advice about {@code --url}, which a finding replaces. */
-    static String withoutAdvice(RuntimeException failure) {
-        return String.valueOf(failure.getMessage()).replaceFirst("\\. [A-Z].*", "");
+    private static PeerReport unqueried(ListedMember peer, String error) {
+        return new PeerReport(peer, Optional.of(error), Optional.empty(), List.of());
     }
 
     private Map<GossipAddress, CompletableFuture<ProbeResult>> probes(

@@ -66,8 +66,9 @@ final class HttpEvidenceReader {
     }
 
     private CommandException invalidResponse(IllegalArgumentException malformed) {
-        return new CommandException("invalid response from " + client.url() + ": " + malformed.getMessage()
-                + ". Check that the address belongs to a gossip member");
+        return CommandException.withAdvice(
+                "invalid response from " + client.url() + ": " + malformed.getMessage(),
+                "Check that the address belongs to a gossip member");
     }
 
     private static NodeReport report(JsonNode json, ClockOffset clock) {

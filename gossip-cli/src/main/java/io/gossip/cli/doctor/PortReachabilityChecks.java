@@ -224,7 +224,7 @@ public final class PortReachabilityChecks {
         try {
             return client.get(path, query);
         } catch (CommandException unanswered) {
-            unreadable.add(EvidenceCollector.withoutAdvice(unanswered));
+            unreadable.add(unanswered.problem());
             return MissingNode.getInstance();
         }
     }
