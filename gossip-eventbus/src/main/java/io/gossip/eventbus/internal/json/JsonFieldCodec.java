@@ -8,6 +8,7 @@ import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.StatusName;
+import io.gossip.eventbus.WriteCondition;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
@@ -26,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 public final class JsonFieldCodec {
     public static final String UNCONFIRMED = "unconfirmed";
 
+    private static final String IF_GENERATION = "if_generation";
+    private static final String IF_VERSION_IN = "if_version_in";
+    private static final String IF_VERSION_NOT_IN = "if_version_not_in";
+
     private JsonFieldCodec() {}
 
     /** Returns a number that is encoded as an unsigned integer. */
@@ -37,7 +42,13 @@ public final class JsonFieldCodec {
         return unsigned(json.getValue(field), "the JSON field \"" + field + "\" must be");
     }
 
-    public static Set<Long> unsignedSet(JsonObject json, String field) {
+    private static JsonArray unsignedSet(Set<Long> values) {
+        JsonArray array = new JsonArray();
+        values.stream().sorted(Long::compareUnsigned).forEach(value -> array.add(unsigned(value)));
+        return array;
+    }
+
+    private static Set<Long> unsignedSet(JsonObject json, String field) {
         Set<Long> values = new HashSet<>();
         for (Object element : of(JsonArray.class, "an array", json, field)) {
             values.add(unsigned(element, "each element of the JSON field \"" + field + "\" must be"));
@@ -143,6 +154,31 @@ public final class JsonFieldCodec {
     public static KeyMutation entry(JsonObject json) {
         return new KeyMutation(
                 text(json, "key"), text(json, "value"), unsigned(json, "version"), status(text(json, "status")));
+    }
+
+    /** Writes the fields of a request that express a write condition. Parts that restrict nothing are omitted. */
+    public static JsonObject condition(WriteCondition condition) {
+        JsonObject json = new JsonObject();
+        Long generation = condition.generation();
+        if (generation != null) {
+            json.put(IF_GENERATION, unsigned(generation));
+        }
+        Set<Long> versions = condition.versions();
+        if (versions != null) {
+            json.put(IF_VERSION_IN, unsignedSet(versions));
+        }
+        if (!condition.otherVersions().isEmpty()) {
+            json.put(IF_VERSION_NOT_IN, unsignedSet(condition.otherVersions()));
+        }
+        return json;
+    }
+
+    /** Reads the write condition of a request. A field that is absent or null restricts nothing. */
+    public static WriteCondition condition(JsonObject json) {
+        return new WriteCondition(
+                json.getValue(IF_GENERATION) == null ? null : unsigned(json, IF_GENERATION),
+                json.getValue(IF_VERSION_IN) == null ? null : unsignedSet(json, IF_VERSION_IN),
+                json.getValue(IF_VERSION_NOT_IN) == null ? Set.of() : unsignedSet(json, IF_VERSION_NOT_IN));
     }
 
     /** Parses a name that {@link StatusName#of(EntryStatus)} returns. */

@@ -24,7 +24,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -248,7 +247,8 @@ public final class InProcessGossipServiceClient implements GossipService {
 
     @SuppressWarnings("unchecked") // the action determines the type of the reply
     private <T> Future<T> request(String action, UnaryOperator<JsonObject> addFields) {
-        JsonObject request = withCondition(addFields.apply(new JsonObject().put("action", action)));
+        JsonObject request = addFields.apply(new JsonObject().put("action", action));
+        request.mergeIn(JsonFieldCodec.condition(condition)); // actions that write nothing ignore these fields
         request.getMap().values().removeIf(Objects::isNull);
         Future<?> result = vertx.eventBus()
                 .request(
@@ -258,28 +258,6 @@ public final class InProcessGossipServiceClient implements GossipService {
                 .map(reply -> result(reply.body(), action.equals("get")))
                 .recover(failure -> Future.failedFuture(withCode(failure)));
         return (Future<T>) result;
-    }
-
-    /** Adds the fields that {@link JsonRequestBody#condition} reads. Actions that write nothing ignore them. */
-    private JsonObject withCondition(JsonObject request) {
-        Long generation = condition.generation();
-        if (generation != null) {
-            request.put("if_generation", JsonFieldCodec.unsigned(generation));
-        }
-        Set<Long> versions = condition.versions();
-        if (versions != null) {
-            request.put("if_version_in", unsignedArray(versions));
-        }
-        if (!condition.otherVersions().isEmpty()) {
-            request.put("if_version_not_in", unsignedArray(condition.otherVersions()));
-        }
-        return request;
-    }
-
-    private static JsonArray unsignedArray(Set<Long> versions) {
-        JsonArray array = new JsonArray();
-        versions.stream().sorted(Long::compareUnsigned).forEach(version -> array.add(JsonFieldCodec.unsigned(version)));
-        return array;
     }
 
     private static @Nullable Object result(Object reply, boolean isSingleKey) {

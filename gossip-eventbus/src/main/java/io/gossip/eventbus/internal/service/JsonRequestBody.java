@@ -5,7 +5,6 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.WriteCondition;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.vertx.core.json.JsonObject;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,10 +53,7 @@ final class JsonRequestBody {
 
     /** Returns the condition of a conditional write. */
     WriteCondition condition() {
-        return checked(() -> new WriteCondition(
-                has("if_generation") ? JsonFieldCodec.unsigned(body, "if_generation") : null,
-                has("if_version_in") ? JsonFieldCodec.unsignedSet(body, "if_version_in") : null,
-                has("if_version_not_in") ? JsonFieldCodec.unsignedSet(body, "if_version_not_in") : Set.of()));
+        return checked(() -> JsonFieldCodec.condition(body));
     }
 
     NodeIdentity identity(String field) {
