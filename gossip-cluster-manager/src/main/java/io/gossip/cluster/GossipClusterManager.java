@@ -4,7 +4,7 @@ package io.gossip.cluster;
 import io.gossip.cluster.internal.consistent.ConsistentBackend;
 import io.gossip.cluster.internal.consistent.ConsistentDataUnavailableErrors;
 import io.gossip.cluster.internal.consistent.RaftConsistentBackend;
-import io.gossip.cluster.internal.eventbus.EventBusClusterView;
+import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.ManagerListenerDispatcher;
 import io.gossip.cluster.internal.keyed.PerMemberKeyedBusState;
 import io.gossip.cluster.internal.lifecycle.ClusterManagerNode;
@@ -17,7 +17,7 @@ import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.address.StartupAddressReport;
+import io.gossip.transport.internal.address.NodeStartupInfo;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.gossip.transport.internal.node.NodeInternals;
@@ -74,7 +74,7 @@ public class GossipClusterManager implements ClusterManager {
     private final Supplier<GossipNodeOptions> options;
     private final ManagerListenerDispatcher listeners;
     private volatile @Nullable Vertx vertx;
-    private volatile @Nullable EventBusClusterView members;
+    private volatile @Nullable EventBusMemberAndConsumerRegistry members;
     private volatile @Nullable ClusterManagerNode managerNode;
     private volatile @Nullable PerMemberKeyedBusState keyed;
     private volatile @Nullable EventBusSharedSecretTls tls;
@@ -236,7 +236,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public List<String> getNodes() {
-        EventBusClusterView registry = members;
+        EventBusMemberAndConsumerRegistry registry = members;
         return registry == null ? List.of() : registry.present();
     }
 
@@ -258,8 +258,8 @@ public class GossipClusterManager implements ClusterManager {
 
     private Future<Void> announce(ClusterManagerNode running, NodeInfo own) {
         if (info == null) { // the last step of the start, and the first one that knows the port of the bus
-            StartupAddressReport report = NodeInternals.of(running.node())
-                    .extension(StartupAddressReport.class)
+            NodeStartupInfo report = NodeInternals.of(running.node())
+                    .extension(NodeStartupInfo.class)
                     .orElseThrow();
             LOG.log(
                     Level.INFO,
@@ -412,7 +412,7 @@ public class GossipClusterManager implements ClusterManager {
         return running;
     }
 
-    private EventBusClusterView registry() {
+    private EventBusMemberAndConsumerRegistry registry() {
         return Objects.requireNonNull(members, ClusterManagerLookup.NOT_JOINED);
     }
 }

@@ -3,7 +3,7 @@ package io.gossip.cluster;
 
 import io.gossip.cluster.internal.keyed.KeyedConsumerRoutingTable;
 import io.gossip.cluster.internal.keyed.PerMemberKeyedBusState;
-import io.gossip.cluster.internal.keyed.RefCountedConsumerRoute;
+import io.gossip.cluster.internal.keyed.SenderSideConsumerHandle;
 import io.gossip.core.identity.Utf8;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -130,7 +130,7 @@ public final class KeyedBus {
 
     /** {@return the node ID of the member that owns a key in this member's view; empty if too few members have a consumer} */
     public Optional<String> owner(String key) {
-        return Optional.ofNullable(target(key)).map(RefCountedConsumerRoute::nodeId);
+        return Optional.ofNullable(target(key)).map(SenderSideConsumerHandle::nodeId);
     }
 
     /** Sends a request with the default options, as {@link #request(String, Object, DeliveryOptions)} does. */
@@ -179,21 +179,21 @@ public final class KeyedBus {
         return new DeliveryOptions(options).setHeaders(headers.set(KEY_HEADER, key));
     }
 
-    private @Nullable RefCountedConsumerRoute target(String key) {
+    private @Nullable SenderSideConsumerHandle target(String key) {
         Objects.requireNonNull(key, "The key must not be null");
         KeyedConsumerRoutingTable table = memberState.routes().table(name);
         return table.members() < minMembers ? null : table.owner(key);
     }
 
     private <R> Future<R> route(String key, Function<String, Future<R>> deliver) {
-        RefCountedConsumerRoute target = target(key);
+        SenderSideConsumerHandle target = target(key);
         while (target != null && !target.retain()) {
             target = target(key);
         }
         if (target == null) {
             return routeWithoutOwner(key, deliver);
         }
-        RefCountedConsumerRoute retained = target;
+        SenderSideConsumerHandle retained = target;
         try {
             return deliver.apply(retained.address()).onComplete((result, failure) -> retained.release());
         } catch (RuntimeException rejected) { // for example, a body without a codec

@@ -3,7 +3,7 @@ package io.gossip.cluster;
 
 import io.gossip.cluster.internal.keyed.KeyedBusRoutingRegistry;
 import io.gossip.cluster.internal.keyed.PerMemberKeyedBusState;
-import io.gossip.cluster.internal.keyed.RefCountedConsumerRoute;
+import io.gossip.cluster.internal.keyed.SenderSideConsumerHandle;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -36,7 +36,7 @@ public final class KeyedConsumer {
     private final ClusterManager manager;
     private final PerMemberKeyedBusState registry;
     private final String name;
-    private final Function<String, @Nullable RefCountedConsumerRoute> owner;
+    private final Function<String, @Nullable SenderSideConsumerHandle> owner;
     private final Promise<Void> registered = Promise.promise();
     private final Promise<Void> stopRequested = Promise.promise();
     private final Promise<Void> stopped = Promise.promise();
@@ -50,7 +50,7 @@ public final class KeyedConsumer {
             ClusterManager manager,
             PerMemberKeyedBusState registry,
             String name,
-            Function<String, @Nullable RefCountedConsumerRoute> owner) {
+            Function<String, @Nullable SenderSideConsumerHandle> owner) {
         this.vertx = registry.vertx();
         this.context = vertx.getOrCreateContext();
         this.manager = manager;
@@ -63,7 +63,7 @@ public final class KeyedConsumer {
             ClusterManager manager,
             PerMemberKeyedBusState registry,
             String name,
-            Function<String, @Nullable RefCountedConsumerRoute> owner,
+            Function<String, @Nullable SenderSideConsumerHandle> owner,
             Handler<Message<T>> handler) {
         KeyedConsumer consumer = new KeyedConsumer(manager, registry, name, owner);
         consumer.start(handler);
@@ -149,7 +149,7 @@ public final class KeyedConsumer {
      * too. A consumer owns nothing before it is registered, after it has begun to stop, or below the minimum number of members.
      */
     public boolean owns(String key) {
-        RefCountedConsumerRoute target = owner.apply(key);
+        SenderSideConsumerHandle target = owner.apply(key);
         return target != null && target.address().equals(address);
     }
 

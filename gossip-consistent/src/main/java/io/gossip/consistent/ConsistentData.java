@@ -3,11 +3,11 @@ package io.gossip.consistent;
 
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.RaftGroupMember;
-import io.gossip.consistent.internal.node.GossipNodeRaftMemberRunner;
+import io.gossip.consistent.internal.node.GossipRaftMemberEnvironment;
 import io.gossip.consistent.internal.node.SingletonGossipAdapter;
 import io.gossip.consistent.internal.singleton.SingletonInstance;
 import io.gossip.consistent.internal.singleton.SingletonStopTimeouts;
-import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
@@ -70,14 +70,14 @@ public final class ConsistentData implements GroupPart {
     private static final Map<GossipNode, Future<ConsistentData>> JOINED = new ConcurrentHashMap<>();
 
     private final RaftMemberSettings settings;
-    private final GossipNodeRaftMemberRunner environment;
+    private final GossipRaftMemberEnvironment environment;
     private final BoundedOperationDispatcher operations;
     private final RaftGroupMember member;
     private final CallerContextDispatcher callbacks;
     private final SingletonGossipAdapter singletons;
     private final SingletonDirectory directory;
 
-    private ConsistentData(GossipNode node, RaftMemberSettings settings, GossipNodeRaftMemberRunner environment) {
+    private ConsistentData(GossipNode node, RaftMemberSettings settings, GossipRaftMemberEnvironment environment) {
         this.callbacks = NodeInternals.of(node).callbacks();
         this.singletons = new SingletonGossipAdapter(node, environment);
         this.directory = new SingletonDirectory(node);
@@ -132,7 +132,7 @@ public final class ConsistentData implements GroupPart {
                         ? cappedMillis(options.getQuorumRecoveryTimeout())
                         : RaftMemberSettings.NEVER,
                 options.getMaxConsistentBytes());
-        return GossipNodeRaftMemberRunner.join(node, settings).map(joined -> {
+        return GossipRaftMemberEnvironment.join(node, settings).map(joined -> {
             ConsistentData data = new ConsistentData(node, settings, joined);
             node.termination().onComplete(ended -> joined.context().runOnContext(now -> data.stop()));
             NodeInternals.of(node).registerGroup(data);
@@ -236,7 +236,7 @@ public final class ConsistentData implements GroupPart {
         return operations.run(() -> CompletableFuture.completedFuture(environment.status(operations.rejected())));
     }
 
-    <T> Future<T> submit(StateMachineCommand command, Function<StateMachineResponse, T> reader) {
+    <T> Future<T> submit(StateMachineOperation command, Function<StateMachineResponse, T> reader) {
         return command.length() > MAX_CHARACTERS
                 ? Future.failedFuture(
                         new IllegalArgumentException("The operation is too large: its name, key and values have "

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Counter;
@@ -10,7 +10,7 @@ import io.vertx.core.shareddata.Counter;
 record RaftCounter(ConsistentData data, String name) implements Counter {
     @Override
     public Future<Long> get() {
-        return data.submit(StateMachineCommand.getCounter(name), StateMachineResponse::number);
+        return data.submit(StateMachineOperation.getCounter(name), StateMachineResponse::number);
     }
 
     @Override
@@ -30,16 +30,16 @@ record RaftCounter(ConsistentData data, String name) implements Counter {
 
     @Override
     public Future<Long> addAndGet(long amount) {
-        return data.submit(StateMachineCommand.add(name, amount), StateMachineResponse::number);
+        return data.submit(StateMachineOperation.add(name, amount), StateMachineResponse::number);
     }
 
     @Override
     public Future<Long> getAndAdd(long amount) {
-        return data.submit(StateMachineCommand.add(name, amount), response -> response.number() - amount);
+        return data.submit(StateMachineOperation.add(name, amount), response -> response.number() - amount);
     }
 
     @Override
     public Future<Boolean> compareAndSet(long expected, long value) {
-        return data.submit(StateMachineCommand.setIfEqual(name, expected, value), StateMachineResponse::isDone);
+        return data.submit(StateMachineOperation.setIfEqual(name, expected, value), StateMachineResponse::isDone);
     }
 }

@@ -3,9 +3,9 @@ package io.gossip.consistent;
 
 import io.gossip.common.internal.serialization.AbstractSerializingMap;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
-import io.gossip.common.internal.serialization.MapValueCodec;
-import io.gossip.consistent.internal.state.StateMachineCommand;
-import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
+import io.gossip.common.internal.serialization.MapValueFormat;
+import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.vertx.core.Future;
 import java.util.Collection;
@@ -19,25 +19,25 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
     private final String name;
 
     RaftMap(ConsistentData data, String name) {
-        super(name, MapValueCodec.TEXT);
+        super(name, MapValueFormat.TEXT);
         this.data = data;
         this.name = name;
     }
 
     @Override
     protected Future<@Nullable String> getEncoded(String key) {
-        return data.submit(StateMachineCommand.get(name, key), StateMachineResponse::text);
+        return data.submit(StateMachineOperation.get(name, key), StateMachineResponse::text);
     }
 
     @Override
     protected Future<Void> putEncoded(String key, String value, long ttlMillis) {
-        return data.submit(StateMachineCommand.put(Verb.PUT, name, key, null, value, ttlMillis), response -> null);
+        return data.submit(StateMachineOperation.put(Verb.PUT, name, key, null, value, ttlMillis), response -> null);
     }
 
     @Override
     protected Future<@Nullable String> removeEncoded(String key) {
         return data.submit(
-                StateMachineCommand.put(Verb.PUT, name, key, null, null, NO_EXPIRY), StateMachineResponse::text);
+                StateMachineOperation.put(Verb.PUT, name, key, null, null, NO_EXPIRY), StateMachineResponse::text);
     }
 
     @Override
@@ -52,12 +52,12 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
 
     @Override
     public Future<Void> clear() {
-        return data.submit(StateMachineCommand.clear(name), response -> null);
+        return data.submit(StateMachineOperation.clear(name), response -> null);
     }
 
     @Override
     public Future<Integer> size() {
-        return data.submit(StateMachineCommand.size(name), response -> (int) response.number());
+        return data.submit(StateMachineOperation.size(name), response -> (int) response.number());
     }
 
     @Override
@@ -103,7 +103,7 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
 
     private Future<@Nullable String> putIf(Verb verb, String key, V value, long ttlMillis) {
         return data.submit(
-                StateMachineCommand.put(verb, name, key, null, encodeValue(value), ttl(ttlMillis)),
+                StateMachineOperation.put(verb, name, key, null, encodeValue(value), ttl(ttlMillis)),
                 StateMachineResponse::text);
     }
 
@@ -145,7 +145,8 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
                         + "' conflicted with concurrent writes " + MAX_ATTEMPTS
                         + " times and changed nothing. Try again."));
             }
-            StateMachineCommand command = StateMachineCommand.put(Verb.PUT_IF_EQUAL, name, key, form, value, ttlMillis);
+            StateMachineOperation command =
+                    StateMachineOperation.put(Verb.PUT_IF_EQUAL, name, key, form, value, ttlMillis);
             return data.submit(command, response -> response).compose(response -> {
                 String current = response.text();
                 if (response.isDone() || current == null) {

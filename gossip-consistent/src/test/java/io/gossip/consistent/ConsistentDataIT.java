@@ -4,9 +4,9 @@ package io.gossip.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
-import io.gossip.consistent.internal.node.GossipNodeRaftMemberRunner;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
+import io.gossip.consistent.internal.node.GossipRaftMemberEnvironment;
 import io.gossip.consistent.internal.simulation.TestSettings;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
@@ -243,12 +243,13 @@ class ConsistentDataIT {
         Path key = directory.resolve("identity.pem");
         String signer = createSigner(key);
         GossipNode node = await(GossipNode.start(vertx, options().setTrustedSigners(List.of(signer))));
-        GossipNodeRaftMemberRunner reader =
-                await(GossipNodeRaftMemberRunner.join(node, TestSettings.of(3, 5_000, 100)));
+        GossipRaftMemberEnvironment reader =
+                await(GossipRaftMemberEnvironment.join(node, TestSettings.of(3, 5_000, 100)));
         NodeIdentity unsigned = new NodeIdentity("unsigned", 1, GossipAddress.parse("127.0.0.1:1"));
 
         GroupStatus status = await(node.withState(access -> {
-            reader.received(unsigned, RaftGroupMessageCodec.write(new RaftGroupMessage.GroupExists("9-other")));
+            reader.received(
+                    unsigned, RaftGroupMessageCodec.write(new RaftMemberProtocolMessage.GroupExists("9-other")));
             return reader.status(0);
         }));
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.gossip.consistent.internal.state.StateMachineCommand;
-import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
+import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
@@ -169,7 +169,8 @@ class RaftMapIT {
 
     private void putUnreadable() {
         await(data.submit(
-                StateMachineCommand.put(Verb.PUT, NAME, "skey", null, "cno.such.Class AP8=", 0), response -> response));
+                StateMachineOperation.put(Verb.PUT, NAME, "skey", null, "cno.such.Class AP8=", 0),
+                response -> response));
     }
 
     private static <T> T await(Future<T> future) {

@@ -6,8 +6,8 @@ import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
 import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
+import io.gossip.eventbus.internal.lifecycle.GossipStartupGateTransport;
 import io.gossip.eventbus.internal.lifecycle.HostlessServiceAddressUpdater;
-import io.gossip.eventbus.internal.lifecycle.ReceiveDelayingTransport;
 import io.gossip.eventbus.internal.lifecycle.ReconfigurableMember;
 import io.gossip.eventbus.internal.metrics.NodeMeters;
 import io.gossip.eventbus.internal.publication.ClusterChangePublisher;
@@ -209,7 +209,7 @@ public class GossipVerticle extends VerticleBase {
                                 vertx,
                                 options.getNode(),
                                 self -> configuredKeys(self, options, types),
-                                awaited == null ? transport : new ReceiveDelayingTransport(transport, awaited),
+                                awaited == null ? transport : new GossipStartupGateTransport(transport, awaited),
                                 store))
                 .compose(started -> serve(started, member, addresses, options, types))
                 .recover(failure -> stop().transform(done -> Future.failedFuture(failure)));

@@ -16,11 +16,11 @@ import io.gossip.messaging.internal.connection.IncomingConnectionAcceptor;
 import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
 import io.gossip.messaging.internal.connection.PeerCertificateVerifier;
 import io.gossip.messaging.internal.connection.ReconnectBackoff;
-import io.gossip.messaging.internal.connection.ReconnectingOutboundConnection;
+import io.gossip.messaging.internal.connection.ReconnectingDialer;
 import io.gossip.messaging.internal.connection.TcpStreamProvider;
 import io.gossip.messaging.internal.connection.TransportStreamProvider;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
-import io.gossip.messaging.internal.metrics.MessagingCounterValues;
+import io.gossip.messaging.internal.metrics.MessagingCounterRegistry;
 import io.gossip.messaging.internal.metrics.MessagingMeters;
 import io.gossip.messaging.internal.peers.AdvertisedPeer;
 import io.gossip.messaging.internal.peers.MessagingAdvertisement;
@@ -49,8 +49,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Confined to one event loop, except for {@link #directory}, {@link #snapshot} and {@link #address}.
  */
-abstract class AbstractMessagingEndpoint
-        implements ReconnectingOutboundConnection.Listener, IncomingConnectionAcceptor.Listener {
+abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener, IncomingConnectionAcceptor.Listener {
     private static final Logger LOG = VertxAwareLoggerFactory.of(AbstractMessagingEndpoint.class);
 
     final Vertx vertx;
@@ -58,7 +57,7 @@ abstract class AbstractMessagingEndpoint
     final PeerId self;
     final MessagingOptions options; // the options in effect; updates modify this object
     final ProxyAddressAliasTable addresses = new ProxyAddressAliasTable();
-    final MessagingCounterValues counters = new MessagingCounterValues();
+    final MessagingCounterRegistry counters = new MessagingCounterRegistry();
     final IncomingConnectionAcceptor server;
     private final boolean isProxy;
     private final OptionalMetricsHolder metering;
@@ -217,9 +216,8 @@ abstract class AbstractMessagingEndpoint
     }
 
     /** Creates a link to an address, without connecting. */
-    final ReconnectingOutboundConnection link(HostPort to) {
-        return new ReconnectingOutboundConnection(
-                vertx, to, () -> sockets.connect(to), this::hello, this::limits, backoffs, this);
+    final ReconnectingDialer link(HostPort to) {
+        return new ReconnectingDialer(vertx, to, () -> sockets.connect(to), this::hello, this::limits, backoffs, this);
     }
 
     private Frame.Hello hello() {
@@ -323,14 +321,14 @@ abstract class AbstractMessagingEndpoint
     }
 
     @Override
-    public void opened(ReconnectingOutboundConnection link, FrameConnection connection) {
+    public void opened(ReconnectingDialer link, FrameConnection connection) {
         if (addresses.opened(link.address(), connection.peer())) {
             reroute();
         }
     }
 
     @Override
-    public void failed(ReconnectingOutboundConnection link, String reason) {
+    public void failed(ReconnectingDialer link, String reason) {
         LOG.log(
                 Level.DEBUG,
                 () -> "The messaging connection from " + self + " to " + link.address() + " " + reason

@@ -6,7 +6,7 @@ import io.gossip.messaging.DeliveryException.Reason;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.FrameConnection;
-import io.gossip.messaging.internal.connection.ReconnectingOutboundConnection;
+import io.gossip.messaging.internal.connection.ReconnectingDialer;
 import io.gossip.messaging.internal.incoming.ReliableReceiver;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
 import io.gossip.messaging.internal.metrics.MessagingMeters;
@@ -198,7 +198,7 @@ final class MessageNodeRuntime extends AbstractMessagingEndpoint implements Peer
     }
 
     @Override
-    public @Nullable String rejectionReason(ReconnectingOutboundConnection link, FrameConnection connection) {
+    public @Nullable String rejectionReason(ReconnectingDialer link, FrameConnection connection) {
         String rejectionReason = rejectionReason(connection);
         AdvertisedPeer peer = directory().live().get(connection.peer());
         return rejectionReason == null
@@ -211,18 +211,18 @@ final class MessageNodeRuntime extends AbstractMessagingEndpoint implements Peer
     }
 
     @Override
-    public void opened(ReconnectingOutboundConnection link, FrameConnection connection) {
+    public void opened(ReconnectingDialer link, FrameConnection connection) {
         sender.opened(link); // first, because rerouting sends queued messages and a later restart would repeat them
         super.opened(link, connection);
     }
 
     @Override
-    public void writable(ReconnectingOutboundConnection link) {
+    public void writable(ReconnectingDialer link) {
         sender.writable(link);
     }
 
     @Override
-    public void failed(ReconnectingOutboundConnection link, String reason) {
+    public void failed(ReconnectingDialer link, String reason) {
         super.failed(link, reason);
         sender.failed(link);
     }

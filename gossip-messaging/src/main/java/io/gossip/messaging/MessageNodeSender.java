@@ -4,7 +4,7 @@ package io.gossip.messaging;
 import io.gossip.messaging.DeliveryException.Reason;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.internal.outgoing.InFlightMessage;
+import io.gossip.messaging.internal.outgoing.MessageDeliveryTracker;
 import io.gossip.messaging.internal.outgoing.PendingRequestTable;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
@@ -79,7 +79,7 @@ final class MessageNodeSender {
                 .map(message -> new Delivery(message.confirmed(), failures(message))));
     }
 
-    private static Map<PeerId, DeliveryException> failures(InFlightMessage message) {
+    private static Map<PeerId, DeliveryException> failures(MessageDeliveryTracker message) {
         Map<PeerId, DeliveryException> failures = new HashMap<>();
         message.failed().forEach((peer, cause) -> failures.put(peer, (DeliveryException) cause));
         return failures;
@@ -105,7 +105,7 @@ final class MessageNodeSender {
         check(payload, timeout);
         return endpoint.loop.call(() -> {
             PeerId peer = requireReceiver(nodeId);
-            InFlightMessage request = enqueue(peer, Set.of(peer), Frame.Kind.REQUEST, 0, payload);
+            MessageDeliveryTracker request = enqueue(peer, Set.of(peer), Frame.Kind.REQUEST, 0, payload);
             return replies.await(request, Set.of(peer), timeout).compose(received -> {
                 Buffer reply = received.get(peer);
                 return reply != null
@@ -115,7 +115,7 @@ final class MessageNodeSender {
         });
     }
 
-    private RuntimeException noReply(InFlightMessage request, PeerId peer, Duration timeout) {
+    private RuntimeException noReply(MessageDeliveryTracker request, PeerId peer, Duration timeout) {
         RuntimeException notDelivered = request.failed().get(peer);
         return notDelivered != null
                 ? notDelivered
@@ -148,7 +148,7 @@ final class MessageNodeSender {
         });
     }
 
-    private InFlightMessage enqueue(
+    private MessageDeliveryTracker enqueue(
             @Nullable PeerId target, Set<PeerId> receivers, Frame.Kind kind, long replyTo, Buffer payload) {
         if (closing) {
             throw new DeliveryException(
@@ -190,7 +190,7 @@ final class MessageNodeSender {
         });
     }
 
-    private static void completeOnOutcome(InFlightMessage message, PeerId receiver, Promise<Void> sent) {
+    private static void completeOnOutcome(MessageDeliveryTracker message, PeerId receiver, Promise<Void> sent) {
         message.outcome().onSuccess(settled -> {
             RuntimeException failure = settled.failed().get(receiver);
             if (failure == null) {

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class MessageProxy {
     private static final Logger LOG = VertxAwareLoggerFactory.of(MessageProxy.class);
 
-    private final DeployedEndpoint<MessageProxyEndpoint> deployment;
+    private final DeployedEndpoint<ProxyFrameForwarder> deployment;
 
-    private MessageProxy(DeployedEndpoint<MessageProxyEndpoint> deployment) {
+    private MessageProxy(DeployedEndpoint<ProxyFrameForwarder> deployment) {
         this.deployment = deployment;
     }
 
@@ -68,10 +68,10 @@ public final class MessageProxy {
                 .map(MessageProxy::new);
     }
 
-    private static Function<AbstractMessagingEndpoint.Environment, MessageProxyEndpoint> endpoint(
+    private static Function<AbstractMessagingEndpoint.Environment, ProxyFrameForwarder> endpoint(
             MessagingOptions options, OptionalMetricsHolder metering) {
         MessagingOptions copy = new MessagingOptions(options);
-        return environment -> new MessageProxyEndpoint(environment, copy, metering);
+        return environment -> new ProxyFrameForwarder(environment, copy, metering);
     }
 
     /** Turns a running member into a proxy, without metrics. */

@@ -4,7 +4,7 @@ package io.gossip.messaging;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
-import io.gossip.messaging.internal.metrics.MessagingCounterValues;
+import io.gossip.messaging.internal.metrics.MessagingCounterRegistry;
 import io.gossip.messaging.internal.metrics.MessagingMeters;
 import io.gossip.transport.Transport;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -46,7 +46,7 @@ final class OptionalMetricsHolder {
     /** Registers meters for the counters. Returns null if there is no registry. */
     @Nullable
     MessagingMeters meters(
-            String clusterId, String nodeId, MessagingCounterValues counters, Set<MessagingCounter> counts) {
+            String clusterId, String nodeId, MessagingCounterRegistry counters, Set<MessagingCounter> counts) {
         return registry == null ? null : new MessagingMeters(registry, clusterId, nodeId, counters, counts);
     }
 }

@@ -5,12 +5,12 @@ import io.gossip.messaging.DeliveryException.Reason;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.internal.connection.ReconnectingOutboundConnection;
+import io.gossip.messaging.internal.connection.ReconnectingDialer;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
-import io.gossip.messaging.internal.metrics.MessagingCounterValues;
-import io.gossip.messaging.internal.outgoing.InFlightMessage;
+import io.gossip.messaging.internal.metrics.MessagingCounterRegistry;
 import io.gossip.messaging.internal.outgoing.LinkTransmitter;
-import io.gossip.messaging.internal.outgoing.PeerSendQueue;
+import io.gossip.messaging.internal.outgoing.MessageDeliveryTracker;
+import io.gossip.messaging.internal.outgoing.PeerRetransmissionQueue;
 import io.gossip.messaging.internal.peers.NextHopTable;
 import io.gossip.messaging.internal.peers.PeerDirectory;
 import io.gossip.transport.HostPort;
@@ -36,9 +36,9 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
     static final int RESEND_TICKS = 2;
 
     private final AbstractMessagingEndpoint endpoint;
-    private final MessagingCounterValues counters;
+    private final MessagingCounterRegistry counters;
     private final ChannelMetrics channels;
-    private final Map<PeerId, PeerSendQueue> queues = new HashMap<>();
+    private final Map<PeerId, PeerRetransmissionQueue> queues = new HashMap<>();
     private final Map<HostPort, LinkTransmitter> paths = new LinkedHashMap<>();
     private final Map<PeerId, LinkTransmitter> pathOf = new HashMap<>();
     private Set<HostPort> persistentAddresses = Set.of();
@@ -61,13 +61,13 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
      * @param receivers the immutable set of peers that must acknowledge it
      * @return the message, whose outcome completes when it is acknowledged or has failed for every receiver
      */
-    InFlightMessage send(
+    MessageDeliveryTracker send(
             @Nullable PeerId target, Set<PeerId> receivers, Frame.Kind kind, long replyTo, Buffer payload) {
         MessagingOptions options = endpoint.options;
         boolean subscribersOnly = target == null && options.getProxies().isEmpty() && options.getSubscribe() == null;
         Frame.Data data = new Frame.Data(
                 endpoint.self, target, target == null, ++lastSequence, 0, kind, replyTo, 0, subscribersOnly, payload);
-        InFlightMessage message = new InFlightMessage(data, receivers);
+        MessageDeliveryTracker message = new MessageDeliveryTracker(data, receivers);
         for (PeerId receiver : receivers) {
             LinkTransmitter path = enqueue(message, receiver) ? pathOf.get(receiver) : null;
             if (path != null) {
@@ -93,7 +93,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
         }
     }
 
-    private void report(InFlightMessage message) {
+    private void report(MessageDeliveryTracker message) {
         if (channels != ChannelMetrics.NONE && message.missing() > 0) {
             String channel = message.isBroadcast() ? ChannelMetrics.BROADCAST : ChannelMetrics.DIRECT;
             channels.report(channel, 1);
@@ -101,8 +101,8 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
         }
     }
 
-    private boolean enqueue(InFlightMessage message, PeerId receiver) {
-        PeerSendQueue queue = queues.computeIfAbsent(receiver, this::newQueue);
+    private boolean enqueue(MessageDeliveryTracker message, PeerId receiver) {
+        PeerRetransmissionQueue queue = queues.computeIfAbsent(receiver, this::newQueue);
         int bytes = message.bytes();
         if (!queue.accepts(message)) {
             counters.increment(MessagingCounter.REFUSED);
@@ -136,7 +136,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
         return true;
     }
 
-    private static DeliveryException tooLarge(InFlightMessage message, PeerSendQueue queue) {
+    private static DeliveryException tooLarge(MessageDeliveryTracker message, PeerRetransmissionQueue queue) {
         return new DeliveryException(
                 Reason.TOO_LARGE,
                 "The payload has " + message.payloadBytes() + " bytes, at most " + queue.maxPayloadBytes()
@@ -144,8 +144,8 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
                         + ". Split it, or raise maxPayloadBytes on the receiver and on all proxies.");
     }
 
-    private PeerSendQueue newQueue(PeerId peer) {
-        PeerSendQueue queue = new PeerSendQueue(peer, endpoint::limits);
+    private PeerRetransmissionQueue newQueue(PeerId peer) {
+        PeerRetransmissionQueue queue = new PeerRetransmissionQueue(peer, endpoint::limits);
         queue.setMaxPayloadBytes(maxPayloadBytes(peer));
         return queue;
     }
@@ -163,7 +163,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
 
     /** Handles an acknowledgement. An empty one requests retransmission. */
     void acknowledged(PeerId receiver, long[] sequences) {
-        PeerSendQueue queue = queues.get(receiver);
+        PeerRetransmissionQueue queue = queues.get(receiver);
         if (queue == null) {
             return;
         }
@@ -183,7 +183,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
         }
     }
 
-    private void retransmit(LinkTransmitter path, PeerSendQueue queue) {
+    private void retransmit(LinkTransmitter path, PeerRetransmissionQueue queue) {
         counters.add(MessagingCounter.RESENT, queue.shrinkWindow());
         path.retransmitAll(queue.peer());
     }
@@ -191,11 +191,11 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
     // A frame without a target reaches every member behind every proxy, so its predecessor must be right for all of
     // them. Otherwise a receiver could overlook a gap.
     @Override
-    public boolean canShareFrame(InFlightMessage message, long previous) {
+    public boolean canShareFrame(MessageDeliveryTracker message, long previous) {
         if (!message.isBroadcast()) {
             return false;
         }
-        for (PeerSendQueue queue : queues.values()) {
+        for (PeerRetransmissionQueue queue : queues.values()) {
             boolean same = queue.holds(message)
                     ? queue.predecessorOf(message.sequence()) == previous
                     : queue.size() == 0 && queue.accepts(message);
@@ -207,7 +207,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
     }
 
     @Override
-    public Buffer broadcastFrame(InFlightMessage message, long previous) {
+    public Buffer broadcastFrame(MessageDeliveryTracker message, long previous) {
         BroadcastFrame last = lastBroadcast;
         if (last == null || last.sequence != message.sequence() || last.previous != previous) {
             last = new BroadcastFrame(message.sequence(), previous, FrameCodec.encode(message.frame(null, previous)));
@@ -217,7 +217,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
     }
 
     @Override
-    public @Nullable PeerSendQueue queue(PeerId peer) {
+    public @Nullable PeerRetransmissionQueue queue(PeerId peer) {
         return queues.get(peer);
     }
 
@@ -239,7 +239,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
                 path.setPeers(Set.of());
                 if (!persistentAddresses.contains(address)) {
                     paths.remove(address);
-                    path.link().close(ReconnectingOutboundConnection.UNUSED);
+                    path.link().close(ReconnectingDialer.UNUSED);
                 }
             }
         }
@@ -250,14 +250,14 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
     }
 
     /** Retransmits all unacknowledged messages on a link that has just connected. */
-    void opened(ReconnectingOutboundConnection link) {
+    void opened(ReconnectingDialer link) {
         LinkTransmitter path = paths.get(link.address());
         if (path != null) {
             path.retransmitAll();
         }
     }
 
-    void writable(ReconnectingOutboundConnection link) {
+    void writable(ReconnectingDialer link) {
         LinkTransmitter path = paths.get(link.address());
         if (path != null) {
             path.drain();
@@ -265,7 +265,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
     }
 
     /** Handles a failed link. A direct link reconnects only if it has something to send. */
-    void failed(ReconnectingOutboundConnection link) {
+    void failed(ReconnectingDialer link) {
         LinkTransmitter path = paths.get(link.address());
         if (path != null && !persistentAddresses.contains(link.address()) && !path.hasUnacknowledged()) {
             link.stopReconnecting();
@@ -275,7 +275,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
     /** Retransmits messages that may have been lost behind a proxy. Must be called twice per resend delay. */
     void resendStalled() {
         for (PeerId peer : List.copyOf(queues.keySet())) {
-            PeerSendQueue queue = queues.get(peer);
+            PeerRetransmissionQueue queue = queues.get(peer);
             LinkTransmitter path = pathOf.get(peer);
             if (queue != null
                     && path != null
@@ -289,7 +289,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
 
     /** Fails all unacknowledged messages for a peer and discards its queue. */
     void giveUp(PeerId peer, Reason reason, String cause) {
-        PeerSendQueue queue = queues.remove(peer);
+        PeerRetransmissionQueue queue = queues.remove(peer);
         if (queue != null) {
             DeliveryException failure = new DeliveryException(reason, cause);
             giveUp(peer, queue.removeAll(), message -> failure);
@@ -297,7 +297,9 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
     }
 
     private void giveUp(
-            PeerId peer, List<InFlightMessage> messages, Function<InFlightMessage, DeliveryException> cause) {
+            PeerId peer,
+            List<MessageDeliveryTracker> messages,
+            Function<MessageDeliveryTracker, DeliveryException> cause) {
         counters.add(MessagingCounter.GIVEN_UP, messages.size());
         messages.forEach(message -> message.giveUp(peer, cause.apply(message)));
     }
@@ -320,7 +322,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
 
     /** Returns a future that completes when all messages now in the queues are acknowledged or have failed. */
     Future<Void> flushed() {
-        List<Future<InFlightMessage>> open = new ArrayList<>();
+        List<Future<MessageDeliveryTracker>> open = new ArrayList<>();
         queues.values().forEach(queue -> queue.messages().forEach(message -> open.add(message.outcome())));
         return open.isEmpty() ? Future.succeededFuture() : Future.join(open).mapEmpty();
     }

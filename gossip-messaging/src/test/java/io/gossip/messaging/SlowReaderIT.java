@@ -8,7 +8,7 @@ import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.incoming.ReliableReceiver;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
-import io.gossip.messaging.internal.metrics.MessagingCounterValues;
+import io.gossip.messaging.internal.metrics.MessagingCounterRegistry;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -43,7 +43,7 @@ class SlowReaderIT {
 
     private final Vertx vertx = Vertx.vertx();
     private final Context context = vertx.getOrCreateContext();
-    private final MessagingCounterValues counters = new MessagingCounterValues();
+    private final MessagingCounterRegistry counters = new MessagingCounterRegistry();
     private final NetServer server = vertx.createNetServer(
             new NetServerOptions().setSendBufferSize(KERNEL_BYTES).setReceiveBufferSize(KERNEL_BYTES));
     private final MessagingOptions options =

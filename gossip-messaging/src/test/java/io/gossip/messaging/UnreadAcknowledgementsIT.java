@@ -10,7 +10,7 @@ import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.incoming.ReliableReceiver;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
-import io.gossip.messaging.internal.metrics.MessagingCounterValues;
+import io.gossip.messaging.internal.metrics.MessagingCounterRegistry;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -39,7 +39,7 @@ class UnreadAcknowledgementsIT {
     private static final long LIMIT_BYTES = 1 << 20;
 
     private final Vertx vertx = Vertx.vertx();
-    private final MessagingCounterValues counters = new MessagingCounterValues();
+    private final MessagingCounterRegistry counters = new MessagingCounterRegistry();
     private final Promise<FrameConnection> opened = Promise.promise();
     private final NetServer server = vertx.createNetServer(new NetServerOptions().setSendBufferSize(KERNEL_BYTES));
 

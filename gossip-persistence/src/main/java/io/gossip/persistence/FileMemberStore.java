@@ -50,7 +50,7 @@ public final class FileMemberStore implements MemberStore {
 
     private final Path directory;
     private final Path file;
-    private final StateLogFile log;
+    private final StateLogWriter log;
     private final Logger logger = VertxAwareLoggerFactory.of(FileMemberStore.class);
     private @Nullable DataDirectoryLock lock;
     private MemoryImage image = new MemoryImage();
@@ -64,7 +64,7 @@ public final class FileMemberStore implements MemberStore {
     public FileMemberStore(Path directory) {
         this.directory = directory;
         this.file = directory.resolve("member.log");
-        this.log = new StateLogFile(file);
+        this.log = new StateLogWriter(file);
     }
 
     /** {@return the data directory} */

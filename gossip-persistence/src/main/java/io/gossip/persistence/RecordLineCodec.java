@@ -43,7 +43,7 @@ final class RecordLineCodec {
 
     static void write(List<MemberRecord> records, OutputStream out) throws IOException {
         for (MemberRecord record : records) {
-            byte[] json = RecordJsonCodec.write(record).encode().getBytes(StandardCharsets.UTF_8);
+            byte[] json = MemberRecordJsonCodec.write(record).encode().getBytes(StandardCharsets.UTF_8);
             out.write("%08x ".formatted(crc(json, 0, json.length)).getBytes(StandardCharsets.US_ASCII));
             out.write(json);
             out.write('\n');
@@ -62,7 +62,7 @@ final class RecordLineCodec {
             }
             String json = new String(line, JSON_OFFSET, line.length - JSON_OFFSET, StandardCharsets.UTF_8);
             Object read = JacksonCodec.fromParser(JSON.createParser(json), Object.class);
-            return Optional.of(RecordJsonCodec.read((JsonObject) read));
+            return Optional.of(MemberRecordJsonCodec.read((JsonObject) read));
         } catch (IOException | RuntimeException e) { // any parse failure means that the line is damaged
             return Optional.empty();
         }

@@ -15,8 +15,8 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.internal.event.ApplicationListenerDispatcher;
 import io.gossip.transport.internal.event.LeaveAcknowledgementTracker;
+import io.gossip.transport.internal.event.LiveOrJoiningPeerTracker;
 import io.gossip.transport.internal.event.NodeActivityLogger;
-import io.gossip.transport.internal.event.PossiblyRunningPeerTracker;
 import io.gossip.transport.internal.liveness.TcpConnectionCrashDetector;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
@@ -66,7 +66,7 @@ final class EngineDriver {
     private final SocketReopenSupervisor socket;
     private final PeriodicSeedRefresher seeds;
     private final GossipRoundScheduler rounds;
-    private final PossiblyRunningPeerTracker peers;
+    private final LiveOrJoiningPeerTracker peers;
     private final ApplicationListenerDispatcher listeners;
     private final @Nullable NodeStateRecorder persistence;
     private final @Nullable TcpConnectionCrashDetector liveness;
@@ -102,7 +102,7 @@ final class EngineDriver {
         this.socket = socket;
         this.seeds = seeds;
         this.rounds = new GossipRoundScheduler(context, jitter, this::round, options.getGossipIntervalMillis());
-        this.peers = new PossiblyRunningPeerTracker(engine.config().self());
+        this.peers = new LiveOrJoiningPeerTracker(engine.config().self());
         this.leaveAcks = new LeaveAcknowledgementTracker(engine.config().self(), peers);
         this.timers = new CancellableTimerGroup(context);
         this.persistence = persistence;

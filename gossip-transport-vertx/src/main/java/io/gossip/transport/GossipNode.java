@@ -19,7 +19,7 @@ import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.DeprecatedPeerChannelAdapter;
 import io.gossip.transport.internal.peer.PeerPortConnectionManager;
-import io.gossip.transport.internal.peer.PeerStreamConnector;
+import io.gossip.transport.internal.peer.PeerStreamEndpoint;
 import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.gossip.transport.internal.vertx.CancellableSubscriptionExecutor;
@@ -553,7 +553,7 @@ public final class GossipNode {
         }
 
         @Override
-        public Future<Optional<PeerStreamConnector>> openStreams(PeerStreamConnector.Acceptor acceptor) {
+        public Future<Optional<PeerStreamEndpoint>> openStreams(PeerStreamEndpoint.Acceptor acceptor) {
             return invoker.whileRunning(
                     () -> Future.succeededFuture(Optional.ofNullable(port).map(open -> open.openStreams(acceptor))));
         }

@@ -4,7 +4,7 @@ package io.gossip.transport;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.udp.SharedEventLoopUdpBuffers;
 import io.gossip.transport.internal.udp.TimeLimitedReceiveAllocator;
-import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
+import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -34,20 +34,19 @@ import org.jspecify.annotations.Nullable;
  * protocol. That socket also closes its channel silently after an exception.
  */
 final class NettyUdpSocket extends AbstractGossipSocket {
-    private final NettyChannelContextBridge context;
+    private final VertxContextAdapter context;
     private final DatagramChannel channel;
     private final Closeable closeHook = this::closeBecauseOfOwner;
     private GossipAddress localAddress;
 
-    private NettyUdpSocket(NettyChannelContextBridge context, DatagramChannel channel, GossipAddress listenAddress) {
+    private NettyUdpSocket(VertxContextAdapter context, DatagramChannel channel, GossipAddress listenAddress) {
         this.context = context;
         this.channel = channel;
         this.localAddress = listenAddress;
     }
 
     /** Opens a socket. Must be called on the event loop of the context. */
-    static Future<GossipSocket> open(
-            NettyChannelContextBridge context, GossipAddress listenAddress, int receiveBufferBytes) {
+    static Future<GossipSocket> open(VertxContextAdapter context, GossipAddress listenAddress, int receiveBufferBytes) {
         DatagramChannel channel = context.newDatagramChannel(listenAddress.isIpv6());
         try {
             configure(channel, receiveBufferBytes);
@@ -61,7 +60,7 @@ final class NettyUdpSocket extends AbstractGossipSocket {
 
     /** Registers and binds a new channel, and closes it if that fails. */
     static Future<NettyUdpSocket> open(
-            NettyChannelContextBridge context,
+            VertxContextAdapter context,
             DatagramChannel channel,
             GossipAddress listenAddress,
             ByteBufAllocator allocator) {

@@ -10,7 +10,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ZstdAvailability;
 import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
 import io.gossip.transport.internal.address.NodeIdGenerator;
-import io.gossip.transport.internal.address.StartupAddressReport;
+import io.gossip.transport.internal.address.NodeStartupInfo;
 import io.gossip.transport.internal.address.SystemRoutingTable;
 import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.hostlookup.RetryingHostResolver;
@@ -18,9 +18,9 @@ import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.PeerPortConnectionManager;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
-import io.gossip.transport.internal.persistence.KeyRestorePlan;
 import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.persistence.RejoinPeerTracker;
+import io.gossip.transport.internal.persistence.StartupKeyMergePlan;
 import io.gossip.transport.internal.security.IdentityKeyFile;
 import io.gossip.transport.internal.security.SharedSecretManager;
 import io.gossip.transport.internal.seeds.FaultTolerantSeedFetcher;
@@ -183,7 +183,7 @@ final class NodeStarter {
         SplittableRandom random = new SplittableRandom(randomSeed != null ? randomSeed : new SecureRandom().nextLong());
         NodeIdentity self = identity(advertised, random);
         Map<String, String> configured = initialKeyValues.apply(self);
-        KeyRestorePlan restorePlan = KeyRestorePlan.of(
+        StartupKeyMergePlan restorePlan = StartupKeyMergePlan.of(
                 persisted,
                 self,
                 options.getClusterId(),
@@ -305,8 +305,8 @@ final class NodeStarter {
         if (keyring != null) {
             keyring.setSnapshotSource(node::snapshot);
         }
-        StartupAddressReport report = report(engine.config().self(), socket.address(), port);
-        NodeInternals.of(node).attach(StartupAddressReport.class, report);
+        NodeStartupInfo report = report(engine.config().self(), socket.address(), port);
+        NodeInternals.of(node).attach(NodeStartupInfo.class, report);
         ZstdAvailability.nativeFailure()
                 .ifPresent(reason -> logger.log(
                         Level.INFO,
@@ -325,8 +325,7 @@ final class NodeStarter {
         return node;
     }
 
-    private StartupAddressReport report(
-            NodeIdentity self, GossipAddress listen, @Nullable PeerPortConnectionManager port) {
+    private NodeStartupInfo report(NodeIdentity self, GossipAddress listen, @Nullable PeerPortConnectionManager port) {
         List<String> seeds = new ArrayList<>(options.getSeedNodes());
         if (seedPoller != null) {
             seeds.add("from a seed source");
@@ -336,7 +335,7 @@ final class NodeStarter {
                 : options.getPlain() == PlainDatagrams.REFUSE
                         ? "on"
                         : "optional (plain=" + options.getPlain().word() + ")";
-        return new StartupAddressReport(
+        return new NodeStartupInfo(
                 self,
                 options.getClusterId(),
                 listen,
@@ -347,7 +346,7 @@ final class NodeStarter {
                 encryption);
     }
 
-    private void warnAbout(StartupAddressReport report) {
+    private void warnAbout(NodeStartupInfo report) {
         addresses.warnings().forEach(warning -> logger.log(Level.WARNING, warning));
         GossipAddress advertised = report.self().gossipAddress();
         boolean isLoopback = AddressSelectionRules.ip(report.listen()).isLoopbackAddress();

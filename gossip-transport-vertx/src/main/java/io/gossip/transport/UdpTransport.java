@@ -5,7 +5,7 @@ import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.udp.SharedEventLoopUdpBuffers;
-import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
+import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
@@ -98,8 +98,7 @@ public final class UdpTransport implements Transport {
         return Future.succeededFuture()
                 .compose(begun -> plain
                         ? VertxUdpSocket.open(vertx, listenAddress, receiveBufferBytes)
-                        : NettyUdpSocket.open(
-                                NettyChannelContextBridge.current(vertx), listenAddress, receiveBufferBytes));
+                        : NettyUdpSocket.open(VertxContextAdapter.current(vertx), listenAddress, receiveBufferBytes));
     }
 
     private static BindException named(GossipAddress listenAddress, Throwable failure) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
-import io.gossip.transport.internal.address.StartupAddressReport;
+import io.gossip.transport.internal.address.NodeStartupInfo;
 import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
@@ -319,8 +319,8 @@ class BindAndAdvertiseAddressSelectorTest {
                         + " members 3");
     }
 
-    private static StartupAddressReport report(GossipNode node) {
-        return NodeInternals.of(node).extension(StartupAddressReport.class).orElseThrow();
+    private static NodeStartupInfo report(GossipNode node) {
+        return NodeInternals.of(node).extension(NodeStartupInfo.class).orElseThrow();
     }
 
     /** Disables liveness connections, because the peer port would be a real socket. */

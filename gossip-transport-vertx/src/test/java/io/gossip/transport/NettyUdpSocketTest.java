@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.internal.udp.SharedEventLoopUdpBuffers;
-import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
+import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -126,7 +126,7 @@ class NettyUdpSocketTest {
             Future<NettyUdpSocket> opening = Waiting.onContext(
                     vertx,
                     () -> NettyUdpSocket.open(
-                            NettyChannelContextBridge.current(vertx), channel, ANY_PORT, new LimitedAllocator(1)));
+                            VertxContextAdapter.current(vertx), channel, ANY_PORT, new LimitedAllocator(1)));
             assertThat(Waiting.failure(opening)).isInstanceOf(OutOfMemoryError.class);
             assertThat(channel.isOpen()).isFalse();
         } finally {

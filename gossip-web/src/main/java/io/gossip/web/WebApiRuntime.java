@@ -20,7 +20,7 @@ import io.gossip.web.internal.api.RendezvousOwnersResource;
 import io.gossip.web.internal.api.SingletonsResource;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
 import io.gossip.web.internal.cluster.ConditionalKeyWriter;
-import io.gossip.web.internal.cluster.ConditionalReadHandler;
+import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
 import io.gossip.web.internal.cluster.HeartbeatSnapshot;
 import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.cluster.LongPollRegistry;
@@ -119,7 +119,7 @@ final class WebApiRuntime implements SnapshotListener {
         MeterRegistry registry = integration.registry();
         meters = registry == null ? null : new HttpMeters(registry, streams::size);
 
-        ConditionalReadHandler reads = new ConditionalReadHandler(cluster, longPolls, writers);
+        ConditionalLongPollHandler reads = new ConditionalLongPollHandler(cluster, longPolls, writers);
         ConditionalKeyWriter writes = new ConditionalKeyWriter(cluster, service);
         state = new ChitchatReadRoutes(vertx, cluster, reads, heartbeats);
         members = new MemberResources(vertx, cluster, reads);

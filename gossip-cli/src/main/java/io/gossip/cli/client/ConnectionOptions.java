@@ -4,7 +4,7 @@ package io.gossip.cli.client;
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.config.internal.file.BomAwareTextDecoder;
-import io.gossip.config.internal.text.CredentialRedactor;
+import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import io.gossip.config.internal.text.UnquotingTextSplitter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -154,7 +154,7 @@ public final class ConnectionOptions {
                             source + ": " + file + " is empty. Write the token on its first line"));
         } catch (IOException unreadable) {
             throw new CommandException(
-                    CredentialRedactor.ofFile(
+                    ErrorMessageSecretRedactor.ofFile(
                             file,
                             source + ": cannot read " + file + ": " + FailureMessageFormatter.reason(unreadable)
                                     + ". Specify a readable file whose first line is the token"),

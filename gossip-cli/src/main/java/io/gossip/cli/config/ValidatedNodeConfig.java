@@ -3,7 +3,7 @@ package io.gossip.cli.config;
 
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.log.LogSettings;
-import io.gossip.config.internal.file.CredentialLineDamageCheck;
+import io.gossip.config.internal.file.CredentialReloadCorruptionCheck;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.ConfigException;
 import io.gossip.config.internal.source.LayeredConfiguration;
@@ -137,8 +137,8 @@ public record ValidatedNodeConfig(LayeredConfiguration configuration, MemberLibr
      */
     public void rejectDamagedTokens(ValidatedNodeConfig running) {
         for (TokenRole role : TokenRole.values()) {
-            CredentialLineDamageCheck change =
-                    new CredentialLineDamageCheck(running.tokens(role), tokens(role), MIN_TOKEN_LENGTH);
+            CredentialReloadCorruptionCheck change =
+                    new CredentialReloadCorruptionCheck(running.tokens(role), tokens(role), MIN_TOKEN_LENGTH);
             if (change.joinsTwoLines()) {
                 throw damagedTokens(
                         role,

@@ -10,7 +10,7 @@ import static io.gossip.cli.config.ProgramOptionTable.WRITE_TOKEN_FILE;
 import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.config.internal.file.SmallFileReader;
 import io.gossip.config.internal.source.LayeredConfiguration;
-import io.gossip.config.internal.text.CredentialRedactor;
+import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.option.Option;
@@ -123,7 +123,8 @@ final class WebOptionsTranslator {
     private static void addUnreadable(String flag, Path file, IOException cause, ValidationErrorCollector errors) {
         errors.addUnreadable(
                 flag,
-                CredentialRedactor.ofFile(file, "cannot read " + file + ": " + FailureMessageFormatter.reason(cause)),
+                ErrorMessageSecretRedactor.ofFile(
+                        file, "cannot read " + file + ": " + FailureMessageFormatter.reason(cause)),
                 cause);
     }
 }

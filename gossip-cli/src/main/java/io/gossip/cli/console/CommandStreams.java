@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.console;
 
-import io.gossip.config.internal.text.CredentialRedactor;
+import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.InputStream;
@@ -37,7 +37,7 @@ public record CommandStreams(InputStream in, PrintStream out, PrintStream err) {
 
     /** Prints an error or a notice on standard error, as one line and with credentials redacted. */
     public void printError(String line) {
-        err.print("gossip: " + FailureMessageFormatter.brief(CredentialRedactor.of(line)) + "\n");
+        err.print("gossip: " + FailureMessageFormatter.brief(ErrorMessageSecretRedactor.of(line)) + "\n");
         err.flush();
     }
 }

@@ -88,7 +88,11 @@ public final class EvidenceCollector {
                     results,
                     reader.verificationFailures(),
                     secretMismatches(
-                            new SecretMismatchDetector(node, own, secrets, timeout), members, peers, results, threads));
+                            new PeerSecretMismatchProbe(node, own, secrets, timeout),
+                            members,
+                            peers,
+                            results,
+                            threads));
         } finally {
             threads.shutdown();
         }
@@ -96,7 +100,7 @@ public final class EvidenceCollector {
 
     /** Examines the addresses that were silent, and those that could not be probed and belong to no live member. */
     private Map<GossipAddress, String> secretMismatches(
-            SecretMismatchDetector diagnosis,
+            PeerSecretMismatchProbe diagnosis,
             List<ListedMember> members,
             List<ListedMember> peers,
             Map<GossipAddress, ProbeResult> probes,

@@ -132,7 +132,7 @@ public final class PortReachabilityChecks {
         return findings;
     }
 
-    /** Checks a member's gossip port, unless {@link ExaminedNodeChecks} or {@link PeerConnectivityChecks} already reports on it. */
+    /** Checks a member's gossip port, unless {@link ExaminedNodeChecks} or {@link PeerConnectivityAnalyzer} already reports on it. */
     private static Optional<Finding> gossipPort(DiagnosticEvidence evidence, ListedMember member) {
         GossipAddress address = member.identity().gossipAddress();
         if (member.identity().equals(evidence.node().self())

@@ -7,11 +7,11 @@ import io.gossip.cli.config.TruncatedConfigFileDetector;
 import io.gossip.cli.config.ValidatedNodeConfig;
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.FailureMessageFormatter;
-import io.gossip.config.internal.file.PollingFileWatcher;
+import io.gossip.config.internal.file.FileContentChangeDetector;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.ConfigException;
 import io.gossip.config.internal.source.LayeredConfiguration;
-import io.gossip.config.internal.text.CredentialRedactor;
+import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.gossip.web.GossipServer;
 import io.vertx.core.Future;
@@ -41,7 +41,7 @@ final class ConfigReloadingMember {
 
     private final ConfigSources sources;
     private final long pollIntervalMillis;
-    private final PollingFileWatcher watch;
+    private final FileContentChangeDetector watch;
     private final TruncatedConfigFileDetector truncationGuard = new TruncatedConfigFileDetector();
     private final AtomicBoolean polling = new AtomicBoolean();
     private volatile List<Path> files = List.of();
@@ -53,7 +53,7 @@ final class ConfigReloadingMember {
     private ConfigReloadingMember(ConfigSources sources, long pollIntervalMillis) {
         this.sources = sources;
         this.pollIntervalMillis = pollIntervalMillis;
-        this.watch = new PollingFileWatcher(sources.file() == null ? List.of() : List.of(sources.file()));
+        this.watch = new FileContentChangeDetector(sources.file() == null ? List.of() : List.of(sources.file()));
         this.running = validate(sources.read());
         truncationGuard.accept(running.configuration().file());
         watch.wereRead(files);
@@ -75,7 +75,7 @@ final class ConfigReloadingMember {
     }
 
     /** Starts the member, and then polls its files. */
-    Future<MemberUrlBuilder> start(InProcessMemberRunner lifecycle) {
+    Future<LocalMemberHttpUrlBuilder> start(InProcessMemberRunner lifecycle) {
         running.log().apply();
         sources.environment().warnings().forEach(LOG::warn);
         if (sources.file() != null && running.configuration().file().settings().isEmpty()) {
@@ -127,7 +127,7 @@ final class ConfigReloadingMember {
 
     /** Shortens and redacts a message, which may quote a very long value. */
     private static String brief(Throwable failure) {
-        return FailureMessageFormatter.brief(CredentialRedactor.of(FailureMessageFormatter.reason(failure)));
+        return FailureMessageFormatter.brief(ErrorMessageSecretRedactor.of(FailureMessageFormatter.reason(failure)));
     }
 
     private void startPolling(Vertx vertx, GossipServer server) {

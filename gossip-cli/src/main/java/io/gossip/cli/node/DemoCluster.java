@@ -30,7 +30,7 @@ final class DemoCluster {
     private final int firstHttpPort;
     private final int firstGossipPort;
     private final long millisBetweenStarts;
-    private final List<MemberUrlBuilder> members = new ArrayList<>();
+    private final List<LocalMemberHttpUrlBuilder> members = new ArrayList<>();
 
     DemoCluster(InProcessMemberRunner lifecycle) {
         this(lifecycle, FIRST_HTTP_PORT, FIRST_GOSSIP_PORT, MILLIS_BETWEEN_STARTS);
@@ -46,7 +46,7 @@ final class DemoCluster {
 
     /** {@return the lines to print once all members run; fails if one cannot start} */
     Future<List<String>> start() {
-        Future<MemberUrlBuilder> started = start(0);
+        Future<LocalMemberHttpUrlBuilder> started = start(0);
         for (int i = 1; i < SERVICES.size(); i++) {
             int index = i;
             started = started.compose(
@@ -55,7 +55,7 @@ final class DemoCluster {
         return started.map(last -> lines());
     }
 
-    private Future<MemberUrlBuilder> start(int index) {
+    private Future<LocalMemberHttpUrlBuilder> start(int index) {
         return lifecycle
                 .start(settings(index))
                 .onSuccess(members::add)
@@ -98,7 +98,7 @@ final class DemoCluster {
     private List<String> lines() {
         List<String> lines = new ArrayList<>(List.of("Five members are running:"));
         members.forEach(member -> lines.add("  " + member.url("/members")));
-        MemberUrlBuilder first = members.get(0);
+        LocalMemberHttpUrlBuilder first = members.get(0);
         lines.add("Open the dashboard:");
         lines.add("  " + first.url("/dashboard"));
         lines.add("Change the service of the first member:");

@@ -59,7 +59,7 @@ final class InProcessMemberRunner {
     }
 
     /** Starts a member without configuration reloading. */
-    Future<MemberUrlBuilder> start(MemberLibraryOptions settings) {
+    Future<LocalMemberHttpUrlBuilder> start(MemberLibraryOptions settings) {
         return start(settings, web -> web);
     }
 
@@ -69,7 +69,8 @@ final class InProcessMemberRunner {
      * @param setup customizes the web verticle beyond its options
      * @return the running member, or a failure that says what to change
      */
-    synchronized Future<MemberUrlBuilder> start(MemberLibraryOptions settings, UnaryOperator<GossipWebVerticle> setup) {
+    synchronized Future<LocalMemberHttpUrlBuilder> start(
+            MemberLibraryOptions settings, UnaryOperator<GossipWebVerticle> setup) {
         if (stopped != null) {
             return Future.failedFuture(
                     new IllegalStateException("the member was not started, because the process is shutting down"));
@@ -80,14 +81,14 @@ final class InProcessMemberRunner {
         if (dataDir != null) {
             gossip.memberStore(new FileMemberStore(dataDir));
         }
-        Future<MemberUrlBuilder> deploying = GossipServer.start(
+        Future<LocalMemberHttpUrlBuilder> deploying = GossipServer.start(
                         vertx,
                         settings.server(),
                         gossip,
                         web -> setup.apply(web.meterRegistry(registry).afterLeave(afterLeave)))
                 .map(server -> {
                     servers.add(server);
-                    return new MemberUrlBuilder(server);
+                    return new LocalMemberHttpUrlBuilder(server);
                 });
         starting = Future.join(starting, deploying);
         return deploying;

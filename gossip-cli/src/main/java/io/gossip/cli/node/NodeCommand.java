@@ -65,7 +65,7 @@ public final class NodeCommand implements Callable<Integer> {
         }
     }
 
-    private static List<String> startLines(MemberUrlBuilder member) {
+    private static List<String> startLines(LocalMemberHttpUrlBuilder member) {
         NodeIdentity self = member.server().node().self();
         String clusterId = member.server().options().getGossip().getNode().getClusterId();
         return List.of(

@@ -29,7 +29,7 @@ public final class EventsCommand extends AbstractHttpApiCommand {
 
     @Override
     int run(NodeHttpClient node) {
-        ReconnectingWatchLoop loop = new ReconnectingWatchLoop(streams);
+        RetryingCommandLoop loop = new RetryingCommandLoop(streams);
         return loop.run(() -> {
             follow(node).ifPresent(loop::setDelay);
             loop.pause();

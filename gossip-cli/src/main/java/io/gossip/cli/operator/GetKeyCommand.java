@@ -36,7 +36,7 @@ public final class GetKeyCommand extends AbstractHttpApiCommand {
             if (failure.isRetryable()) {
                 throw failure;
             }
-            throw RejectedSignatureHint.explain(node, nodeId)
+            throw UntrustedMemberKeysHint.explain(node, nodeId)
                     .map(why -> new CommandException(why, failure))
                     .orElse(failure);
         }

@@ -8,7 +8,7 @@ import io.gossip.config.internal.file.BomAwareTextDecoder;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.wire.ProtocolVersion;
-import io.gossip.simulator.explore.ExplorationWaiverStatistics;
+import io.gossip.simulator.explore.ExplorationWaiverTotals;
 import io.gossip.simulator.explore.Explorer;
 import io.gossip.simulator.report.DetectionReport;
 import io.gossip.simulator.report.HtmlReport;
@@ -257,7 +257,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
     /** Prints to standard error, because scripts read the summary line and the shrunk scenario from standard output. */
     private void printWaivers(Explorer.Outcome outcome) {
-        ExplorationWaiverStatistics waivers = outcome.waivers();
+        ExplorationWaiverTotals waivers = outcome.waivers();
         double percentPerScenario = 100.0 / Math.max(1, outcome.scenarios());
         streams.err()
                 .printf(

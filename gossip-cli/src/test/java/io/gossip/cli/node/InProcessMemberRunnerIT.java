@@ -23,9 +23,9 @@ class InProcessMemberRunnerIT {
     void stopWaitsForAPendingStartAndRejectsLaterOnes() throws Exception {
         process.vertx().exceptionHandler(unhandled::add);
 
-        Future<MemberUrlBuilder> starting = process.start(settings());
+        Future<LocalMemberHttpUrlBuilder> starting = process.start(settings());
         Future<Void> stopping = process.stop();
-        Future<MemberUrlBuilder> late = process.start(settings());
+        Future<LocalMemberHttpUrlBuilder> late = process.start(settings());
 
         assertThat(process.stop()).as("the same end").isSameAs(stopping);
         stopping.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS); // as the shutdown hook does

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.option;
 
-import io.gossip.config.internal.text.CredentialRedactor;
+import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
@@ -28,7 +28,7 @@ public final class OptionException extends IllegalArgumentException {
      * @param reason builds the reason, given a formatter for milliseconds
      */
     public OptionException(String option, Function<LongFunction<String>, String> reason) {
-        super(CredentialRedactor.of(option + " " + reason.apply(Long::toString)));
+        super(ErrorMessageSecretRedactor.of(option + " " + reason.apply(Long::toString)));
         this.reason = reason;
     }
 

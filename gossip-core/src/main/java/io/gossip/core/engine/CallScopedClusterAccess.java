@@ -31,7 +31,7 @@ final class CallScopedClusterAccess implements ClusterAccess {
     private final GossipRoundRunner rounds;
     private final ProtocolVersionNegotiator versions;
     private final EffectBuffer effects;
-    private final EngineStatsCollector report;
+    private final EngineStatsSnapshotFactory report;
     private final long nowNanos;
     private final boolean closed;
     private boolean wroteKeys;
@@ -42,7 +42,7 @@ final class CallScopedClusterAccess implements ClusterAccess {
             GossipRoundRunner rounds,
             ProtocolVersionNegotiator versions,
             EffectBuffer effects,
-            EngineStatsCollector report,
+            EngineStatsSnapshotFactory report,
             long nowNanos,
             boolean closed) {
         this.members = members;

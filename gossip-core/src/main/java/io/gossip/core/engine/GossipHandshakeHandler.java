@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Handles the messages of the three-way handshake (SYN, SYN-ACK, ACK), and sends the responses. */
 final class GossipHandshakeHandler {
     private final MemberLifecycleRegistry members;
-    private final DigestHeartbeatProcessor digests;
+    private final DigestMembershipUpdater digests;
     private final ReceivedDeltaApplier deltas;
     private final OutgoingMessageEncoder outgoing;
     private final EffectBuffer effects;
@@ -31,12 +31,12 @@ final class GossipHandshakeHandler {
     private final SolicitedResponseFilter solicited;
     private final ProtocolVersionNegotiator versions;
     private final CatchUpDriver catchUp;
-    private final RecentAddressSet otherClusters = new RecentAddressSet(256);
-    private final RecentAddressSet sentSynInReturn = new RecentAddressSet(1_024);
+    private final AddressDeduplicator otherClusters = new AddressDeduplicator(256);
+    private final AddressDeduplicator sentSynInReturn = new AddressDeduplicator(1_024);
 
     GossipHandshakeHandler(
             MemberLifecycleRegistry members,
-            DigestHeartbeatProcessor digests,
+            DigestMembershipUpdater digests,
             ReceivedDeltaApplier deltas,
             OutgoingMessageEncoder outgoing,
             EffectBuffer effects,

@@ -69,7 +69,7 @@ public final class Gossiper {
     private final ControlKeyReadAheadRequester readAhead;
     private final GossipHandshakeHandler exchange;
     private final GossipRoundRunner rounds;
-    private final EngineStatsCollector report;
+    private final EngineStatsSnapshotFactory report;
     private long identitiesVersion = -1;
     private long identitiesAtNanos;
 
@@ -118,7 +118,7 @@ public final class Gossiper {
         this.catchUp = new CatchUpDriver(members, outgoing, effects, solicited);
         this.exchange = new GossipHandshakeHandler(
                 members,
-                new DigestHeartbeatProcessor(members, admission, localState, counters, effects, receipts),
+                new DigestMembershipUpdater(members, admission, localState, counters, effects, receipts),
                 new ReceivedDeltaApplier(members, effects, counters, limiter, readAhead, push, receipts),
                 outgoing,
                 effects,
@@ -139,7 +139,7 @@ public final class Gossiper {
                 versions,
                 catchUp,
                 random);
-        this.report = new EngineStatsCollector(members, admission, liveness, counters);
+        this.report = new EngineStatsSnapshotFactory(members, admission, liveness, counters);
         this.signature = new LocalStateSigner(members, effects, identityKey, localState::written);
         initialKeyValues.forEach((key, value) -> localState.restore(key, value, false, nowNanos));
         announceVersions(nowNanos);

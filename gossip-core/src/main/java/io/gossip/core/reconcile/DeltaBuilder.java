@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
 public final class DeltaBuilder {
     private final StaleNodeQueue staleNodes = new StaleNodeQueue();
     private final List<NodeDelta> nodeDeltas = new ArrayList<>();
-    private final List<OversizedEntry> oversized = new ArrayList<>();
+    private final List<OverBudgetDeltaEntry> oversized = new ArrayList<>();
     private boolean wasCut;
 
     /** Creates a builder. One per node is enough. */
@@ -95,7 +95,7 @@ public final class DeltaBuilder {
     }
 
     /** {@return the entries that the last delta left out because each exceeds the whole budget; valid until the next delta} */
-    public List<OversizedEntry> oversized() {
+    public List<OverBudgetDeltaEntry> oversized() {
         return oversized;
     }
 
@@ -144,7 +144,7 @@ public final class DeltaBuilder {
         if (nodeDelta != null) {
             nodeDeltas.add(nodeDelta);
         }
-        OversizedEntry entry = nodeBuilder.oversized();
+        OverBudgetDeltaEntry entry = nodeBuilder.oversized();
         if (entry != null) {
             oversized.add(entry);
         }

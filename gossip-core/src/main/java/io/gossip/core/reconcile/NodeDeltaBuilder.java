@@ -23,7 +23,7 @@ final class NodeDeltaBuilder implements EntryVisitor {
     private boolean isBudgetExhausted;
     private boolean isTruncated;
     private long maxVersion;
-    private @Nullable OversizedEntry oversized;
+    private @Nullable OverBudgetDeltaEntry oversized;
 
     NodeDeltaBuilder(NodeState node, long fromVersion, ByteBudget budget, DeltaPolicy policy) {
         this.node = node;
@@ -56,7 +56,7 @@ final class NodeDeltaBuilder implements EntryVisitor {
 
     /** {@return the first entry, if it is too large for the whole budget} */
     @Nullable
-    OversizedEntry oversized() {
+    OverBudgetDeltaEntry oversized() {
         return oversized;
     }
 
@@ -78,7 +78,7 @@ final class NodeDeltaBuilder implements EntryVisitor {
             // it.
             isBudgetExhausted = budget.fitsAlone(head.identity(), keyBytes, valueBytes);
             if (!isBudgetExhausted && mutations.isEmpty()) {
-                oversized = new OversizedEntry(node, head.fromVersionExcluded(), mutation, keyBytes + valueBytes);
+                oversized = new OverBudgetDeltaEntry(node, head.fromVersionExcluded(), mutation, keyBytes + valueBytes);
             }
             return false;
         }

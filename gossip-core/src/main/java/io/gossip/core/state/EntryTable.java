@@ -14,14 +14,14 @@ final class EntryTable {
     private final NodeState owner;
     private final SortedKeyIndex byKey = new SortedKeyIndex();
     private final VersionIndex byVersion = new VersionIndex();
-    private SharedNodeStateTables tables;
+    private NodeStateBackingStorage tables;
     private int visible;
     private long bytes;
     private long controlFootprint;
     private long busAddressFootprint;
     private @Nullable List<KeyMutation> sortedMutations;
 
-    EntryTable(NodeState owner, SharedNodeStateTables tables) {
+    EntryTable(NodeState owner, NodeStateBackingStorage tables) {
         this.owner = owner;
         this.tables = tables;
     }
@@ -113,7 +113,7 @@ final class EntryTable {
     /**
      * Removes the entries from the expiry queue, and moves their size counts and all later writes to {@code others}.
      */
-    void moveTo(SharedNodeStateTables others) {
+    void moveTo(NodeStateBackingStorage others) {
         cancelExpiry();
         tables.size().add(-size(), -bytes);
         others.size().add(size(), bytes);

@@ -35,10 +35,10 @@ public final class NodeState {
 
     /** Creates an empty node state that belongs to no cluster state. */
     public NodeState(NodeIdentity identity) {
-        this(identity, 0, SharedNodeStateTables.ofOne());
+        this(identity, 0, NodeStateBackingStorage.ofOne());
     }
 
-    NodeState(NodeIdentity identity, int slot, SharedNodeStateTables tables) {
+    NodeState(NodeIdentity identity, int slot, NodeStateBackingStorage tables) {
         this.identity = identity;
         this.slot = slot;
         this.entries = new EntryTable(this, tables);
@@ -404,8 +404,8 @@ public final class NodeState {
     }
 
     /** Detaches this state from the tables of its cluster state, so that its slot can be reused. */
-    void detachFrom(SharedNodeStateTables tables) {
-        SharedNodeStateTables own = tables.detach(slot);
+    void detachFrom(NodeStateBackingStorage tables) {
+        NodeStateBackingStorage own = tables.detach(slot);
         entries.moveTo(own);
         numbers = own.numbers();
         row = 0;

@@ -126,7 +126,7 @@ class GarbageCollectionTest {
 
     @Test
     void repeatedlyDeletedKeyIsQueuedOnlyOnce() {
-        SharedNodeStateTables tables = SharedNodeStateTables.ofOne();
+        NodeStateBackingStorage tables = NodeStateBackingStorage.ofOne();
         TombstoneAndTtlGcQueue queue = tables.expiry();
         NodeState node = new NodeState(identity("node"), 0, tables);
         for (int i = 0; i < 1_000; i++) {

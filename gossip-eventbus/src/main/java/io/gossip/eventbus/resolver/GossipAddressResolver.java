@@ -59,7 +59,7 @@ public final class GossipAddressResolver implements AddressResolver<ServiceAddre
      * @throws IllegalArgumentException if the time is negative
      */
     public static LoadBalancer passingOverFailed(Duration time) {
-        return new FailureAwareLoadBalancer(time);
+        return new PassiveHealthCheckLoadBalancer(time);
     }
 
     @Override

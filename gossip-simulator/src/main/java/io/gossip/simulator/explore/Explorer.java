@@ -71,10 +71,10 @@ public final class Explorer {
      * @param waivers the extent to which the scenarios waived invariants
      */
     public record Outcome(
-            long scenarios, double virtualSeconds, Optional<Found> found, ExplorationWaiverStatistics waivers) {
+            long scenarios, double virtualSeconds, Optional<Found> found, ExplorationWaiverTotals waivers) {
         /** Creates an outcome without waivers. */
         public Outcome(long scenarios, double virtualSeconds, Optional<Found> found) {
-            this(scenarios, virtualSeconds, found, ExplorationWaiverStatistics.NONE);
+            this(scenarios, virtualSeconds, found, ExplorationWaiverTotals.NONE);
         }
     }
 
@@ -88,7 +88,7 @@ public final class Explorer {
      */
     public Outcome explore(long firstRandomSeed, long count, BooleanSupplier shouldContinue) {
         double virtualSeconds = 0;
-        ExplorationWaiverStatistics waivers = ExplorationWaiverStatistics.NONE;
+        ExplorationWaiverTotals waivers = ExplorationWaiverTotals.NONE;
         for (long i = 0; i < count; i++) {
             if (!shouldContinue.getAsBoolean()) {
                 return new Outcome(i, virtualSeconds, Optional.empty(), waivers);

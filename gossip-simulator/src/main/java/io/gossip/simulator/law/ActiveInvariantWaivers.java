@@ -77,8 +77,8 @@ final class ActiveInvariantWaivers {
         return wholeRun.contains(invariant) || (subject != null && open.contains(new Scope(invariant, subject)));
     }
 
-    WaiverUsage usage() {
-        return new WaiverUsage(
+    RunWaiverTotals usage() {
+        return new RunWaiverTotals(
                 opened + wholeRun.size(), wholeRun.isEmpty() ? memberSeconds : members * (nowNanos / 1e9));
     }
 }

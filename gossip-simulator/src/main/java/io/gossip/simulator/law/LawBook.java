@@ -83,7 +83,7 @@ public final class LawBook {
     private final ActiveInvariantWaivers waivers;
     private final ProtocolLimitWaiverTracker waiverTracker;
     private final ViolationLog log;
-    private final ReplicaHistoryChecker copies;
+    private final ReplicaContentChecker copies;
     private final WriteHistoryTable histories = new WriteHistoryTable();
     private final EagerPushLimitChecker pushes;
     private final CrashedMemberRevivalChecker confirmedCrashes;
@@ -126,7 +126,7 @@ public final class LawBook {
             Set<String> waivedWhereAffected) {
         this.waivers = new ActiveInvariantWaivers(members, waived, waivedWhereAffected);
         this.log = new ViolationLog(waivers);
-        this.copies = new ReplicaHistoryChecker(log, histories);
+        this.copies = new ReplicaContentChecker(log, histories);
         this.waiverTracker = new ProtocolLimitWaiverTracker(waivers, histories, copies);
         this.pushes = new EagerPushLimitChecker(log, members);
         this.confirmedCrashes = new CrashedMemberRevivalChecker(log, histories);
@@ -322,7 +322,7 @@ public final class LawBook {
     }
 
     /** {@return the extent to which invariants have been waived so far} */
-    public WaiverUsage waiverUsage() {
+    public RunWaiverTotals waiverUsage() {
         return waivers.usage();
     }
 

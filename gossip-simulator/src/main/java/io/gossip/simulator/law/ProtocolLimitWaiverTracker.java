@@ -43,7 +43,7 @@ final class ProtocolLimitWaiverTracker {
 
     private final ActiveInvariantWaivers waivers;
     private final WriteHistoryTable histories;
-    private final ReplicaHistoryChecker copies;
+    private final ReplicaContentChecker copies;
     /** The identities whose copies may be wrong, each with the time at which its waivers end if the copies stay intact. */
     private final Map<NodeIdentity, Long> closeAtNanos = new HashMap<>();
 
@@ -55,7 +55,7 @@ final class ProtocolLimitWaiverTracker {
     private @Nullable GossipAddress forgedSource;
 
     ProtocolLimitWaiverTracker(
-            ActiveInvariantWaivers waivers, WriteHistoryTable histories, ReplicaHistoryChecker copies) {
+            ActiveInvariantWaivers waivers, WriteHistoryTable histories, ReplicaContentChecker copies) {
         this.waivers = waivers;
         this.histories = histories;
         this.copies = copies;

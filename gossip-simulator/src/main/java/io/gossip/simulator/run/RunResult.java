@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.simulator.run;
 
+import io.gossip.simulator.law.RunWaiverTotals;
 import io.gossip.simulator.law.Violation;
-import io.gossip.simulator.law.WaiverUsage;
 import io.gossip.simulator.scenario.Scenario;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -38,7 +38,7 @@ public record RunResult(
         List<Accusation> accusations,
         List<Spread> spreads,
         Series series,
-        WaiverUsage waiverUsage) {
+        RunWaiverTotals waiverUsage) {
     public RunResult {
         violations = List.copyOf(violations);
         detectionSeconds = List.copyOf(detectionSeconds);
@@ -73,7 +73,7 @@ public record RunResult(
                 accusations,
                 spreads,
                 series,
-                WaiverUsage.NONE);
+                RunWaiverTotals.NONE);
     }
 
     /** {@return whether all invariants held} */

@@ -61,7 +61,7 @@ final class RunStatisticsCollector {
     long fingerprint = 0xcbf29ce484222325L;
 
     private final boolean falseDeathsForbidden;
-    private final ForbiddenFalseDeathPairs falseDeathRules;
+    private final NoFalseDeathExpectations falseDeathRules;
     private final Map<NodeIdentity, Long> stoppedAt = new HashMap<>();
     private final List<TrackedWrite> writes = new ArrayList<>();
     private final CRC32C crc = new CRC32C();
@@ -74,7 +74,7 @@ final class RunStatisticsCollector {
         datagramsPerBucket = new long[buckets];
         liveSeenPerBucket = new double[buckets];
         runningPerBucket = new int[buckets];
-        falseDeathRules = new ForbiddenFalseDeathPairs(scenario);
+        falseDeathRules = new NoFalseDeathExpectations(scenario);
         falseDeathsForbidden = scenario.expectations().stream().anyMatch(Expectation.NoFalseDeaths.class::isInstance);
     }
 

@@ -165,7 +165,7 @@ final class ScenarioActionRunner {
     }
 
     private void churn(Action.Churn churn) {
-        BitSet spared = SimulatedNetwork.bits(churn.spared());
+        BitSet spared = NetworkFaultModel.bits(churn.spared());
         BitSet down = new BitSet();
         long interval = cluster.scenario.engine().interval().toNanos();
         Runnable crash = () -> {

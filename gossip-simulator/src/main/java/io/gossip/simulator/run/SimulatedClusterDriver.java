@@ -38,7 +38,7 @@ final class SimulatedClusterDriver {
 
     final Scenario scenario;
     final SimulatedMember[] members;
-    final SimulatedNetwork network;
+    final NetworkFaultModel network;
     final ScheduledEventQueue queue = new ScheduledEventQueue();
     final LawBook invariants;
     final RunStatisticsCollector statistics;
@@ -55,7 +55,7 @@ final class SimulatedClusterDriver {
         this.factory = new SimulatedMemberFactory(scenario);
         this.random = random(1, 0);
         this.members = factory.members(random(2, 0));
-        this.network = new SimulatedNetwork(members, scenario.network(), random(3, 0));
+        this.network = new NetworkFaultModel(members, scenario.network(), random(3, 0));
         int watchEvery = Math.max(1, (scenario.members() + 63) / 64);
         this.invariants = new LawBook(
                 scenario.members(),

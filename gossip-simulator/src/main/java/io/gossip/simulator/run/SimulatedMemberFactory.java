@@ -31,8 +31,8 @@ final class SimulatedMemberFactory {
         this.scenario = scenario;
         // Four times the required capacity makes evictions by hash collision rare.
         this.shared = new SharedInstances(Math.min(1 << 18, 4 * scenario.members() * (1 + scenario.initialKeys())));
-        this.older = SimulatedNetwork.bits(scenario.engine().older());
-        this.rustLike = SimulatedNetwork.bits(scenario.engine().rustLike());
+        this.older = NetworkFaultModel.bits(scenario.engine().older());
+        this.rustLike = NetworkFaultModel.bits(scenario.engine().rustLike());
         String value = "x".repeat(scenario.initialValueBytes());
         for (int i = 1; i <= scenario.initialKeys(); i++) {
             initialKeys.put("key" + i, value);

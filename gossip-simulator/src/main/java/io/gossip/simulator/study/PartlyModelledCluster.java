@@ -63,7 +63,7 @@ final class PartlyModelledCluster {
     private final Consumer<Effect> observer;
     private final LongSupplier cpuNanos;
     private final ModelDigestBucketBuilder buckets;
-    private final DatagramWriter writer = new DatagramWriter(ModelDatagramBuilder.DATAGRAM_BYTES);
+    private final DatagramWriter writer = new DatagramWriter(ModelledPeerExchange.DATAGRAM_BYTES);
     private final MessageCodec codec;
     private final SplittableRandom random = new SplittableRandom(1);
     private final PriorityQueue<Task> tasks =
@@ -221,8 +221,8 @@ final class PartlyModelledCluster {
         }
     }
 
-    private ModelDatagramBuilder datagramBuilder(int member, int engine) {
-        return new ModelDatagramBuilder(model, buckets, writer, member, engine);
+    private ModelledPeerExchange datagramBuilder(int member, int engine) {
+        return new ModelledPeerExchange(model, buckets, writer, member, engine);
     }
 
     private void receive(int member, int engine, Message message) {

@@ -75,7 +75,7 @@ public final class ScaleStudy {
                     "expected at most 10000 members, with at least one engine and two modelled members, got " + engines
                             + " engines among " + members + " members");
         }
-        return new ModelledScaleRun(members, engines, nodeIdBytes, cpuNanos).measure();
+        return new PartlyModelledScaleRun(members, engines, nodeIdBytes, cpuNanos).measure();
     }
 
     private static Scenario scenario(int members, int nodeIdBytes, ProtocolVersion protocol) {

@@ -40,11 +40,11 @@ class ExplorerTest {
 
     @Test
     void addsUpTheWaiversOfSeveralRuns() {
-        ExplorationWaiverStatistics share = ExplorationWaiverStatistics.NONE
+        ExplorationWaiverTotals share = ExplorationWaiverTotals.NONE
                 .plus(Simulation.run(Scenario.parse("scenario unused\nduration 3s\nexcuse own-state where-affected")))
                 .plus(Simulation.run(Scenario.parse("scenario whole\nduration 1s\nexcuse own-state")));
 
-        assertThat(share).isEqualTo(new ExplorationWaiverStatistics(1, 1, 3, 12));
+        assertThat(share).isEqualTo(new ExplorationWaiverTotals(1, 1, 3, 12));
         assertThat(share.memberTimeFraction()).isEqualTo(0.25);
     }
 

@@ -209,7 +209,7 @@ class WaiverScopeTest {
         waived.observe(update(OWNER, 1, FORGED), update(BYSTANDER, 1, FORGED));
 
         assertThat(waived.violated()).isEmpty();
-        assertThat(waived.invariants.waiverUsage()).isEqualTo(new WaiverUsage(1, 30));
+        assertThat(waived.invariants.waiverUsage()).isEqualTo(new RunWaiverTotals(1, 30));
     }
 
     @Test

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The base class of both kinds of shared map. It converts between the application's objects and their {@linkplain MapKeyValueSerializer
  * serialized forms}, so that a subclass only stores encoded entries. Keys are always in the text form.
  *
- * <p>A subclass passes {@link MapValueCodec#BINARY} or {@link MapValueCodec#TEXT} to the constructor and implements {@link
+ * <p>A subclass passes {@link MapValueFormat#BINARY} or {@link MapValueFormat#TEXT} to the constructor and implements {@link
  * #getEncoded}, {@link #putEncoded}, {@link #removeEncoded} and {@link #encodedEntries}, as well as {@code size}, {@code clear} and
  * the conditional operations of {@link AsyncMap}. These methods are called on the application's thread, and their futures should
  * complete on its context. Conditional operations are built from the protected helpers.
@@ -55,10 +55,10 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     private static final int BYTES_PER_OBJECT = 128;
 
     private final String name;
-    private final MapValueCodec<E> codec;
+    private final MapValueFormat<E> codec;
 
     /** Creates a map whose values are stored with the given codec. Errors name the map. */
-    protected AbstractSerializingMap(String name, MapValueCodec<E> codec) {
+    protected AbstractSerializingMap(String name, MapValueFormat<E> codec) {
         this.name = name;
         this.codec = codec;
     }

@@ -40,7 +40,7 @@ final class JavaSerializableCodec {
         } catch (StackOverflowError failure) {
             throw SerializationExceptionFactory.notWritable(
                     object,
-                    "objects are nested more than " + DeserializationFilter.MAX_DEPTH
+                    "objects are nested more than " + DeserializationLimitFilter.MAX_DEPTH
                             + " levels deep. Flatten the structure, or store a String or Buffer instead",
                     null);
         } catch (IOException | RuntimeException failure) {
@@ -82,11 +82,11 @@ final class JavaSerializableCodec {
 
     private static Object deserialize(byte[] encoded, ClassLoader loader, KnownClasses known)
             throws UnreadableException {
-        DeserializationFilter filter = null;
+        DeserializationLimitFilter filter = null;
         Object object;
         try (ObjectInputStream stream = new Input(encoded, loader, known)) {
             // The stream starts with the JVM-wide filter, and by default setting another one replaces it.
-            filter = new DeserializationFilter(stream.getObjectInputFilter(), encoded.length);
+            filter = new DeserializationLimitFilter(stream.getObjectInputFilter(), encoded.length);
             stream.setObjectInputFilter(filter);
             object = ApplicationClassLoading.callWith(loader, stream::readObject);
         } catch (Exception | LinkageError | StackOverflowError failure) {

@@ -61,7 +61,7 @@ class MapKeyValueSerializerTest {
                 List.of("a", 1),
                 new HashMap<>(Map.of("a", int.class)),
                 Collections.nCopies(100_000, "a"),
-                nested(DeserializationFilter.MAX_DEPTH));
+                nested(DeserializationLimitFilter.MAX_DEPTH));
     }
 
     @ParameterizedTest(name = "{index}")
@@ -173,7 +173,7 @@ class MapKeyValueSerializerTest {
                 new byte[MapKeyValueSerializer.MAX_ENCODED_BYTES],
                 "x".repeat(MapKeyValueSerializer.MAX_ENCODED_BYTES),
                 Buffer.buffer(new byte[MapKeyValueSerializer.MAX_ENCODED_BYTES]),
-                nested(DeserializationFilter.MAX_DEPTH + 1),
+                nested(DeserializationLimitFilter.MAX_DEPTH + 1),
                 nested(100_000),
                 new NoDefaultConstructor(1),
                 new FailingConstructor(1),
@@ -193,7 +193,7 @@ class MapKeyValueSerializerTest {
 
     @Test
     void rejectsDeeplyNestedStreams() throws IOException {
-        byte[] stream = unchecked(nested(DeserializationFilter.MAX_DEPTH + 1));
+        byte[] stream = unchecked(nested(DeserializationLimitFilter.MAX_DEPTH + 1));
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> MapKeyValueSerializer.decode(stream, LOADER))

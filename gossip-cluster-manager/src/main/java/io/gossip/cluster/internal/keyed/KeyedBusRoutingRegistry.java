@@ -21,7 +21,7 @@ public final class KeyedBusRoutingRegistry implements RegistrationListener {
     private static final String OWNERS_PREFIX = "gossip.keyed/";
 
     private final Map<String, KeyedConsumerRoutingTable> tablesByName = new ConcurrentHashMap<>();
-    private final Map<String, RefCountedConsumerRoute> targetsByAddress = new ConcurrentHashMap<>();
+    private final Map<String, SenderSideConsumerHandle> targetsByAddress = new ConcurrentHashMap<>();
     private final Consumer<String> onChange;
 
     KeyedBusRoutingRegistry(Consumer<String> onChange) {
@@ -56,7 +56,7 @@ public final class KeyedBusRoutingRegistry implements RegistrationListener {
     @Override
     public void registrationsUpdated(RegistrationUpdateEvent event) {
         String name = event.address().substring(OWNERS_PREFIX.length());
-        List<RefCountedConsumerRoute> targets = new ArrayList<>();
+        List<SenderSideConsumerHandle> targets = new ArrayList<>();
         event.registrations().stream()
                 .filter(registration -> !registration.localOnly())
                 .distinct()
@@ -68,21 +68,21 @@ public final class KeyedBusRoutingRegistry implements RegistrationListener {
         } else {
             tablesByName.put(name, next);
         }
-        previous.targets().forEach(RefCountedConsumerRoute::release);
+        previous.targets().forEach(SenderSideConsumerHandle::release);
         if (!next.targets().equals(previous.targets())) {
             onChange.accept(name);
         }
     }
 
-    private RefCountedConsumerRoute retain(String name, RegistrationInfo registration) {
+    private SenderSideConsumerHandle retain(String name, RegistrationInfo registration) {
         String member = registration.nodeId();
         String address = consumerAddress(name, member, registration.seq());
-        RefCountedConsumerRoute known = targetsByAddress.get(address);
+        SenderSideConsumerHandle known = targetsByAddress.get(address);
         if (known != null && known.retain()) {
             return known;
         }
         String nodeId = member.substring(0, member.lastIndexOf('@')); // so that a restarted member gets its keys back
-        RefCountedConsumerRoute added = new RefCountedConsumerRoute(
+        SenderSideConsumerHandle added = new SenderSideConsumerHandle(
                 nodeId, registration.seq(), address, unused -> targetsByAddress.remove(address, unused));
         targetsByAddress.put(address, added);
         return added;

@@ -15,17 +15,17 @@ import java.util.stream.Collectors;
 public final class KeyedConsumerRoutingTable {
     static final KeyedConsumerRoutingTable EMPTY = new KeyedConsumerRoutingTable(List.of());
 
-    private record Member(String nodeId, Rendezvous<RefCountedConsumerRoute> consumers) {}
+    private record Member(String nodeId, Rendezvous<SenderSideConsumerHandle> consumers) {}
 
-    private final Set<RefCountedConsumerRoute> targets;
+    private final Set<SenderSideConsumerHandle> targets;
     private final Rendezvous<Member> members;
 
-    KeyedConsumerRoutingTable(List<RefCountedConsumerRoute> targets) {
+    KeyedConsumerRoutingTable(List<SenderSideConsumerHandle> targets) {
         this.targets = Set.copyOf(targets);
         List<Member> grouped =
-                targets.stream().collect(Collectors.groupingBy(RefCountedConsumerRoute::nodeId)).entrySet().stream()
+                targets.stream().collect(Collectors.groupingBy(SenderSideConsumerHandle::nodeId)).entrySet().stream()
                         .map(member -> new Member(
-                                member.getKey(), Rendezvous.of(member.getValue(), RefCountedConsumerRoute::hashName)))
+                                member.getKey(), Rendezvous.of(member.getValue(), SenderSideConsumerHandle::hashName)))
                         .toList();
         members = Rendezvous.of(grouped, Member::nodeId);
     }
@@ -36,12 +36,12 @@ public final class KeyedConsumerRoutingTable {
     }
 
     /** {@return the consumer that owns a key} The table must not be empty. */
-    public RefCountedConsumerRoute owner(String key) {
+    public SenderSideConsumerHandle owner(String key) {
         long keyHash = Rendezvous.hash(key);
         return members.owner(keyHash).consumers().owner(keyHash);
     }
 
-    Set<RefCountedConsumerRoute> targets() {
+    Set<SenderSideConsumerHandle> targets() {
         return targets;
     }
 }

@@ -29,13 +29,13 @@ public final class PerMemberKeyedBusState {
 
     private final Vertx vertx;
     private final KeyedBusRoutingRegistry routes = new KeyedBusRoutingRegistry(this::changed);
-    private final ConsumerDrainBarrier drain;
+    private final ConsumerUnregistrationBarrier drain;
     private final Map<String, Map<Integer, LocalConsumer>> consumersByName = new HashMap<>();
 
     /** Creates the state of a joining member, given a context that belongs to no verticle. */
     public PerMemberKeyedBusState(Context context, ClusterManager manager) {
         vertx = context.owner();
-        drain = new ConsumerDrainBarrier(context, manager, routes);
+        drain = new ConsumerUnregistrationBarrier(context, manager, routes);
     }
 
     /** {@return the clustered Vert.x instance} */
@@ -49,7 +49,7 @@ public final class PerMemberKeyedBusState {
     }
 
     /** {@return the protocol that stops consumers gracefully} */
-    public ConsumerDrainBarrier drain() {
+    public ConsumerUnregistrationBarrier drain() {
         return drain;
     }
 

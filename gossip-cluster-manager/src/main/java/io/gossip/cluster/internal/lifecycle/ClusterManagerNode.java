@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
-import io.gossip.cluster.internal.eventbus.EventBusClusterView;
+import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.EventBusReconnectTrigger;
 import io.gossip.cluster.internal.eventbus.LocalConsumerSequenceTable;
 import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
-import io.gossip.cluster.internal.logging.MemberListFormatter;
+import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
 import io.gossip.cluster.internal.maps.LocalReplicaMapAccess;
 import io.gossip.cluster.internal.maps.MapByteBudgetCalculator;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
@@ -65,7 +65,7 @@ public final class ClusterManagerNode {
     private final DedicatedEventLoop loop;
     private final Context context = Objects.requireNonNull(Vertx.currentContext());
     private final GossipNode node;
-    private final EventBusClusterView members;
+    private final EventBusMemberAndConsumerRegistry members;
     private final LocalConsumerSequenceTable consumers = new LocalConsumerSequenceTable();
     private final ClusterManagerHealthMonitor monitor = new ClusterManagerHealthMonitor();
     private final ControlKeyWriter controlKeys;
@@ -81,7 +81,8 @@ public final class ClusterManagerNode {
     /** Kept in a field, because Vert.x holds only weak references to its close hooks. */
     private final Closeable closeHook = closed -> drain().onComplete(drained -> closed.succeed());
 
-    private ClusterManagerNode(Vertx vertx, DedicatedEventLoop loop, GossipNode node, EventBusClusterView members) {
+    private ClusterManagerNode(
+            Vertx vertx, DedicatedEventLoop loop, GossipNode node, EventBusMemberAndConsumerRegistry members) {
         this.loop = loop;
         this.vertx = vertx;
         this.node = node;
@@ -110,7 +111,7 @@ public final class ClusterManagerNode {
                 readers,
                 late -> monitor.timedOut(
                         operation,
-                        () -> "No acknowledgement from " + MemberListFormatter.of(late) + " within "
+                        () -> "No acknowledgement from " + MemberNamesAbbreviator.of(late) + " within "
                                 + timeout.toSeconds() + " s for " + change
                                 + ". Gossip keeps sending it, so act only if this repeats:"
                                 + " check for pauses or overload there, and for UDP packet loss"));
@@ -123,7 +124,7 @@ public final class ClusterManagerNode {
      * @return the running node, once it observes all changes of the cluster
      */
     public static Future<ClusterManagerNode> start(
-            Vertx vertx, GossipNodeOptions options, Consumer<EventBusClusterView> onCreated) {
+            Vertx vertx, GossipNodeOptions options, Consumer<EventBusMemberAndConsumerRegistry> onCreated) {
         EventBusAddressConfigurer.usePort(vertx, options.getBusPort());
         NodeAddressSelectionInputs addressHints =
                 new NodeAddressSelectionInputs(true, EventBusAddressConfigurer.clusterHost(vertx));
@@ -135,7 +136,8 @@ public final class ClusterManagerNode {
         return loop.start(() -> NodeInternals.startEmbedded(vertx, withPeerPort, addressHints)
                 .compose(node -> Future.succeededFuture()
                         .compose(started -> {
-                            EventBusClusterView members = new EventBusClusterView(node.self());
+                            EventBusMemberAndConsumerRegistry members =
+                                    new EventBusMemberAndConsumerRegistry(node.self());
                             onCreated.accept(members);
                             return new ClusterManagerNode(vertx, loop, node, members).observeCluster();
                         })

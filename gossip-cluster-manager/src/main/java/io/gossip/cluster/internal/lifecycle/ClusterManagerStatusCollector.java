@@ -2,8 +2,8 @@
 package io.gossip.cluster.internal.lifecycle;
 
 import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
-import io.gossip.cluster.internal.logging.MemberListFormatter;
-import io.gossip.cluster.internal.maps.MapProblemReporter;
+import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
+import io.gossip.cluster.internal.maps.MapHealthCheck;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.propagation.StateVersionAckTracker;
@@ -40,7 +40,7 @@ record ClusterManagerStatusCollector(
 
     @Override
     public ClusterManagerStatus get() {
-        List<Problem> problems = new ArrayList<>(MapProblemReporter.of(maps, monitor.rejectedGrowth()));
+        List<Problem> problems = new ArrayList<>(MapHealthCheck.of(maps, monitor.rejectedGrowth()));
         checks.forEach(check -> check.get().ifPresent(problems::add));
 
         Set<NodeIdentity> lagging = new HashSet<>(maps.replica().status().laggingPeers());
@@ -49,7 +49,7 @@ record ClusterManagerStatusCollector(
         if (!lagging.isEmpty()) {
             problems.add(new Problem(
                     Kind.LAGGING_MEMBERS,
-                    "Map writes of this member may be missing at " + MemberListFormatter.of(lagging)
+                    "Map writes of this member may be missing at " + MemberNamesAbbreviator.of(lagging)
                             + ". If this lasts, check their load, and that TCP (peer-port) and UDP gossip reach them"));
         }
 
@@ -58,7 +58,7 @@ record ClusterManagerStatusCollector(
         if (!unconfirmed.isEmpty()) {
             problems.add(new Problem(
                     Kind.UNCONFIRMED_REGISTRATIONS,
-                    "Event bus consumers of this member may be unknown to " + MemberListFormatter.of(unconfirmed)
+                    "Event bus consumers of this member may be unknown to " + MemberNamesAbbreviator.of(unconfirmed)
                             + ". If this lasts, check that UDP gossip passes to and from them ('gossip doctor'),"
                             + " then that they have not reached max-state-bytes"));
         }

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
-import io.gossip.cluster.internal.eventbus.EventBusClusterView;
+import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.JoinAcknowledgement;
 import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
-import io.gossip.cluster.internal.logging.MemberListFormatter;
-import io.gossip.cluster.internal.maps.MapProblemReporter;
+import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
+import io.gossip.cluster.internal.maps.MapHealthCheck;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
@@ -68,7 +68,7 @@ final class JoinSyncBarrier {
 
     private final Context context;
     private final GossipNode node;
-    private final EventBusClusterView members;
+    private final EventBusMemberAndConsumerRegistry members;
     private final MapReplicationRuntime maps;
     private final ClusterManagerHealthMonitor monitor;
     private final SameHostDiscovery local;
@@ -86,7 +86,7 @@ final class JoinSyncBarrier {
     JoinSyncBarrier(
             Context context,
             GossipNode node,
-            EventBusClusterView members,
+            EventBusMemberAndConsumerRegistry members,
             MapReplicationRuntime maps,
             ClusterManagerHealthMonitor monitor) {
         this.context = context;
@@ -208,7 +208,7 @@ final class JoinSyncBarrier {
         ignoredBy.addAll(missing);
         monitor.timedOut(
                 Operation.JOIN,
-                () -> "Joined without an acknowledgement from " + MemberListFormatter.of(missing)
+                () -> "Joined without an acknowledgement from " + MemberNamesAbbreviator.of(missing)
                         + ", because members that sign their state ignore unsigned ones."
                         + " Give this member an identity-key that they list as a trusted-signer");
         return true;
@@ -217,7 +217,7 @@ final class JoinSyncBarrier {
     private boolean hasRegistrations(long stalledMillis) {
         List<NodeIdentity> missing = members.missingAcknowledgements();
         if (!missing.isEmpty() && stalledMillis > STALL_TIMEOUT_MILLIS) {
-            throw failure("the event bus registrations of " + MemberListFormatter.of(missing)
+            throw failure("the event bus registrations of " + MemberNamesAbbreviator.of(missing)
                     + " did not arrive, and nothing"
                     + " changed for " + STALL_TIMEOUT_MILLIS / 1_000 + " s. Run 'gossip doctor' to check whether large"
                     + " datagrams get through (max-datagram). Also check that those members have not reached"
@@ -240,7 +240,7 @@ final class JoinSyncBarrier {
             String name = "member " + peer.identity().nodeId();
             if (maps.fallback().isServedBy(peer)) {
                 if (peer.hasOmittedEntries() && !hasFullCopy) {
-                    throw failure(name + " is unreachable at " + MapProblemReporter.peerPort(peer)
+                    throw failure(name + " is unreachable at " + MapHealthCheck.peerPort(peer)
                             + ", and the gossip fallback"
                             + " cannot carry all map entries. Allow that port between the members (peer-port)");
                 }
@@ -250,13 +250,13 @@ final class JoinSyncBarrier {
                 monitor.timedOut(
                         Operation.JOIN,
                         () -> "Joined with the map entries of other members, because " + name + " did not respond at "
-                                + MapProblemReporter.peerPort(peer) + ". Check that it is running,"
+                                + MapHealthCheck.peerPort(peer) + ". Check that it is running,"
                                 + " and that this port (peer-port) is open between the members");
             } else {
                 throw failure("the map entries of " + name + " did not arrive, and nothing changed for "
                         + STALL_TIMEOUT_MILLIS / 1_000
                         + " s. Check that it is not paused or overloaded, and that this member can reach "
-                        + MapProblemReporter.peerPort(peer) + " (peer-port)");
+                        + MapHealthCheck.peerPort(peer) + " (peer-port)");
             }
         }
         if (peers.isEmpty()) {

@@ -2,8 +2,8 @@
 package io.gossip.cluster.internal.lifecycle;
 
 import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
-import io.gossip.cluster.internal.logging.MemberListFormatter;
-import io.gossip.cluster.internal.maps.MapProblemReporter;
+import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
+import io.gossip.cluster.internal.maps.MapHealthCheck;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
@@ -72,7 +72,7 @@ final class LeaveMapHandoverBarrier {
             passed.complete();
         } else if (now - Math.max(startMillis, replica.status().lastTransferMillis()) > STALL_TIMEOUT_MILLIS
                 || now - startMillis > TIMEOUT_MILLIS) {
-            fail(MemberListFormatter.of(others)
+            fail(MemberNamesAbbreviator.of(others)
                     + " did not confirm them in time. Check the load there and the TCP peer port"
                     + " (peer-port), and stop members one at a time");
         } else if (maps.fallback().isActive() && !maps.fallback().hasWork()) {
@@ -92,7 +92,7 @@ final class LeaveMapHandoverBarrier {
                     } else if (maps.fallback().omitted() > 0) {
                         fail(maps.fallback().omitted()
                                 + " entries are not handed over, because they exceed the size limits of the gossip fallback. "
-                                + MapProblemReporter.fallbackReason(maps));
+                                + MapHealthCheck.fallbackReason(maps));
                     } else {
                         passed.complete();
                     }

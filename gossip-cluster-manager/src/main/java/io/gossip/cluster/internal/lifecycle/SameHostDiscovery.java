@@ -4,7 +4,7 @@ package io.gossip.cluster.internal.lifecycle;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.address.StartupAddressReport;
+import io.gossip.transport.internal.address.NodeStartupInfo;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
@@ -39,7 +39,7 @@ final class SameHostDiscovery {
     SameHostDiscovery(Context context, GossipNode node) {
         this.context = context;
         this.node = node;
-        silent = NodeInternals.of(node).extension(StartupAddressReport.class).orElseThrow().localRange().stream()
+        silent = NodeInternals.of(node).extension(NodeStartupInfo.class).orElseThrow().localRange().stream()
                 .filter(address -> !address.equals(node.listenAddress()))
                 .toList();
     }

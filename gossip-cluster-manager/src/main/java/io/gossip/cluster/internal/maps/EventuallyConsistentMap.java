@@ -5,7 +5,7 @@ import io.gossip.cluster.internal.consistent.ConsistentDataUnavailableErrors;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.common.internal.serialization.AbstractSerializingMap;
-import io.gossip.common.internal.serialization.MapValueCodec;
+import io.gossip.common.internal.serialization.MapValueFormat;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -21,7 +21,7 @@ public final class EventuallyConsistentMap<K, V> extends AbstractSerializingMap<
     private final LocalReplicaMapAccess replica;
 
     public EventuallyConsistentMap(String name, LocalReplicaMapAccess replica) {
-        super(name, MapValueCodec.BINARY);
+        super(name, MapValueFormat.BINARY);
         this.name = name;
         this.replica = replica;
     }

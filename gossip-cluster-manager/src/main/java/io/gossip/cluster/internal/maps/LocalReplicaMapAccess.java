@@ -201,7 +201,7 @@ public final class LocalReplicaMapAccess {
             // The message of a rejection may quote the key, and that of a web session is a secret.
             monitor.rejectedWrite(0);
             String prefix = "Cannot write " + entry.key() + " (" + entry.bytes() + " bytes): ";
-            String reason = ". " + MapProblemReporter.fallbackReason(maps);
+            String reason = ". " + MapHealthCheck.fallbackReason(maps);
             if (rejected instanceof RefusedWriteException refused
                     && refused.reason() != RefusedWriteException.Reason.STATE_FULL) {
                 throw new IllegalArgumentException(prefix + "it is too large for the gossip fallback, in which an"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps;
 
-import io.gossip.cluster.internal.maps.fallback.GossipKeyMapMirror;
+import io.gossip.cluster.internal.maps.fallback.MapToGossipFallbackCoordinator;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.core.event.ClusterEvent;
@@ -19,14 +19,14 @@ final class MapMembershipChangeForwarder {
     private final NodeIdentity self;
     private final Map<NodeIdentity, ReplicationPeerStatus> others;
     private final MapReplicator replica;
-    private final GossipKeyMapMirror fallback;
+    private final MapToGossipFallbackCoordinator fallback;
 
     /** This class maintains {@code others}, of which the fallback has a view. */
     MapMembershipChangeForwarder(
             NodeIdentity self,
             Map<NodeIdentity, ReplicationPeerStatus> others,
             MapReplicator replica,
-            GossipKeyMapMirror fallback) {
+            MapToGossipFallbackCoordinator fallback) {
         this.self = self;
         this.others = others;
         this.replica = replica;

@@ -2,8 +2,8 @@
 package io.gossip.cluster.internal.maps;
 
 import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
-import io.gossip.cluster.internal.logging.MemberListFormatter;
-import io.gossip.cluster.internal.maps.fallback.GossipKeyMapMirror;
+import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
+import io.gossip.cluster.internal.maps.fallback.MapToGossipFallbackCoordinator;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
 import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
@@ -51,7 +51,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private final Map<NodeIdentity, ReplicationPeerStatus> others = new HashMap<>();
     private final LocalMapEntryStore store;
     private final MapReplicator replica;
-    private final GossipKeyMapMirror fallback;
+    private final MapToGossipFallbackCoordinator fallback;
     private final MapMembershipChangeForwarder membership;
     private final ReplicationTransport connections;
 
@@ -79,12 +79,12 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         GossipNodeOptions options = node.options();
         boolean usesSignatures =
                 options.getIdentityKey() != null || !options.getTrustedSigners().isEmpty();
-        KeyPair keys = usesSignatures ? ReplicationConnectionAuthenticator.newKeyPair() : null;
+        KeyPair keys = usesSignatures ? ReplicationMessageAuthenticator.newKeyPair() : null;
         fallbackBudgetBytes = MapByteBudgetCalculator.fallbackBytes(options);
         store = new LocalMapEntryStore(MapByteBudgetCalculator.mapBytes(options));
         replica = new MapReplicator(node.self(), store, this, new SplittableRandom(new SecureRandom().nextLong()));
-        fallback =
-                new GossipKeyMapMirror(node.self(), others.values(), store, replica, this, this::fallbackBudgetBytes);
+        fallback = new MapToGossipFallbackCoordinator(
+                node.self(), others.values(), store, replica, this, this::fallbackBudgetBytes);
         membership = new MapMembershipChangeForwarder(node.self(), others, replica, fallback);
         connections = new ReplicationTransport(context, replica, others::get, keys, this::nowMillis, monitor.log());
     }
@@ -178,7 +178,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
                 : failure.getClass().getName();
         monitor.log().log(
                 Level.WARNING,
-                GossipKeyMapMirror.class,
+                MapToGossipFallbackCoordinator.class,
                 () -> "Failed to update the map entries of the gossip fallback (" + cause + "), and will retry."
                         + " Until that succeeds, the members that depend on the fallback may miss entries."
                         + " If this repeats, report it as a bug,"
@@ -251,7 +251,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         return replica;
     }
 
-    public GossipKeyMapMirror fallback() {
+    public MapToGossipFallbackCoordinator fallback() {
         return fallback;
     }
 
@@ -298,7 +298,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     public void resyncTimedOut(List<NodeIdentity> peers) {
         monitor.timedOut(
                 Operation.JOIN,
-                () -> "This member was paused and could not catch up with " + MemberListFormatter.of(peers)
+                () -> "This member was paused and could not catch up with " + MemberNamesAbbreviator.of(peers)
                         + " afterwards, so it may serve stale map entries until it has."
                         + " If this repeats, check this"
                         + " member's GC pauses and the TCP peer port (peer-port)");

@@ -9,7 +9,7 @@ import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.peer.PeerPortMessageStream;
-import io.gossip.transport.internal.peer.PeerStreamConnector;
+import io.gossip.transport.internal.peer.PeerStreamEndpoint;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
-final class ReplicationTransport implements PeerStreamConnector.Acceptor {
+final class ReplicationTransport implements PeerStreamEndpoint.Acceptor {
     private static final long AUTHENTICATION_TIMEOUT_MILLIS = 10_000;
 
     private final Context context;
@@ -34,7 +34,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
     private final @Nullable KeyPair keys;
     private final LongSupplier nowMillis;
     private final RateLimitedLog log;
-    private @Nullable PeerStreamConnector streams;
+    private @Nullable PeerStreamEndpoint streams;
 
     /** {@code keys} is null unless this member signs or verifies state. */
     ReplicationTransport(
@@ -53,11 +53,11 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
     }
 
     /** Starts to use the peer port, which is null if the node has none; {@return the endpoint to announce} */
-    String open(@Nullable PeerStreamConnector port) {
+    String open(@Nullable PeerStreamEndpoint port) {
         streams = port;
         return ReplicationPeerStatus.endpointValue(
                 port == null ? 0 : port.port(),
-                keys == null ? null : ReplicationConnectionAuthenticator.publicKeyText(keys));
+                keys == null ? null : ReplicationMessageAuthenticator.publicKeyText(keys));
     }
 
     void connect(NodeIdentity peer) {
@@ -93,7 +93,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
         private final PeerPortMessageStream stream;
         private final boolean isOutgoing;
         private byte[] nonce = {};
-        private @Nullable ReplicationConnectionAuthenticator authenticator;
+        private @Nullable ReplicationMessageAuthenticator authenticator;
         private TimerHandle timeout = TimerHandle.NONE;
         private boolean isEstablished;
         private boolean isClosed;
@@ -111,7 +111,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
             if (keys == null || peerKey == null) {
                 establish();
             } else {
-                nonce = ReplicationConnectionAuthenticator.newNonce();
+                nonce = ReplicationMessageAuthenticator.newNonce();
                 timeout = TimerHandleFactory.setTimer(context, AUTHENTICATION_TIMEOUT_MILLIS, this::close);
                 stream.send(ByteBuffer.wrap(nonce));
             }
@@ -136,7 +136,7 @@ final class ReplicationTransport implements PeerStreamConnector.Acceptor {
                     authenticator.verify(bytes);
                     establish();
                 } else if (keys != null && peerKey != null) {
-                    authenticator = new ReplicationConnectionAuthenticator(keys, peerKey, nonce, bytes);
+                    authenticator = new ReplicationMessageAuthenticator(keys, peerKey, nonce, bytes);
                     send(ByteBuffer.allocate(0)); // proves the key before this connection replaces another one
                 }
             } catch (IllegalArgumentException invalid) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.source;
 
-import io.gossip.config.internal.text.CredentialRedactor;
+import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import java.util.List;
 
 /** Thrown if a configuration is invalid. It carries all errors; its message is the first one. Credentials in them are redacted. */
@@ -16,8 +16,8 @@ public final class ConfigException extends IllegalArgumentException {
      * @param errors at least one error, each a single line
      */
     public ConfigException(List<String> errors) {
-        super(CredentialRedactor.of(errors.get(0)) + andMore(errors.size() - 1));
-        this.errors = errors.stream().map(CredentialRedactor::of).toList();
+        super(ErrorMessageSecretRedactor.of(errors.get(0)) + andMore(errors.size() - 1));
+        this.errors = errors.stream().map(ErrorMessageSecretRedactor::of).toList();
     }
 
     private static String andMore(int others) {

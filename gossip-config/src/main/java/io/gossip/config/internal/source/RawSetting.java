@@ -3,8 +3,8 @@ package io.gossip.config.internal.source;
 
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.key.ConfigKey.Shape;
-import io.gossip.config.internal.text.CredentialRedactor;
 import io.gossip.config.internal.text.DurationFormat;
+import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import io.gossip.transport.option.OptionException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -70,7 +70,7 @@ public record RawSetting(ConfigKey key, List<String> values, SettingOrigin origi
 
     /** {@return a redacted error about this setting, prefixed with its origin} */
     public String error(String reason) {
-        return CredentialRedactor.of(origin.describe(key) + ": " + reason);
+        return ErrorMessageSecretRedactor.of(origin.describe(key) + ": " + reason);
     }
 
     /** {@return this setting without its invalid items, so that the others can be checked further; empty if nothing valid remains} */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.client;
 
-import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,19 +14,19 @@ public final class PagedMapReader {
     private static final int MAX_STARTS = 5;
 
     private final RaftGroupClient client;
-    private final StateMachineCommand firstPage;
+    private final StateMachineOperation firstPage;
     private final CompletableFuture<Map<String, String>> result = new CompletableFuture<>();
     private final Map<String, String> entries = new LinkedHashMap<>();
     private int starts;
 
-    private PagedMapReader(RaftGroupClient client, StateMachineCommand firstPage) {
+    private PagedMapReader(RaftGroupClient client, StateMachineOperation firstPage) {
         this.client = client;
         this.firstPage = firstPage;
     }
 
     /** {@return the entries of a map at one point in time} With {@code isKeysOnly}, the values may be empty. */
     public static CompletableFuture<Map<String, String>> read(RaftGroupClient client, String map, boolean isKeysOnly) {
-        PagedMapReader reader = new PagedMapReader(client, StateMachineCommand.firstPage(map, isKeysOnly));
+        PagedMapReader reader = new PagedMapReader(client, StateMachineOperation.firstPage(map, isKeysOnly));
         reader.start();
         return reader.result;
     }
@@ -48,7 +48,7 @@ public final class PagedMapReader {
             return;
         }
         // Ahead of the queue, where first pages may be waiting for this listing to end.
-        await(client.callUrgently(StateMachineCommand.nextPage(page.number(), entries.size())), next -> {
+        await(client.callUrgently(StateMachineOperation.nextPage(page.number(), entries.size())), next -> {
             if (next.text() == null) {
                 start();
             } else {

@@ -5,12 +5,12 @@ import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
-import io.gossip.consistent.internal.message.RaftGroupMessage;
-import io.gossip.consistent.internal.message.RaftGroupMessage.Outcome;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage.Outcome;
 import io.gossip.consistent.internal.routing.RaftMessageRoute;
 import io.gossip.consistent.internal.state.ClientRequest;
-import io.gossip.consistent.internal.state.StateMachineCommand;
-import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
+import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -57,14 +57,14 @@ public final class RaftGroupClient {
     /** The replicas keep each response, including the previous value, until a later write of the session settles it. */
     private static final long MAX_UNSETTLED_CHARACTERS = 100_000;
 
-    private static final StateMachineCommand NO_OP = StateMachineCommand.release("", 0);
-    private static final StateMachineCommand PROBE = StateMachineCommand.getCounter("");
+    private static final StateMachineOperation NO_OP = StateMachineOperation.release("", 0);
+    private static final StateMachineOperation PROBE = StateMachineOperation.getCounter("");
 
     /** One operation, from its submission to its outcome. */
     public static final class Call {
         public final CompletableFuture<StateMachineResponse> response = new CompletableFuture<>();
         private final long timeoutNanos;
-        private StateMachineCommand command;
+        private StateMachineOperation command;
         private long startNanos;
         private boolean isWindowed;
 
@@ -85,7 +85,7 @@ public final class RaftGroupClient {
 
         private long firstSentNanos;
 
-        private Call(StateMachineCommand command, long timeoutNanos, long nowNanos) {
+        private Call(StateMachineOperation command, long timeoutNanos, long nowNanos) {
             this.command = command;
             this.timeoutNanos = timeoutNanos;
             this.startNanos = nowNanos;
@@ -101,7 +101,7 @@ public final class RaftGroupClient {
         }
 
         /** Replaces the command, which is only allowed while the call is queued. */
-        public void replace(StateMachineCommand replacement) {
+        public void replace(StateMachineOperation replacement) {
             command = replacement;
         }
 
@@ -112,7 +112,7 @@ public final class RaftGroupClient {
 
     private final String self;
     private final RaftMemberEnvironment environment;
-    private final BiConsumer<RaftMessageRoute, RaftGroupMessage> sender;
+    private final BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> sender;
     private final ClientSessionLease lease;
     private final LongConsumer sessionListener;
     private final Supplier<String> bootstrapStatus;
@@ -141,7 +141,7 @@ public final class RaftGroupClient {
     public RaftGroupClient(
             String self,
             RaftMemberEnvironment environment,
-            BiConsumer<RaftMessageRoute, RaftGroupMessage> sender,
+            BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> sender,
             ClientSessionLease lease,
             LongConsumer sessionListener,
             Supplier<String> bootstrapStatus) {
@@ -156,7 +156,8 @@ public final class RaftGroupClient {
                 environment,
                 route -> sender.accept(
                         route,
-                        new RaftGroupMessage.Call(group, new ClientRequest(0, ClientRequest.PROBE_NUMBER, 0, PROBE))));
+                        new RaftMemberProtocolMessage.Call(
+                                group, new ClientRequest(0, ClientRequest.PROBE_NUMBER, 0, PROBE))));
     }
 
     /** Sets the group and the voters to ask for its leader. */
@@ -208,7 +209,7 @@ public final class RaftGroupClient {
     }
 
     /** Queues a call. To withdraw a queued call, complete its response. */
-    public Call submit(StateMachineCommand command, long timeoutNanos) {
+    public Call submit(StateMachineOperation command, long timeoutNanos) {
         Call call = new Call(command, timeoutNanos, environment.nanoTime());
         if (command.verb() == Verb.RELEASE) {
             call.session = session; // it means nothing in a later one
@@ -219,7 +220,7 @@ public final class RaftGroupClient {
     }
 
     /** Sends a call ahead of the queue. Only for calls without a session, of which few exist at a time. */
-    public CompletableFuture<StateMachineResponse> callUrgently(StateMachineCommand command) {
+    public CompletableFuture<StateMachineResponse> callUrgently(StateMachineOperation command) {
         Call call = new Call(command, TIMEOUT_NANOS, environment.nanoTime());
         call.number = nextNumber++;
         inFlight.put(call.number, call);
@@ -292,7 +293,7 @@ public final class RaftGroupClient {
         call.isDue = false;
         call.openAttempts++;
         ClientRequest request = new ClientRequest(sessionToSend, call.number, inFlight.firstKey(), call.command);
-        sender.accept(route, new RaftGroupMessage.Call(group, request));
+        sender.accept(route, new RaftMemberProtocolMessage.Call(group, request));
     }
 
     private void openSession() {
@@ -300,7 +301,7 @@ public final class RaftGroupClient {
             return;
         }
         isOpening = true;
-        callUrgently(StateMachineCommand.openSession(self, lease.millis())).whenComplete((response, failure) -> {
+        callUrgently(StateMachineOperation.openSession(self, lease.millis())).whenComplete((response, failure) -> {
             isOpening = false;
             if (failure == null) {
                 session = response.number();
@@ -322,7 +323,7 @@ public final class RaftGroupClient {
         return call.route != null && call.route.member().equals(route.member());
     }
 
-    public void replied(RaftMessageRoute from, RaftGroupMessage.Reply reply) {
+    public void replied(RaftMessageRoute from, RaftMemberProtocolMessage.Reply reply) {
         Call call = inFlight.get(reply.number());
         boolean isProbe = reply.number() == ClientRequest.PROBE_NUMBER;
         if (call == null && !isProbe) {
@@ -351,7 +352,7 @@ public final class RaftGroupClient {
         fillWindow();
     }
 
-    private void settle(Call call, RaftMessageRoute from, RaftGroupMessage.Reply reply) {
+    private void settle(Call call, RaftMessageRoute from, RaftMemberProtocolMessage.Reply reply) {
         StateMachineResponse response = reply.response();
         switch (reply.outcome()) {
             case SUCCESS -> {
@@ -377,7 +378,7 @@ public final class RaftGroupClient {
                 } else {
                     // Another attempt may still be queued at the leader, and only the log can decide.
                     windowCharacters -= call.command.length();
-                    call.command = StateMachineCommand.acquire(call.command.name(), call.command.number());
+                    call.command = StateMachineOperation.acquire(call.command.name(), call.command.number());
                     windowCharacters += call.command.length();
                     call.isDue = true;
                 }

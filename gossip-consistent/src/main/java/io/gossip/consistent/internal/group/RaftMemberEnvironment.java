@@ -15,8 +15,8 @@ public interface RaftMemberEnvironment extends TimerScheduler {
     void publish(String text);
 
     /** {@return what is known about a member, which may be this one} */
-    default GossipedRaftMemberProfile describe(String member) {
-        return new GossipedRaftMemberProfile("", member, true, false);
+    default ObservedRaftMemberAttributes describe(String member) {
+        return new ObservedRaftMemberAttributes("", member, true, false);
     }
 
     /** {@return the last announcement of each member that is not live, but has neither left nor been restarted} */

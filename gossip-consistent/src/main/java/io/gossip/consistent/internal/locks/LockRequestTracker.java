@@ -7,7 +7,7 @@ import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
-import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.transport.internal.timer.TimerHandle;
 import java.util.LinkedHashMap;
@@ -100,9 +100,9 @@ public final class LockRequestTracker {
             session = 0;
             token = 0;
             deferred.remove(this);
-            StateMachineCommand command = isOverdue
-                    ? StateMachineCommand.tryAcquire(lock, number)
-                    : StateMachineCommand.acquire(lock, number);
+            StateMachineOperation command = isOverdue
+                    ? StateMachineOperation.tryAcquire(lock, number)
+                    : StateMachineOperation.acquire(lock, number);
             RaftGroupClient.Call submitted = client.submit(command, RaftGroupClient.NO_TIMEOUT);
             call = submitted;
             submitted.response.whenComplete((response, failure) -> {
@@ -134,7 +134,7 @@ public final class LockRequestTracker {
                 return;
             }
             if (call != null && call.isQueued()) {
-                call.replace(StateMachineCommand.tryAcquire(lock, number));
+                call.replace(StateMachineOperation.tryAcquire(lock, number));
             }
             timer = environment.setTimer(FIRST_RESPONSE_MILLIS - timeoutMillis, this::timeOut);
         }
@@ -208,7 +208,7 @@ public final class LockRequestTracker {
 
         private void sendRelease() {
             if (session != 0 && session == client.session()) {
-                client.submit(StateMachineCommand.release(lock, number), RaftGroupClient.NO_TIMEOUT);
+                client.submit(StateMachineOperation.release(lock, number), RaftGroupClient.NO_TIMEOUT);
             }
         }
 
@@ -302,7 +302,7 @@ public final class LockRequestTracker {
         long session = request.session;
         if (session != 0) {
             openPolls++;
-            client.submit(StateMachineCommand.lockStatus(request.lock, request.number), RaftGroupClient.TIMEOUT_NANOS)
+            client.submit(StateMachineOperation.lockStatus(request.lock, request.number), RaftGroupClient.TIMEOUT_NANOS)
                     .response
                     .whenComplete((response, failure) -> {
                         openPolls--;

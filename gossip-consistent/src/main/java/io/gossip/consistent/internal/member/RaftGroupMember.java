@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
-import io.gossip.common.internal.keys.RaftGroupAnnouncement;
-import io.gossip.consistent.internal.bootstrap.RaftBootstrapCoordinator;
+import io.gossip.common.internal.keys.RaftMemberRoleAnnouncement;
+import io.gossip.consistent.internal.bootstrap.InitialVotersPaxosDriver;
 import io.gossip.consistent.internal.client.ClientSessionLease;
 import io.gossip.consistent.internal.client.PagedMapReader;
 import io.gossip.consistent.internal.client.RaftGroupClient;
@@ -15,14 +15,14 @@ import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.locks.LockRequestTracker;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
-import io.gossip.consistent.internal.message.RaftGroupMessage;
-import io.gossip.consistent.internal.message.RaftGroupMessage.Outcome;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage.Outcome;
 import io.gossip.consistent.internal.message.VoterEndpoint;
 import io.gossip.consistent.internal.recovery.QuorumRecoveryPolicy;
 import io.gossip.consistent.internal.routing.RaftMessageRoute;
 import io.gossip.consistent.internal.routing.RelayingRaftMessageRouter;
 import io.gossip.consistent.internal.server.RaftReplicaServer;
-import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.gossip.consistent.internal.voters.VoterSpreadScorer;
@@ -56,7 +56,7 @@ public final class RaftGroupMember {
     private final RaftMemberSettings settings;
     private final RaftMemberEnvironment environment;
     private final RelayingRaftMessageRouter router;
-    private final RaftBootstrapCoordinator bootstrap;
+    private final InitialVotersPaxosDriver bootstrap;
     private final QuorumRecoveryPolicy recovery;
     private final ClientSessionLease lease;
     private final RaftGroupClient client;
@@ -74,7 +74,7 @@ public final class RaftGroupMember {
     private int ticks;
     private int unavailableTicks;
     private TimerHandle timer = TimerHandle.NONE;
-    private @Nullable RaftLeaveTracker gracefulLeave;
+    private @Nullable LocalGracefulLeaveProgress gracefulLeave;
     private boolean isStopped;
     private boolean hasLeaveTimedOut;
     private long refused;
@@ -88,7 +88,7 @@ public final class RaftGroupMember {
         this.settings = settings;
         this.environment = environment;
         this.router = new RelayingRaftMessageRouter(self, environment, this::received);
-        this.bootstrap = new RaftBootstrapCoordinator(self, settings, environment, this::send);
+        this.bootstrap = new InitialVotersPaxosDriver(self, settings, environment, this::send);
         this.recovery = new QuorumRecoveryPolicy(self, settings, environment);
         this.lease = new ClientSessionLease(settings.leaseMillis(), environment.nanoTime());
         this.client =
@@ -157,34 +157,34 @@ public final class RaftGroupMember {
         }
     }
 
-    private void received(RaftMessageRoute from, RaftGroupMessage message) {
+    private void received(RaftMessageRoute from, RaftMemberProtocolMessage message) {
         RaftReplicaServer node = voter;
-        if (message instanceof RaftGroupMessage.Raft raft) {
+        if (message instanceof RaftMemberProtocolMessage.Raft raft) {
             if (node != null
                     && node.self().admission() == raft.admission()
                     && raft.message().getGroupId().equals(group)) {
                 node.receive(raft.message());
             }
-        } else if (message instanceof RaftGroupMessage.Call call) {
+        } else if (message instanceof RaftMemberProtocolMessage.Call call) {
             if (node != null && call.group().equals(group)) {
                 node.serve(from, call.request());
             } else {
-                send(from, new RaftGroupMessage.Reply(call.request().number(), Outcome.RETRY, null, null));
+                send(from, new RaftMemberProtocolMessage.Reply(call.request().number(), Outcome.RETRY, null, null));
             }
-        } else if (message instanceof RaftGroupMessage.Reply reply) {
+        } else if (message instanceof RaftMemberProtocolMessage.Reply reply) {
             client.replied(from, reply);
-        } else if (message instanceof RaftGroupMessage.LockGranted granted) {
+        } else if (message instanceof RaftMemberProtocolMessage.LockGranted granted) {
             locks.granted(granted.session(), granted.requestId(), granted.token());
-        } else if (message instanceof RaftGroupMessage.StartReplica start) {
+        } else if (message instanceof RaftMemberProtocolMessage.StartReplica start) {
             becomeVoter(start.initialVoters(), start.admission(), List.of());
-        } else if (message instanceof RaftGroupMessage.GroupExists existing) {
+        } else if (message instanceof RaftMemberProtocolMessage.GroupExists existing) {
             joinGroup(existing.group());
         } else {
             receivedBootstrap(from.member(), message);
         }
     }
 
-    private void receivedBootstrap(String from, RaftGroupMessage message) {
+    private void receivedBootstrap(String from, RaftMemberProtocolMessage message) {
         String known = group;
         if (known == null) {
             InitialRaftGroupConfiguration initialVoters = bootstrap.received(from, message);
@@ -192,10 +192,11 @@ public final class RaftGroupMember {
                 joinGroup(initialVoters.group());
                 initialVoters
                         .members()
-                        .forEach(member -> send(member, new RaftGroupMessage.StartReplica(initialVoters, 0)));
+                        .forEach(member -> send(member, new RaftMemberProtocolMessage.StartReplica(initialVoters, 0)));
             }
-        } else if (message instanceof RaftGroupMessage.Prepare || message instanceof RaftGroupMessage.Accept) {
-            send(from, new RaftGroupMessage.GroupExists(known));
+        } else if (message instanceof RaftMemberProtocolMessage.Prepare
+                || message instanceof RaftMemberProtocolMessage.Accept) {
+            send(from, new RaftMemberProtocolMessage.GroupExists(known));
         }
     }
 
@@ -294,7 +295,7 @@ public final class RaftGroupMember {
         RaftReplicaServer node = voter;
         String role = node == null || !node.votes()
                 ? ""
-                : self.equals(node.leader()) ? RaftGroupAnnouncement.LEADER : RaftGroupAnnouncement.VOTER;
+                : self.equals(node.leader()) ? RaftMemberRoleAnnouncement.LEADER : RaftMemberRoleAnnouncement.VOTER;
         String text = group == null ? "" : group + role;
         if (!text.equals(published)) {
             published = text;
@@ -356,8 +357,8 @@ public final class RaftGroupMember {
         long session = client.session();
         long floor = tokenFloor;
         String sentIn = group;
-        client.callUrgently(
-                        StateMachineCommand.keepAlive(self, admission, gracefulLeave != null, locks.heldCount(), floor))
+        client.callUrgently(StateMachineOperation.keepAlive(
+                        self, admission, gracefulLeave != null, locks.heldCount(), floor))
                 .thenAccept(response -> {
                     if (response.isDone()) {
                         locks.keepAliveCompleted(session, response);
@@ -373,11 +374,11 @@ public final class RaftGroupMember {
                 });
     }
 
-    private void send(String member, RaftGroupMessage message) {
+    private void send(String member, RaftMemberProtocolMessage message) {
         send(RaftMessageRoute.direct(member), message);
     }
 
-    private void send(RaftMessageRoute route, RaftGroupMessage message) {
+    private void send(RaftMessageRoute route, RaftMemberProtocolMessage message) {
         if (!isStopped) {
             router.send(route, message);
         }
@@ -387,7 +388,7 @@ public final class RaftGroupMember {
      * Submits a command. The future fails with a {@link RejectedOperationException} or another {@link IllegalStateException} that gives
      * the reason.
      */
-    public CompletableFuture<StateMachineResponse> call(StateMachineCommand command) {
+    public CompletableFuture<StateMachineResponse> call(StateMachineOperation command) {
         return unlessUnavailable(() -> client.submit(command, RaftGroupClient.TIMEOUT_NANOS).response);
     }
 
@@ -457,12 +458,12 @@ public final class RaftGroupMember {
      * Releases this member's locks, hands its vote over, and stops. The future completes when the member has stopped.
      */
     public CompletableFuture<Void> leave() {
-        RaftLeaveTracker left = gracefulLeave;
+        LocalGracefulLeaveProgress left = gracefulLeave;
         if (left == null && isStopped) {
             return CompletableFuture.completedFuture(null);
         }
         if (left == null) {
-            left = new RaftLeaveTracker(environment.nanoTime(), locks.hasWatchedLocks());
+            left = new LocalGracefulLeaveProgress(environment.nanoTime(), locks.hasWatchedLocks());
             gracefulLeave = left;
             locks.failAll(RaftFailureMessages.LEFT);
             closeSessionIfDue();
@@ -478,7 +479,7 @@ public final class RaftGroupMember {
     private void closeSessionIfDue() {
         long session = client.session();
         if (gracefulLeave != null && gracefulLeave.startsClosing(session, environment.nanoTime())) {
-            client.submit(StateMachineCommand.endSession(session), RaftLeaveTracker.MAX_NANOS)
+            client.submit(StateMachineOperation.endSession(session), LocalGracefulLeaveProgress.MAX_NANOS)
                     .response
                     .thenAccept(ended -> {
                         client.endSession(session);

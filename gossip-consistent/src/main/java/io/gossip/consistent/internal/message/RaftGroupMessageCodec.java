@@ -10,27 +10,27 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("EnumOrdinal") // the ordinals are the codes on the wire
 public final class RaftGroupMessageCodec {
-    private static final RaftGroupMessage.Outcome[] OUTCOMES = RaftGroupMessage.Outcome.values();
+    private static final RaftMemberProtocolMessage.Outcome[] OUTCOMES = RaftMemberProtocolMessage.Outcome.values();
 
     private RaftGroupMessageCodec() {}
 
     /** {@return the encoded message} */
-    public static byte[] write(RaftGroupMessage message) {
+    public static byte[] write(RaftMemberProtocolMessage message) {
         RaftWireWriter out = new RaftWireWriter();
         write(out, message);
         return out.bytes();
     }
 
-    private static void write(RaftWireWriter out, RaftGroupMessage message) {
-        if (message instanceof RaftGroupMessage.Raft raft) {
+    private static void write(RaftWireWriter out, RaftMemberProtocolMessage message) {
+        if (message instanceof RaftMemberProtocolMessage.Raft raft) {
             out.code(0);
             out.number(raft.admission());
             MicroRaftMessageCodec.write(out, raft.message());
-        } else if (message instanceof RaftGroupMessage.Call call) {
+        } else if (message instanceof RaftMemberProtocolMessage.Call call) {
             out.code(1);
             out.text(call.group());
             StateMachineCodec.write(out, call.request());
-        } else if (message instanceof RaftGroupMessage.Reply reply) {
+        } else if (message instanceof RaftMemberProtocolMessage.Reply reply) {
             out.code(2);
             out.number(reply.number());
             out.code(reply.outcome().ordinal());
@@ -40,15 +40,15 @@ public final class RaftGroupMessageCodec {
             if (response != null) {
                 StateMachineCodec.write(out, response);
             }
-        } else if (message instanceof RaftGroupMessage.LockGranted granted) {
+        } else if (message instanceof RaftMemberProtocolMessage.LockGranted granted) {
             out.code(3);
             out.number(granted.session());
             out.number(granted.requestId());
             out.number(granted.token());
-        } else if (message instanceof RaftGroupMessage.Prepare prepare) {
+        } else if (message instanceof RaftMemberProtocolMessage.Prepare prepare) {
             out.code(4);
             write(out, prepare.ballot());
-        } else if (message instanceof RaftGroupMessage.Promise promise) {
+        } else if (message instanceof RaftMemberProtocolMessage.Promise promise) {
             out.code(5);
             write(out, promise.ballot());
             write(out, promise.accepted());
@@ -57,25 +57,25 @@ public final class RaftGroupMessageCodec {
             if (initialVoters != null) {
                 write(out, initialVoters);
             }
-        } else if (message instanceof RaftGroupMessage.Accept accept) {
+        } else if (message instanceof RaftMemberProtocolMessage.Accept accept) {
             out.code(6);
             write(out, accept.ballot());
             write(out, accept.initialVoters());
-        } else if (message instanceof RaftGroupMessage.Accepted accepted) {
+        } else if (message instanceof RaftMemberProtocolMessage.Accepted accepted) {
             out.code(7);
             write(out, accepted.ballot());
-        } else if (message instanceof RaftGroupMessage.GroupExists existing) {
+        } else if (message instanceof RaftMemberProtocolMessage.GroupExists existing) {
             out.code(8);
             out.text(existing.group());
-        } else if (message instanceof RaftGroupMessage.StartReplica start) {
+        } else if (message instanceof RaftMemberProtocolMessage.StartReplica start) {
             out.code(9);
             write(out, start.initialVoters());
             out.number(start.admission());
-        } else if (message instanceof RaftGroupMessage.Forward forward) {
+        } else if (message instanceof RaftMemberProtocolMessage.Forward forward) {
             out.code(10);
             out.text(forward.target());
             write(out, forward.message());
-        } else if (message instanceof RaftGroupMessage.Forwarded forwarded) {
+        } else if (message instanceof RaftMemberProtocolMessage.Forwarded forwarded) {
             out.code(11);
             out.text(forwarded.origin());
             write(out, forwarded.message());
@@ -85,22 +85,22 @@ public final class RaftGroupMessageCodec {
     }
 
     /** {@return the decoded message, or null if the bytes are malformed} */
-    public static @Nullable RaftGroupMessage read(byte[] bytes) {
+    public static @Nullable RaftMemberProtocolMessage read(byte[] bytes) {
         RaftWireReader in = new RaftWireReader(bytes);
         try {
             int code = in.code();
-            RaftGroupMessage message = switch (code) {
-                case 0 -> new RaftGroupMessage.Raft(in.number(), MicroRaftMessageCodec.read(in));
-                case 4 -> new RaftGroupMessage.Prepare(readBallot(in));
+            RaftMemberProtocolMessage message = switch (code) {
+                case 0 -> new RaftMemberProtocolMessage.Raft(in.number(), MicroRaftMessageCodec.read(in));
+                case 4 -> new RaftMemberProtocolMessage.Prepare(readBallot(in));
                 case 5 ->
-                    new RaftGroupMessage.Promise(
+                    new RaftMemberProtocolMessage.Promise(
                             readBallot(in), readBallot(in), in.flag() ? readInitialVoters(in) : null);
-                case 6 -> new RaftGroupMessage.Accept(readBallot(in), readInitialVoters(in));
-                case 7 -> new RaftGroupMessage.Accepted(readBallot(in));
-                case 8 -> new RaftGroupMessage.GroupExists(in.text());
-                case 9 -> new RaftGroupMessage.StartReplica(readInitialVoters(in), in.number());
-                case 10 -> new RaftGroupMessage.Forward(in.text(), readClientMessage(in.code(), in));
-                case 11 -> new RaftGroupMessage.Forwarded(in.text(), readClientMessage(in.code(), in));
+                case 6 -> new RaftMemberProtocolMessage.Accept(readBallot(in), readInitialVoters(in));
+                case 7 -> new RaftMemberProtocolMessage.Accepted(readBallot(in));
+                case 8 -> new RaftMemberProtocolMessage.GroupExists(in.text());
+                case 9 -> new RaftMemberProtocolMessage.StartReplica(readInitialVoters(in), in.number());
+                case 10 -> new RaftMemberProtocolMessage.Forward(in.text(), readClientMessage(in.code(), in));
+                case 11 -> new RaftMemberProtocolMessage.Forwarded(in.text(), readClientMessage(in.code(), in));
                 default -> readClientMessage(code, in);
             };
             return in.isAtEnd() ? message : null;
@@ -110,16 +110,16 @@ public final class RaftGroupMessageCodec {
     }
 
     /** Reads one of the messages between a client and the leader, which are the only ones that can be forwarded. */
-    private static RaftGroupMessage readClientMessage(int code, RaftWireReader in) {
+    private static RaftMemberProtocolMessage readClientMessage(int code, RaftWireReader in) {
         return switch (code) {
-            case 1 -> new RaftGroupMessage.Call(in.text(), StateMachineCodec.readRequest(in));
+            case 1 -> new RaftMemberProtocolMessage.Call(in.text(), StateMachineCodec.readRequest(in));
             case 2 ->
-                new RaftGroupMessage.Reply(
+                new RaftMemberProtocolMessage.Reply(
                         in.number(),
                         in.code(OUTCOMES),
                         in.textOrNull(),
                         in.flag() ? StateMachineCodec.readResponse(in) : null);
-            case 3 -> new RaftGroupMessage.LockGranted(in.number(), in.number(), in.number());
+            case 3 -> new RaftMemberProtocolMessage.LockGranted(in.number(), in.number(), in.number());
             default -> throw new IllegalArgumentException("A peer's Raft message has the unknown type code " + code);
         };
     }

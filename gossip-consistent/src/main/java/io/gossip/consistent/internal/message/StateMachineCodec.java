@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.message;
 
 import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.RaftLogRequest;
-import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import java.util.LinkedHashMap;
@@ -12,7 +12,7 @@ import java.util.Map;
 /** Encodes and decodes the requests, responses and snapshot records of the state machine. */
 @SuppressWarnings("EnumOrdinal") // the ordinals are the codes on the wire
 final class StateMachineCodec {
-    private static final StateMachineCommand.Verb[] VERBS = StateMachineCommand.Verb.values();
+    private static final StateMachineOperation.Verb[] VERBS = StateMachineOperation.Verb.values();
     private static final StateMachineSnapshotEntry.Kind[] KINDS = StateMachineSnapshotEntry.Kind.values();
 
     private StateMachineCodec() {}
@@ -21,7 +21,7 @@ final class StateMachineCodec {
         out.number(request.session());
         out.number(request.number());
         out.number(request.settledBelow());
-        StateMachineCommand command = request.command();
+        StateMachineOperation command = request.command();
         out.code(command.verb().ordinal());
         out.text(command.name());
         out.text(command.key());
@@ -35,7 +35,7 @@ final class StateMachineCodec {
                 in.number(),
                 in.number(),
                 in.number(),
-                new StateMachineCommand(
+                new StateMachineOperation(
                         in.code(VERBS), in.text(), in.text(), in.textOrNull(), in.textOrNull(), in.number()));
     }
 

@@ -51,7 +51,7 @@ final class CatchUpAwareLogCompactor {
 
     private final RaftState raft;
     private final AcceleratedRaftClock clock;
-    private final MicroRaftNodeAdapter.Host host;
+    private final PatchedMicroRaftNode.Host host;
     private final int snapshotEntries;
 
     /** The members that were sent a chunk of the current snapshot. */
@@ -62,7 +62,7 @@ final class CatchUpAwareLogCompactor {
     private long creditBytes;
 
     CatchUpAwareLogCompactor(
-            RaftState raft, AcceleratedRaftClock clock, MicroRaftNodeAdapter.Host host, int snapshotEntries) {
+            RaftState raft, AcceleratedRaftClock clock, PatchedMicroRaftNode.Host host, int snapshotEntries) {
         this.raft = raft;
         this.clock = clock;
         this.host = host;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
-import io.gossip.common.internal.keys.RaftGroupAnnouncement;
-import io.gossip.consistent.internal.group.GossipedRaftMemberProfile;
+import io.gossip.common.internal.keys.RaftMemberRoleAnnouncement;
+import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
@@ -34,7 +34,7 @@ final class GossipRaftMemberTracker {
 
     private static final int MAX_REMOVED = 1_000;
 
-    private static final GossipedRaftMemberProfile UNKNOWN = new GossipedRaftMemberProfile("", "", false, false);
+    private static final ObservedRaftMemberAttributes UNKNOWN = new ObservedRaftMemberAttributes("", "", false, false);
 
     /** The peer port of a member. */
     record Address(NodeIdentity member, int port) {}
@@ -159,7 +159,7 @@ final class GossipRaftMemberTracker {
             return true;
         }
         if (key.equals(ReservedKeys.GROUP)) {
-            RaftGroupAnnouncement.read(value).ifPresent(announced -> {
+            RaftMemberRoleAnnouncement.read(value).ifPresent(announced -> {
                 member.port = announced.port();
                 member.announcement = announced.text();
             });
@@ -215,11 +215,12 @@ final class GossipRaftMemberTracker {
         return unreachable;
     }
 
-    GossipedRaftMemberProfile describe(String name) {
+    ObservedRaftMemberAttributes describe(String name) {
         Member member = members.getOrDefault(name, removed.get(name));
         return member == null
                 ? UNKNOWN
-                : new GossipedRaftMemberProfile(member.zone, member.host, member.supportsRaftV2, member.wasRestarted);
+                : new ObservedRaftMemberAttributes(
+                        member.zone, member.host, member.supportsRaftV2, member.wasRestarted);
     }
 
     /** {@return whether a member that may still be running has announced a group} */

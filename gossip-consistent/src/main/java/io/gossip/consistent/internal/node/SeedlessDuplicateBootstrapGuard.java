@@ -4,7 +4,7 @@ package io.gossip.consistent.internal.node;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.address.StartupAddressReport;
+import io.gossip.transport.internal.address.NodeStartupInfo;
 import io.gossip.transport.internal.node.NodeInternals;
 import java.util.List;
 
@@ -39,10 +39,9 @@ final class SeedlessDuplicateBootstrapGuard {
     SeedlessDuplicateBootstrapGuard(GossipNode node, GossipRaftMemberTracker membership) {
         this.node = node;
         this.membership = membership;
-        this.lowerPorts =
-                NodeInternals.of(node).extension(StartupAddressReport.class).orElseThrow().localRange().stream()
-                        .filter(address -> address.port() < node.listenAddress().port())
-                        .toList();
+        this.lowerPorts = NodeInternals.of(node).extension(NodeStartupInfo.class).orElseThrow().localRange().stream()
+                .filter(address -> address.port() < node.listenAddress().port())
+                .toList();
         this.hasLifeLine = node.options().isLifeLine();
         boolean hasEphemeralPort = node.options().getListenAddress().endsWith(":0");
         this.steps = hasEphemeralPort ? DISCOVERY_STEPS : 0;

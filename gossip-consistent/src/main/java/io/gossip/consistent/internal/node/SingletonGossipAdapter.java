@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
-import io.gossip.consistent.internal.singleton.SingletonScheduler;
+import io.gossip.consistent.internal.singleton.SingletonPlacementCoordinator;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.transport.GossipNode;
@@ -10,22 +10,23 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Connects a member's {@link SingletonScheduler} to gossip. Confined to the node's context, except for {@link #execute}. */
+/** Connects a member's {@link SingletonPlacementCoordinator} to gossip. Confined to the node's context, except for {@link #execute}. */
 public final class SingletonGossipAdapter {
     private final GossipNode node;
-    private final GossipNodeRaftMemberRunner environment;
-    private final SingletonScheduler scheduler;
+    private final GossipRaftMemberEnvironment environment;
+    private final SingletonPlacementCoordinator scheduler;
     private boolean isObserving;
     private boolean isRefreshDue;
 
-    public SingletonGossipAdapter(GossipNode node, GossipNodeRaftMemberRunner environment) {
+    public SingletonGossipAdapter(GossipNode node, GossipRaftMemberEnvironment environment) {
         this.node = node;
         this.environment = environment;
-        this.scheduler = new SingletonScheduler(node.self(), environment.member(), environment, this::announce);
+        this.scheduler =
+                new SingletonPlacementCoordinator(node.self(), environment.member(), environment, this::announce);
     }
 
     /** {@return the scheduler, which follows gossip from the first call on} */
-    public SingletonScheduler scheduler() {
+    public SingletonPlacementCoordinator scheduler() {
         if (!isObserving) {
             isObserving = true;
             node.observe(first -> refresh(), changes -> {

@@ -2,7 +2,7 @@
 package io.gossip.consistent.internal.recovery;
 
 import io.gossip.consistent.internal.client.RaftGroupClient;
-import io.gossip.consistent.internal.group.GossipedRaftMemberProfile;
+import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.consistent.internal.group.PeerRaftRoleTable;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
@@ -93,7 +93,7 @@ public final class QuorumRecoveryPolicy {
         if (member == null || peers.live().containsKey(member)) {
             return false;
         }
-        GossipedRaftMemberProfile info = environment.describe(member);
+        ObservedRaftMemberAttributes info = environment.describe(member);
         return info.wasRestarted() && info.supportsRaftV2();
     }
 

@@ -2,8 +2,8 @@
 package io.gossip.consistent.internal.routing;
 
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
-import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
 import java.util.function.BiConsumer;
 
 /**
@@ -12,36 +12,39 @@ import java.util.function.BiConsumer;
 public final class RelayingRaftMessageRouter {
     private final String self;
     private final RaftMemberEnvironment environment;
-    private final BiConsumer<RaftMessageRoute, RaftGroupMessage> receiver;
+    private final BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> receiver;
 
     /** Creates a router. {@code receiver} is given each message for this member, with the route back to its sender. */
     public RelayingRaftMessageRouter(
-            String self, RaftMemberEnvironment environment, BiConsumer<RaftMessageRoute, RaftGroupMessage> receiver) {
+            String self,
+            RaftMemberEnvironment environment,
+            BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> receiver) {
         this.self = self;
         this.environment = environment;
         this.receiver = receiver;
     }
 
     /** Sends a message. One for this member is delivered before the call returns. */
-    public void send(RaftMessageRoute route, RaftGroupMessage message) {
+    public void send(RaftMessageRoute route, RaftMemberProtocolMessage message) {
         String relay = route.relay();
         if (route.member().equals(self)) {
             receiver.accept(RaftMessageRoute.direct(self), message);
         } else if (relay == null) {
             environment.send(route.member(), RaftGroupMessageCodec.write(message));
         } else {
-            environment.send(relay, RaftGroupMessageCodec.write(new RaftGroupMessage.Forward(route.member(), message)));
+            environment.send(
+                    relay, RaftGroupMessageCodec.write(new RaftMemberProtocolMessage.Forward(route.member(), message)));
         }
     }
 
     /** Decodes a message from another member, and delivers or forwards it. Malformed messages are dropped. */
     public void received(String from, byte[] bytes) {
-        RaftGroupMessage message = RaftGroupMessageCodec.read(bytes);
-        if (message instanceof RaftGroupMessage.Forward forward) {
+        RaftMemberProtocolMessage message = RaftGroupMessageCodec.read(bytes);
+        if (message instanceof RaftMemberProtocolMessage.Forward forward) {
             environment.send(
                     forward.target(),
-                    RaftGroupMessageCodec.write(new RaftGroupMessage.Forwarded(from, forward.message())));
-        } else if (message instanceof RaftGroupMessage.Forwarded forwarded) {
+                    RaftGroupMessageCodec.write(new RaftMemberProtocolMessage.Forwarded(from, forward.message())));
+        } else if (message instanceof RaftMemberProtocolMessage.Forwarded forwarded) {
             receiver.accept(new RaftMessageRoute(forwarded.origin(), from), forwarded.message());
         } else if (message != null) {
             receiver.accept(RaftMessageRoute.direct(from), message);

@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.server;
 
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.state.RaftStateMachine;
-import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +50,7 @@ final class MapListingPaginator {
 
     /** {@return the first page, or null if too many listings are open} */
     @Nullable
-    StateMachineResponse first(StateMachineCommand command) {
+    StateMachineResponse first(StateMachineOperation command) {
         boolean isFull = open.size() >= MAX_OPEN;
         if (isFull && state.size(command.name()) > PAGE_BYTES / BYTES_PER_ENTRY) {
             return null;
@@ -69,7 +69,7 @@ final class MapListingPaginator {
     }
 
     /** {@return a later page, or a response without text if the listing was dropped} */
-    StateMachineResponse next(StateMachineCommand command) {
+    StateMachineResponse next(StateMachineOperation command) {
         Listing listing = open.get(command.number());
         long offset = command.pageOffset();
         return listing == null || offset < 0 || offset > listing.keys.size()

@@ -4,9 +4,9 @@ package io.gossip.consistent.internal.server;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
-import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
 import io.gossip.consistent.internal.message.VoterEndpoint;
-import io.gossip.consistent.internal.microraft.MicroRaftNodeAdapter;
+import io.gossip.consistent.internal.microraft.PatchedMicroRaftNode;
 import io.gossip.consistent.internal.routing.RaftMessageRoute;
 import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.RaftStateMachine;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One voter or learner, which is a Raft replica with its copy of the state. While it leads, it serves requests through
- * a {@link LeaderClientSessionServer} and maintains the set of voters through a {@link VoterChangeExecutor}. Not thread-safe.
+ * a {@link LeaderClientRequestHandler} and maintains the set of voters through a {@link VoterChangeExecutor}. Not thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a group of one commits at once
 public final class RaftReplicaServer {
@@ -39,11 +39,11 @@ public final class RaftReplicaServer {
     private final InitialRaftGroupConfiguration initialVoters;
     private final VoterEndpoint self;
     private final RaftMemberEnvironment environment;
-    private final BiConsumer<RaftMessageRoute, RaftGroupMessage> sender;
+    private final BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> sender;
     private final EntryExpiryClock clock;
     private final RaftStateMachine state;
-    private final MicroRaftNodeAdapter raft;
-    private final LeaderClientSessionServer requests;
+    private final PatchedMicroRaftNode raft;
+    private final LeaderClientRequestHandler requests;
     private final VoterChangeExecutor voterChanges;
     private Set<String> gone = Set.of();
 
@@ -61,27 +61,27 @@ public final class RaftReplicaServer {
             VoterEndpoint self,
             RaftMemberSettings settings,
             RaftMemberEnvironment environment,
-            BiConsumer<RaftMessageRoute, RaftGroupMessage> sender) {
+            BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> sender) {
         this.initialVoters = initialVoters;
         this.self = self;
         this.environment = environment;
         this.sender = sender;
         this.clock = new EntryExpiryClock(environment, () -> isElected);
         this.state = new RaftStateMachine(this::granted);
-        this.raft = new MicroRaftNodeAdapter(
+        this.raft = new PatchedMicroRaftNode(
                 initialVoters.group(),
                 self,
                 List.copyOf(initialVoters.voters()),
                 settings.snapshotEntries(),
                 new RaftStateMachineAdapter(state, clock),
-                new MicroRaftNodeAdapter.Wiring(
+                new PatchedMicroRaftNode.Wiring(
                         environment,
                         environment::nanoTime,
                         environment.random().nextLong(),
                         this::send,
                         this::roleReported,
                         environment::failed));
-        this.requests = new LeaderClientSessionServer(
+        this.requests = new LeaderClientRequestHandler(
                 raft, state, clock, settings, environment, sender, this::leader, () -> isElected);
         // The time in the log sets the clock of a new voter, which has so far seen only old entries.
         this.voterChanges =
@@ -187,7 +187,9 @@ public final class RaftReplicaServer {
 
     private void send(RaftEndpoint target, RaftMessage message) {
         VoterEndpoint voter = (VoterEndpoint) target;
-        sender.accept(RaftMessageRoute.direct(voter.member()), new RaftGroupMessage.Raft(voter.admission(), message));
+        sender.accept(
+                RaftMessageRoute.direct(voter.member()),
+                new RaftMemberProtocolMessage.Raft(voter.admission(), message));
     }
 
     public void receive(RaftMessage message) {
@@ -216,12 +218,13 @@ public final class RaftReplicaServer {
             initialVoters.members().stream()
                     .filter(member -> !member.equals(self.member()))
                     .forEach(member -> sender.accept(
-                            RaftMessageRoute.direct(member), new RaftGroupMessage.StartReplica(initialVoters, 0)));
+                            RaftMessageRoute.direct(member),
+                            new RaftMemberProtocolMessage.StartReplica(initialVoters, 0)));
         }
     }
 
     private void review() {
-        List<MicroRaftNodeAdapter.Progress> progress = isRemoved() ? List.of() : raft.progress();
+        List<PatchedMicroRaftNode.Progress> progress = isRemoved() ? List.of() : raft.progress();
         if (progress.isEmpty()) {
             return;
         }
@@ -235,13 +238,13 @@ public final class RaftReplicaServer {
         }
     }
 
-    private ReplicaStatus replica(MicroRaftNodeAdapter.Progress progress) {
+    private ReplicaStatus replica(PatchedMicroRaftNode.Progress progress) {
         VoterEndpoint voter = (VoterEndpoint) progress.member();
         if (!progress.hasAcknowledged()) {
             // It may not know yet that it was added. If it does, it ignores this.
             sender.accept(
                     RaftMessageRoute.direct(voter.member()),
-                    new RaftGroupMessage.StartReplica(initialVoters, voter.admission()));
+                    new RaftMemberProtocolMessage.StartReplica(initialVoters, voter.admission()));
         }
         boolean hasEnded = environment.describe(voter.member()).wasRestarted();
         return new ReplicaStatus(

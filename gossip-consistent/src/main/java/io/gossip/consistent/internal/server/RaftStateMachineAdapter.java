@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.server;
 
-import io.gossip.consistent.internal.microraft.MicroRaftNodeAdapter;
+import io.gossip.consistent.internal.microraft.PatchedMicroRaftNode;
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.RaftStateMachine;
-import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import java.util.List;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Connects the state machine and its clock to a Raft replica. A log operation is a request or a chunk of snapshot
  * records. Not thread-safe.
  */
-final class RaftStateMachineAdapter implements MicroRaftNodeAdapter.Host {
+final class RaftStateMachineAdapter implements PatchedMicroRaftNode.Host {
     private final RaftStateMachine state;
     private final EntryExpiryClock clock;
 
@@ -62,7 +62,7 @@ final class RaftStateMachineAdapter implements MicroRaftNodeAdapter.Host {
         if (unapplied instanceof RaftLogRequest entry) {
             clock.advanceTo(entry.timeMillis());
         }
-        return RaftLogRequest.byLeader(clock.millis(), StateMachineCommand.tick());
+        return RaftLogRequest.byLeader(clock.millis(), StateMachineOperation.tick());
     }
 
     @Override

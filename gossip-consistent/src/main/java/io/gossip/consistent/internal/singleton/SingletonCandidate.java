@@ -103,7 +103,7 @@ final class SingletonCandidate {
         this.idleSinceNanos = environment.nanoTime();
     }
 
-    void tick(SingletonSuccessionPlan plan) {
+    void tick(SingletonPlacementPlan plan) {
         if (term != null) {
             supervise(term);
         } else if (request != null) {
@@ -116,7 +116,7 @@ final class SingletonCandidate {
         announce();
     }
 
-    private long queueDelayMillis(SingletonSuccessionPlan plan) {
+    private long queueDelayMillis(SingletonPlacementPlan plan) {
         if (requests > 0) {
             return Math.max(FIRST_BACKOFF_MILLIS, backoffMillis);
         }

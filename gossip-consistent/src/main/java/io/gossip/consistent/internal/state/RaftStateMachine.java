@@ -116,7 +116,7 @@ public final class RaftStateMachine {
         nowMillis = Math.max(nowMillis, entry.timeMillis()); // a new leader's clock may be behind
         maps.expire(nowMillis);
         ClientRequest request = entry.request();
-        StateMachineCommand command = request.command();
+        StateMachineOperation command = request.command();
         if (command.verb().needsSession()) {
             Session session = sessions.get(request.session());
             return session == null ? null : applyOnce(index, request, session);
@@ -151,7 +151,7 @@ public final class RaftStateMachine {
     }
 
     private StateMachineResponse perform(long index, ClientRequest request) {
-        StateMachineCommand command = request.command();
+        StateMachineOperation command = request.command();
         String name = command.name();
         return switch (command.verb()) {
             case PUT, PUT_IF_ABSENT, PUT_IF_PRESENT, PUT_IF_EQUAL -> maps.put(command, nowMillis);
@@ -189,7 +189,7 @@ public final class RaftStateMachine {
 
     /** {@return the response to a read-only command} */
     public StateMachineResponse read(ClientRequest request) {
-        StateMachineCommand command = request.command();
+        StateMachineOperation command = request.command();
         String name = command.name();
         return switch (command.verb()) {
             case GET -> StateMachineResponse.ofText(true, maps.get(name, command.key()));
@@ -238,7 +238,7 @@ public final class RaftStateMachine {
     }
 
     /** {@return by how much a command would increase {@link #bytes()} now, or 0 if it would not} */
-    public long growth(StateMachineCommand command) {
+    public long growth(StateMachineOperation command) {
         return switch (command.verb()) {
             case PUT, PUT_IF_ABSENT, PUT_IF_PRESENT, PUT_IF_EQUAL -> Math.max(0, maps.growth(command));
             case ADD, SET_IF_EQUAL ->

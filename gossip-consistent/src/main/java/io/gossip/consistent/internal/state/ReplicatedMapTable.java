@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.state;
 
-import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
+import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeSet;
@@ -38,7 +38,7 @@ final class ReplicatedMapTable {
     }
 
     /** {@return by how much a write would change {@link #bytes()}} */
-    long growth(StateMachineCommand command) {
+    long growth(StateMachineOperation command) {
         String former = get(command.name(), command.key());
         long name = maps.containsKey(command.name()) ? 0 : bytes(command.name(), "");
         return !matches(command, former) || command.value() == null
@@ -75,14 +75,14 @@ final class ReplicatedMapTable {
         maps.getOrDefault(map, Map.of()).forEach((key, value) -> action.accept(key, value.text));
     }
 
-    private static boolean matches(StateMachineCommand command, @Nullable String former) {
+    private static boolean matches(StateMachineOperation command, @Nullable String former) {
         return command.verb() == Verb.PUT
                 || (command.verb() == Verb.PUT_IF_ABSENT && former == null)
                 || (command.verb() == Verb.PUT_IF_PRESENT && former != null)
                 || (command.verb() == Verb.PUT_IF_EQUAL && former != null && former.equals(command.expected()));
     }
 
-    StateMachineResponse put(StateMachineCommand command, long nowMillis) {
+    StateMachineResponse put(StateMachineOperation command, long nowMillis) {
         String former = get(command.name(), command.key());
         boolean matches = matches(command, former);
         if (matches) {

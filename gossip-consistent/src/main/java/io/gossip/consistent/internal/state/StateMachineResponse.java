@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine's response to a command. The factory methods of {@link StateMachineCommand} define what the fields mean in each
+ * The state machine's response to a command. The factory methods of {@link StateMachineOperation} define what the fields mean in each
  * case.
  *
  * @param isDone whether the command took effect, or whether the queried condition holds

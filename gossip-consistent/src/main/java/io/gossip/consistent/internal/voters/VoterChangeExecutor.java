@@ -4,7 +4,7 @@ package io.gossip.consistent.internal.voters;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.message.VoterEndpoint;
 import io.gossip.consistent.internal.microraft.MembershipChangeStarter;
-import io.gossip.consistent.internal.microraft.MicroRaftNodeAdapter;
+import io.gossip.consistent.internal.microraft.PatchedMicroRaftNode;
 import io.gossip.consistent.internal.voters.VoterChangeRules.Change;
 import io.gossip.consistent.internal.voters.VoterChangeRules.ReplicaStatus;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ public final class VoterChangeExecutor {
 
     private static final long UNREACHABLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private final MicroRaftNodeAdapter raft;
+    private final PatchedMicroRaftNode raft;
     private final MembershipChangeStarter changes;
     private final RaftMemberEnvironment environment;
     private final VoterChangeRules rules;
@@ -41,7 +41,7 @@ public final class VoterChangeExecutor {
      * committed.
      */
     public VoterChangeExecutor(
-            MicroRaftNodeAdapter raft,
+            PatchedMicroRaftNode raft,
             int wantedVoters,
             RaftMemberEnvironment environment,
             Runnable review,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.voters;
 
-import io.gossip.consistent.internal.group.GossipedRaftMemberProfile;
+import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -14,15 +14,15 @@ public final class VoterSpreadScorer {
     /** More than the number of pairs in any set of voters, so that zones always outweigh hosts. */
     private static final int ZONE_WEIGHT = 1_000;
 
-    private final Function<String, GossipedRaftMemberProfile> members;
+    private final Function<String, ObservedRaftMemberAttributes> members;
 
-    public VoterSpreadScorer(Function<String, GossipedRaftMemberProfile> members) {
+    public VoterSpreadScorer(Function<String, ObservedRaftMemberAttributes> members) {
         this.members = members;
     }
 
     /** {@return a cost that grows with the pairs of voters that can fail together} */
     int cost(List<String> voters) {
-        List<GossipedRaftMemberProfile> infos = voters.stream().map(members).toList();
+        List<ObservedRaftMemberAttributes> infos = voters.stream().map(members).toList();
         int cost = 0;
         for (int i = 0; i < infos.size(); i++) {
             for (int j = 0; j < i; j++) {
@@ -65,7 +65,7 @@ public final class VoterSpreadScorer {
     public @Nullable String zoneWithQuorum(List<String> voters) {
         List<String> zones = voters.stream()
                 .map(members)
-                .map(GossipedRaftMemberProfile::zone)
+                .map(ObservedRaftMemberAttributes::zone)
                 .toList();
         return zones.stream()
                 .filter(zone -> !zone.isEmpty() && 2 * Collections.frequency(zones, zone) > zones.size())

@@ -3,10 +3,10 @@ package io.gossip.consistent.internal.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.internal.group.GossipedRaftMemberProfile;
+import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.PaxosBallot;
-import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
 import io.gossip.consistent.internal.voters.VoterSpreadScorer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,9 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** At most one value is chosen, although all members propose at once and messages are lost, delayed and reordered. */
 class InitialVotersPaxosTest {
     private static final VoterSpreadScorer ANYWHERE =
-            new VoterSpreadScorer(member -> new GossipedRaftMemberProfile("", member, true, false));
+            new VoterSpreadScorer(member -> new ObservedRaftMemberAttributes("", member, true, false));
 
-    private record Envelope(String from, String to, RaftGroupMessage message) {}
+    private record Envelope(String from, String to, RaftMemberProtocolMessage message) {}
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
@@ -46,11 +46,12 @@ class InitialVotersPaxosTest {
         paxos.startRound(Set.of("a", "b", "c"), "group");
         PaxosBallot ballot = new PaxosBallot(1, "a");
         for (String member : List.of("a", "b")) {
-            paxos.onPromise(member, new RaftGroupMessage.Promise(ballot, PaxosBallot.NONE, null));
+            paxos.onPromise(member, new RaftMemberProtocolMessage.Promise(ballot, PaxosBallot.NONE, null));
         }
 
-        assertThat(paxos.onAccepted("a", new RaftGroupMessage.Accepted(ballot))).isNull();
-        assertThat(paxos.onAccepted("b", new RaftGroupMessage.Accepted(ballot)))
+        assertThat(paxos.onAccepted("a", new RaftMemberProtocolMessage.Accepted(ballot)))
+                .isNull();
+        assertThat(paxos.onAccepted("b", new RaftMemberProtocolMessage.Accepted(ballot)))
                 .isEqualTo(new InitialRaftGroupConfiguration("group", List.of("a", "b", "c")));
     }
 
@@ -91,13 +92,13 @@ class InitialVotersPaxosTest {
     }
 
     private static @Nullable InitialRaftGroupConfiguration deliver(InitialVotersPaxos receiver, Envelope envelope) {
-        if (envelope.message instanceof RaftGroupMessage.Prepare prepare) {
+        if (envelope.message instanceof RaftMemberProtocolMessage.Prepare prepare) {
             receiver.onPrepare(envelope.from, prepare);
-        } else if (envelope.message instanceof RaftGroupMessage.Promise promise) {
+        } else if (envelope.message instanceof RaftMemberProtocolMessage.Promise promise) {
             receiver.onPromise(envelope.from, promise);
-        } else if (envelope.message instanceof RaftGroupMessage.Accept propose) {
+        } else if (envelope.message instanceof RaftMemberProtocolMessage.Accept propose) {
             receiver.onAccept(envelope.from, propose);
-        } else if (envelope.message instanceof RaftGroupMessage.Accepted agree) {
+        } else if (envelope.message instanceof RaftMemberProtocolMessage.Accepted agree) {
             return receiver.onAccepted(envelope.from, agree);
         }
         return null;

@@ -8,10 +8,10 @@ import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.locks.LockRequestTracker;
 import io.gossip.consistent.internal.member.RaftGroupMember;
-import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +26,8 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
 
     private void countCallsOf(Machine machine) {
         calls = 0;
-        world.beforeSend(
-                (sender, message) -> calls += sender == machine && message instanceof RaftGroupMessage.Call ? 1 : 0);
+        world.beforeSend((sender, message) ->
+                calls += sender == machine && message instanceof RaftMemberProtocolMessage.Call ? 1 : 0);
     }
 
     @Test
@@ -38,7 +38,7 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
         countCallsOf(client);
 
         List<CompletableFuture<StateMachineResponse>> burst = IntStream.range(0, 10_000)
-                .mapToObj(i -> client.member.call(StateMachineCommand.add("counter", 1)))
+                .mapToObj(i -> client.member.call(StateMachineOperation.add("counter", 1)))
                 .toList();
 
         assertThat(calls).isEqualTo(RaftGroupClient.WINDOW_CALLS);
@@ -54,7 +54,7 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
         world.delayMessagesTo(client, 400);
 
         List<CompletableFuture<StateMachineResponse>> burst = IntStream.range(0, 12_000)
-                .mapToObj(i -> client.member.call(StateMachineCommand.add("counter", 1)))
+                .mapToObj(i -> client.member.call(StateMachineOperation.add("counter", 1)))
                 .toList();
         CompletableFuture<StateMachineResponse> other = put(world.leader(), "key", "value");
         world.run(100);
@@ -163,7 +163,7 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
     void leavesAtOnceWhileItsSessionIsBeingOpened() {
         start(1, settings(3), 3);
         RaftGroupMember member = follower().member;
-        member.call(StateMachineCommand.add("counter", 1));
+        member.call(StateMachineOperation.add("counter", 1));
 
         CompletableFuture<Void> left = member.leave();
         world.run(1_000);

@@ -9,7 +9,7 @@ import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
-import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineOperation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -51,7 +51,7 @@ class RaftGroupMemberTest {
     }
 
     private long increment(Machine machine) {
-        return get(machine.member.call(StateMachineCommand.add("counter", 1))).number();
+        return get(machine.member.call(StateMachineOperation.add("counter", 1))).number();
     }
 
     private void assertFails(Machine machine, String reason) {
@@ -170,13 +170,14 @@ class RaftGroupMemberTest {
         for (int i = 0; i < 20; i++) {
             get(machines.get(0)
                     .member
-                    .call(StateMachineCommand.put(StateMachineCommand.Verb.PUT, "map", "key " + i, null, value, 0)));
+                    .call(StateMachineOperation.put(
+                            StateMachineOperation.Verb.PUT, "map", "key " + i, null, value, 0)));
         }
         Machine newMember = world.start("m2");
         world.run(3_000);
 
         assertThat(newMember.member.view().voters()).contains("m2");
-        assertThat(get(newMember.member.call(StateMachineCommand.size("map"))).number())
+        assertThat(get(newMember.member.call(StateMachineOperation.size("map"))).number())
                 .isEqualTo(20);
     }
 
@@ -391,7 +392,7 @@ class RaftGroupMemberTest {
             machines.remove(leader);
             CompletableFuture<Void> left = leader.member.leave().thenRun(() -> world.kill(leader));
             for (int i = 0; i < 5; i++) {
-                CompletableFuture<?> response = machines.get(0).member.call(StateMachineCommand.add("counter", 1));
+                CompletableFuture<?> response = machines.get(0).member.call(StateMachineOperation.add("counter", 1));
                 world.run(700); // an election would start only after 1 s
                 assertThat(response).as("random seed %d", seed).isCompleted();
             }

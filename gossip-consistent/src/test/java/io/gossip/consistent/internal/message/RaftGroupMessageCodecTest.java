@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.RaftLogRequest;
-import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.microraft.MembershipChangeMode;
@@ -31,31 +31,34 @@ class RaftGroupMessageCodecTest {
             5,
             6,
             4,
-            StateMachineCommand.put(StateMachineCommand.Verb.PUT_IF_EQUAL, "map", "k", "old", "new", Long.MAX_VALUE));
+            StateMachineOperation.put(
+                    StateMachineOperation.Verb.PUT_IF_EQUAL, "map", "k", "old", "new", Long.MAX_VALUE));
 
-    static Stream<RaftGroupMessage> messages() {
+    static Stream<RaftMemberProtocolMessage> messages() {
         InitialRaftGroupConfiguration initialVoters = new InitialRaftGroupConfiguration("group", List.of("a", "b"));
         PaxosBallot ballot = new PaxosBallot(3, "a");
         return Stream.concat(
-                raft().map(message -> new RaftGroupMessage.Raft(77, message)),
+                raft().map(message -> new RaftMemberProtocolMessage.Raft(77, message)),
                 Stream.of(
-                        new RaftGroupMessage.Prepare(ballot),
-                        new RaftGroupMessage.Promise(ballot, PaxosBallot.NONE, null),
-                        new RaftGroupMessage.Promise(ballot, ballot, initialVoters),
-                        new RaftGroupMessage.Accept(ballot, initialVoters),
-                        new RaftGroupMessage.Accepted(ballot),
-                        new RaftGroupMessage.GroupExists("group"),
-                        new RaftGroupMessage.StartReplica(initialVoters, 12),
-                        new RaftGroupMessage.Call("group", REQUEST),
-                        new RaftGroupMessage.Reply(6, RaftGroupMessage.Outcome.RETRY, "b", null),
-                        new RaftGroupMessage.Reply(
+                        new RaftMemberProtocolMessage.Prepare(ballot),
+                        new RaftMemberProtocolMessage.Promise(ballot, PaxosBallot.NONE, null),
+                        new RaftMemberProtocolMessage.Promise(ballot, ballot, initialVoters),
+                        new RaftMemberProtocolMessage.Accept(ballot, initialVoters),
+                        new RaftMemberProtocolMessage.Accepted(ballot),
+                        new RaftMemberProtocolMessage.GroupExists("group"),
+                        new RaftMemberProtocolMessage.StartReplica(initialVoters, 12),
+                        new RaftMemberProtocolMessage.Call("group", REQUEST),
+                        new RaftMemberProtocolMessage.Reply(6, RaftMemberProtocolMessage.Outcome.RETRY, "b", null),
+                        new RaftMemberProtocolMessage.Reply(
                                 6,
-                                RaftGroupMessage.Outcome.SUCCESS,
+                                RaftMemberProtocolMessage.Outcome.SUCCESS,
                                 null,
                                 new StateMachineResponse(true, -1, "text", Map.of("key", "value"))),
-                        new RaftGroupMessage.LockGranted(1, 2, 3),
-                        new RaftGroupMessage.Forward("b", new RaftGroupMessage.Call("group", REQUEST)),
-                        new RaftGroupMessage.Forwarded("a", new RaftGroupMessage.LockGranted(1, 2, 3))));
+                        new RaftMemberProtocolMessage.LockGranted(1, 2, 3),
+                        new RaftMemberProtocolMessage.Forward(
+                                "b", new RaftMemberProtocolMessage.Call("group", REQUEST)),
+                        new RaftMemberProtocolMessage.Forwarded(
+                                "a", new RaftMemberProtocolMessage.LockGranted(1, 2, 3))));
     }
 
     private static Stream<RaftMessage> raft() {
@@ -125,7 +128,7 @@ class RaftGroupMessageCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void decodesEachEncodedMessage(RaftGroupMessage message) {
+    void decodesEachEncodedMessage(RaftMemberProtocolMessage message) {
         byte[] bytes = RaftGroupMessageCodec.write(message);
 
         // MicroRaft's messages have no equals, but toString shows all their fields.
@@ -134,7 +137,7 @@ class RaftGroupMessageCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void rejectsTruncatedInputAndSurvivesCorruption(RaftGroupMessage message) {
+    void rejectsTruncatedInputAndSurvivesCorruption(RaftMemberProtocolMessage message) {
         byte[] bytes = RaftGroupMessageCodec.write(message);
         SplittableRandom random = new SplittableRandom(1);
 
@@ -151,13 +154,13 @@ class RaftGroupMessageCodecTest {
 
     @Test
     void keepsTheOrderOfConstantsWhoseOrdinalsAreOnTheWire() {
-        assertThat(Arrays.toString(StateMachineCommand.Verb.values()))
+        assertThat(Arrays.toString(StateMachineOperation.Verb.values()))
                 .isEqualTo(
                         "[GET, SIZE, ENTRIES, GET_COUNTER, LOCK_STATUS, KEEP_ALIVE, OPEN_SESSION, END_SESSION, TICK, PUT,"
                                 + " PUT_IF_ABSENT, PUT_IF_PRESENT, PUT_IF_EQUAL, CLEAR, ADD, SET_IF_EQUAL, ACQUIRE, RELEASE]");
         assertThat(Arrays.toString(StateMachineSnapshotEntry.Kind.values()))
                 .isEqualTo("[TIME, ENTRY, COUNTER, LOCK_REQUEST, SESSION, RESPONSE]");
-        assertThat(Arrays.toString(RaftGroupMessage.Outcome.values()))
+        assertThat(Arrays.toString(RaftMemberProtocolMessage.Outcome.values()))
                 .isEqualTo("[SUCCESS, RETRY, SESSION_ENDED, DECLINED, STATE_FULL, LOCK_HELD]");
     }
 }

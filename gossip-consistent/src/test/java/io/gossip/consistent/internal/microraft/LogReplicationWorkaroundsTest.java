@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.message.VoterEndpoint;
 import io.gossip.consistent.internal.state.RaftLogRequest;
-import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.microraft.model.RaftModelFactory;
 import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.LogEntry;
@@ -28,7 +28,9 @@ class LogReplicationWorkaroundsTest {
                         .setTerm(2)
                         .setIndex(101 + i)
                         .setOperation(RaftLogRequest.byLeader(
-                                1, StateMachineCommand.put(StateMachineCommand.Verb.PUT, "map", "key", null, value, 0)))
+                                1,
+                                StateMachineOperation.put(
+                                        StateMachineOperation.Verb.PUT, "map", "key", null, value, 0)))
                         .build())
                 .toList();
         return MODEL.createAppendEntriesRequestBuilder()

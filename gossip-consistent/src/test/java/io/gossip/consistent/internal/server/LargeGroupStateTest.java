@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
-import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
-import io.gossip.consistent.internal.state.StateMachineCommand;
-import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
+import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotRequest;
@@ -66,7 +66,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         await(client.member.acquire("lock", 0));
         await(put(client, "key 1", null));
         await(put(client, "key 9", LARGE));
-        await(client.member.call(StateMachineCommand.clear("map")));
+        await(client.member.call(StateMachineOperation.clear("map")));
         fill(client, 9, LARGE);
     }
 
@@ -130,7 +130,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         IntStream.range(0, 4).forEach(i -> keepOverwriting(leader));
         boolean[] hasCaughtUp = {false};
         world.beforeSend((sender, message) -> hasCaughtUp[0] |= sender == behind
-                && message instanceof RaftGroupMessage.Raft raft
+                && message instanceof RaftMemberProtocolMessage.Raft raft
                 && raft.message() instanceof AppendEntriesSuccessResponse response
                 && response.getLastLogIndex() > 200);
 
@@ -201,7 +201,8 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         Machine idle = follower();
         await(put(idle, "key", LARGE));
         IntStream.range(0, 50)
-                .mapToObj(i -> idle.member.call(StateMachineCommand.put(Verb.PUT_IF_ABSENT, "map", "key", null, "", 0)))
+                .mapToObj(
+                        i -> idle.member.call(StateMachineOperation.put(Verb.PUT_IF_ABSENT, "map", "key", null, "", 0)))
                 .toList()
                 .forEach(this::await);
         world.run(1_000);
@@ -209,7 +210,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         IntStream.range(0, 30).forEach(i -> increment(machines.get(0)));
         int[] chunks = {0};
         world.beforeSend((sender, message) -> {
-            if (message instanceof RaftGroupMessage.Raft raft
+            if (message instanceof RaftMemberProtocolMessage.Raft raft
                     && raft.message() instanceof InstallSnapshotRequest request) {
                 chunks[0] = request.getTotalSnapshotChunkCount();
             }

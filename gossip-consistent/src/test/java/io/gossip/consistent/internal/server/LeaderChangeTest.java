@@ -4,10 +4,10 @@ package io.gossip.consistent.internal.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.group.RaftMemberSettings;
-import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.microraft.MembershipChangeMode;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.message.AppendEntriesRequest;
@@ -51,7 +51,7 @@ class LeaderChangeTest {
         List<Machine> senders = new ArrayList<>();
         world.beforeSend((sender, message) -> {
             if (senders.isEmpty()
-                    && message instanceof RaftGroupMessage.Raft raft
+                    && message instanceof RaftMemberProtocolMessage.Raft raft
                     && condition.test(sender, raft.message())) {
                 senders.add(sender);
                 action.accept(sender);
@@ -75,7 +75,7 @@ class LeaderChangeTest {
 
     private void assertWorks() {
         world.run(10_000);
-        assertThat(get(leader.member.call(StateMachineCommand.add("counter", 1)))
+        assertThat(get(leader.member.call(StateMachineOperation.add("counter", 1)))
                         .isDone())
                 .isTrue();
         assertThat(world.bugs).isEmpty();
@@ -93,10 +93,10 @@ class LeaderChangeTest {
     @ValueSource(longs = {1, 2, 3, 4})
     void electsTheVoterWithTheBestLogAlthoughItsTermIsOld(long randomSeed) {
         start(randomSeed, RaftMemberSettings.NEVER, 0);
-        get(leader.member.call(StateMachineCommand.add("counter", 1)));
+        get(leader.member.call(StateMachineOperation.add("counter", 1)));
         world.run(500);
         world.partition(List.of(leader));
-        leader.member.call(StateMachineCommand.add("counter", 1));
+        leader.member.call(StateMachineOperation.add("counter", 1));
         Machine candidate = intercept(
                 (sender, message) -> message instanceof VoteRequest,
                 sender -> followers.forEach(follower -> world.cutLinkOneWay(follower, sender)));
@@ -162,17 +162,17 @@ class LeaderChangeTest {
         world.run(1_000);
 
         CompletableFuture<?> put = leader.member.call(
-                StateMachineCommand.put(StateMachineCommand.Verb.PUT, "map", "key", null, "value", 5_000));
+                StateMachineOperation.put(StateMachineOperation.Verb.PUT, "map", "key", null, "value", 5_000));
         world.run(100);
         assertThat(put).isCompleted();
         world.kill(world.leader());
         world.run(4_860);
 
-        assertThat(get(leader.member.call(StateMachineCommand.get("map", "key")))
+        assertThat(get(leader.member.call(StateMachineOperation.get("map", "key")))
                         .text())
                 .isEqualTo("value");
         world.run(300);
-        assertThat(get(leader.member.call(StateMachineCommand.get("map", "key")))
+        assertThat(get(leader.member.call(StateMachineOperation.get("map", "key")))
                         .text())
                 .isNull();
     }

@@ -10,8 +10,8 @@ import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.simulation.LockChecker.Holder;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.StateMachineCommand;
-import io.gossip.consistent.internal.state.StateMachineCommand.Verb;
+import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -139,7 +139,7 @@ final class SimulatedWorkload {
         checker.incrementStarted();
         return track(
                 machine,
-                machine.member.call(StateMachineCommand.add(checker.name, 1)),
+                machine.member.call(StateMachineOperation.add(checker.name, 1)),
                 response -> checker.incremented(floor, response.number()),
                 checker::incrementRejected);
     }
@@ -148,7 +148,7 @@ final class SimulatedWorkload {
         long floor = checker.floor();
         return track(
                 machine,
-                machine.member.call(StateMachineCommand.getCounter(checker.name)),
+                machine.member.call(StateMachineOperation.getCounter(checker.name)),
                 response -> checker.read(floor, response.number()));
     }
 
@@ -157,7 +157,7 @@ final class SimulatedWorkload {
         String value = "attempt " + attempts++;
         return track(
                 machine,
-                machine.member.call(StateMachineCommand.put(Verb.PUT_IF_ABSENT, "races", key, null, value, 0)),
+                machine.member.call(StateMachineOperation.put(Verb.PUT_IF_ABSENT, "races", key, null, value, 0)),
                 response -> small.raced(key, response.isDone() ? value : String.valueOf(response.text())));
     }
 
@@ -169,7 +169,7 @@ final class SimulatedWorkload {
         String value = write.label + "x".repeat(world.random.nextInt(maxLength / 3, maxLength));
         return track(
                 machine,
-                machine.member.call(StateMachineCommand.put(Verb.PUT, map, key, null, value, ttlMillis)),
+                machine.member.call(StateMachineOperation.put(Verb.PUT, map, key, null, value, ttlMillis)),
                 response -> checker.acknowledged(write),
                 () -> checker.rejected(write));
     }
@@ -179,7 +179,7 @@ final class SimulatedWorkload {
         long beginNanos = world.nanoTime();
         return track(
                 machine,
-                machine.member.call(StateMachineCommand.get("small", key)),
+                machine.member.call(StateMachineOperation.get("small", key)),
                 response -> small.read(key, beginNanos, response.text()));
     }
 
@@ -255,7 +255,7 @@ final class SimulatedWorkload {
         Machine first = world.machines().get(0);
         requireSuccess(
                 "making room",
-                List.of(track(first, first.member.call(StateMachineCommand.clear("large")), response -> {})));
+                List.of(track(first, first.member.call(StateMachineOperation.clear("large")), response -> {})));
         CounterChecker last = newCounter();
         List<CompletableFuture<?>> operations = new ArrayList<>();
         for (Machine machine : world.machines()) {

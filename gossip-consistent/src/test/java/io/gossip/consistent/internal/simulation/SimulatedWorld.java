@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.simulation;
 
-import io.gossip.consistent.internal.group.GossipedRaftMemberProfile;
+import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.RaftGroupMember;
-import io.gossip.consistent.internal.message.RaftGroupMessage;
 import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
 import io.gossip.transport.internal.timer.TimerHandle;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,7 +63,7 @@ public final class SimulatedWorld {
     public final List<Throwable> bugs = new ArrayList<>();
     public final List<String> warnings = new ArrayList<>();
     public final List<String> errors = new ArrayList<>();
-    private @Nullable BiConsumer<Machine, RaftGroupMessage> sendObserver;
+    private @Nullable BiConsumer<Machine, RaftMemberProtocolMessage> sendObserver;
     private long bytesPerSecond = Long.MAX_VALUE;
     private boolean isPartitioned;
     private boolean isRejecting;
@@ -167,12 +167,12 @@ public final class SimulatedWorld {
         }
 
         @Override
-        public GossipedRaftMemberProfile describe(String member) {
+        public ObservedRaftMemberAttributes describe(String member) {
             Machine other = everStarted.get(member);
             if (other == null) {
-                return new GossipedRaftMemberProfile("", "", false, false);
+                return new ObservedRaftMemberAttributes("", "", false, false);
             }
-            return new GossipedRaftMemberProfile(
+            return new ObservedRaftMemberAttributes(
                     other.zone, other.host, other.supportsRaftV2, hasHeardSuccessorOf(other));
         }
 
@@ -456,7 +456,7 @@ public final class SimulatedWorld {
     }
 
     /** Shows each message and its sender to an observer, which can partition the network before the message leaves. */
-    public void beforeSend(BiConsumer<Machine, RaftGroupMessage> observer) {
+    public void beforeSend(BiConsumer<Machine, RaftMemberProtocolMessage> observer) {
         sendObserver = observer;
     }
 

@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.simulation;
 
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
 import io.gossip.consistent.internal.member.LocalRaftGroupView;
-import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
 import io.gossip.consistent.internal.message.VoterEndpoint;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.microraft.MembershipChangeMode;
@@ -47,13 +47,13 @@ final class VoterChangeObserver {
         this.listener = listener;
     }
 
-    void sent(Machine sender, RaftGroupMessage message) {
-        if (message instanceof RaftGroupMessage.Accept propose && group.isEmpty()) {
+    void sent(Machine sender, RaftMemberProtocolMessage message) {
+        if (message instanceof RaftMemberProtocolMessage.Accept propose && group.isEmpty()) {
             uncommitted.add(new Configuration(1, propose.initialVoters().members()));
             notifyOnce("proposal " + propose.ballot(), Moment.BOOTSTRAP, sender);
-        } else if (message instanceof RaftGroupMessage.StartReplica vote && vote.admission() == 0) {
+        } else if (message instanceof RaftMemberProtocolMessage.StartReplica vote && vote.admission() == 0) {
             notifyOnce("start " + vote.initialVoters().group(), Moment.BOOTSTRAP, sender);
-        } else if (message instanceof RaftGroupMessage.Raft raft
+        } else if (message instanceof RaftMemberProtocolMessage.Raft raft
                 && raft.message() instanceof AppendEntriesRequest request) {
             appended(sender, request);
         }

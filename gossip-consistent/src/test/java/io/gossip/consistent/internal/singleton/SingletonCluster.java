@@ -44,7 +44,7 @@ final class SingletonCluster {
 
     final class Host {
         final Machine machine;
-        final SingletonScheduler scheduler;
+        final SingletonPlacementCoordinator scheduler;
         private final Map<String, SingletonCandidateAnnouncement> keys = new TreeMap<>();
         long stopMillis = LIMITS.marginMillis();
         boolean failsToStart;
@@ -56,7 +56,7 @@ final class SingletonCluster {
 
         Host(Machine machine, NodeIdentity identity) {
             this.machine = machine;
-            this.scheduler = new SingletonScheduler(identity, machine.member, machine, (name, value) -> {
+            this.scheduler = new SingletonPlacementCoordinator(identity, machine.member, machine, (name, value) -> {
                 keys.remove(name);
                 value.flatMap(text ->
                                 SingletonCandidateAnnouncement.read(identity, ReservedKeys.SINGLETONS + name, text))

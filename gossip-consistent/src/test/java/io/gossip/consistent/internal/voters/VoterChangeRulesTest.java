@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.voters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.internal.group.GossipedRaftMemberProfile;
+import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.consistent.internal.message.VoterEndpoint;
 import io.gossip.consistent.internal.voters.VoterChangeRules.Change;
 import io.gossip.consistent.internal.voters.VoterChangeRules.ReplicaStatus;
@@ -36,7 +36,7 @@ class VoterChangeRulesTest {
 
     private Change next(Set<String> staying, Set<String> gone, Set<String> leaving) {
         VoterSpreadScorer placement =
-                new VoterSpreadScorer(member -> new GossipedRaftMemberProfile("", member, true, false));
+                new VoterSpreadScorer(member -> new ObservedRaftMemberAttributes("", member, true, false));
         return new VoterChangeRules(A, 3, placement)
                 .next(group, new VoterChangeRules.Members(staying, staying, Set.of(), gone, leaving), 8);
     }

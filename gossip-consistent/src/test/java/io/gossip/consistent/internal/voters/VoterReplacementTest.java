@@ -3,12 +3,12 @@ package io.gossip.consistent.internal.voters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.internal.message.RaftGroupMessage;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
 import io.gossip.consistent.internal.message.VoterEndpoint;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
-import io.gossip.consistent.internal.state.StateMachineCommand;
+import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.microraft.MembershipChangeMode;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
@@ -55,8 +55,8 @@ class VoterReplacementTest {
         CompletableFuture<Void> left = leaving.member.leave();
         world.runUntil(() -> leaders.size() == 2, 5_000);
         List<CompletableFuture<StateMachineResponse>> puts = machines.stream()
-                .map(machine -> machine.member.call(StateMachineCommand.put(
-                        StateMachineCommand.Verb.PUT_IF_ABSENT, "map", "key", null, machine.name, 0)))
+                .map(machine -> machine.member.call(StateMachineOperation.put(
+                        StateMachineOperation.Verb.PUT_IF_ABSENT, "map", "key", null, machine.name, 0)))
                 .toList();
         world.run(2_500);
 
@@ -72,8 +72,8 @@ class VoterReplacementTest {
         assertThat(world.bugs).isEmpty();
     }
 
-    private void partition(SimulatedWorld world, Machine sender, RaftGroupMessage message) {
-        if (!(message instanceof RaftGroupMessage.Raft raft
+    private void partition(SimulatedWorld world, Machine sender, RaftMemberProtocolMessage message) {
+        if (!(message instanceof RaftMemberProtocolMessage.Raft raft
                 && raft.message() instanceof AppendEntriesRequest request)) {
             return;
         }
@@ -98,7 +98,7 @@ class VoterReplacementTest {
 
     private static List<CompletableFuture<StateMachineResponse>> incrementAtEach(List<Machine> machines) {
         return machines.stream()
-                .map(machine -> machine.member.call(StateMachineCommand.add("counter", 1)))
+                .map(machine -> machine.member.call(StateMachineOperation.add("counter", 1)))
                 .toList();
     }
 

@@ -63,7 +63,7 @@ public final class HeartbeatValidator {
     private static final int STRONG_EVIDENCE = 4;
     private static final int WEAK_EVIDENCE = 1;
 
-    private final HeartbeatJumpBaseline meanIncrements = new HeartbeatJumpBaseline();
+    private final HeartbeatIncrementAverage meanIncrements = new HeartbeatIncrementAverage();
 
     private float evidencePhi;
     private int evidenceIntervals; // the same value, rounded down
@@ -79,8 +79,8 @@ public final class HeartbeatValidator {
 
     /** The evidence against the accepted heartbeat. There is usually none, so it is created on demand. */
     private static final class Evidence {
-        final ConflictingHeartbeatSequence claim = new ConflictingHeartbeatSequence();
-        final ConflictingHeartbeatSequence lower = new ConflictingHeartbeatSequence();
+        final HeartbeatCorrectionEvidence claim = new HeartbeatCorrectionEvidence();
+        final HeartbeatCorrectionEvidence lower = new HeartbeatCorrectionEvidence();
         long refuted;
         long directLower;
     }
@@ -264,7 +264,7 @@ public final class HeartbeatValidator {
     }
 
     private Verdict validateClaim(int member, long heartbeat, double phi, long nowNanos) {
-        ConflictingHeartbeatSequence claim = evidence(member).claim;
+        HeartbeatCorrectionEvidence claim = evidence(member).claim;
         long step = heartbeat - claim.reached;
         long stepNanos = nowNanos - claim.nanos;
         int risesBefore = claim.weight;
@@ -294,7 +294,7 @@ public final class HeartbeatValidator {
         if (!isSilent(phi, evidencePhi)) {
             return false;
         }
-        ConflictingHeartbeatSequence lower = evidence(member).lower;
+        HeartbeatCorrectionEvidence lower = evidence(member).lower;
         boolean isBelowLeap = leapt[member] && isAbove(heartbeat, floor[member]);
         lower.follow(heartbeat, GREATEST, isBelowLeap ? STRONG_EVIDENCE : WEAK_EVIDENCE, nowNanos);
         return lower.weight >= PROOF;

@@ -18,7 +18,7 @@ import io.gossip.core.reconcile.DeltaBuilder;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.reconcile.NodeHead;
-import io.gossip.core.reconcile.OversizedEntry;
+import io.gossip.core.reconcile.OverBudgetDeltaEntry;
 import io.gossip.core.state.NodeDelta;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.wire.DatagramWriter;
@@ -343,7 +343,7 @@ public final class OutgoingMessageEncoder {
 
     /** Ends the delta of a response, or replaces it with an entry that exceeds the peer's size limit. */
     private void endDelta(Delta limited, GossipAddress target, int maxBytes) {
-        OversizedEntry entry = deltas.oversized().isEmpty() ? null : chooseOversized(limited, target, maxBytes);
+        OverBudgetDeltaEntry entry = deltas.oversized().isEmpty() ? null : chooseOversized(limited, target, maxBytes);
         Delta delta = entry == null
                 ? limited
                 : deltas.build(
@@ -356,14 +356,14 @@ public final class OutgoingMessageEncoder {
         paths.sent(target, delta, writer.length(), deltas.wasCut(), entry != null);
     }
 
-    private @Nullable OversizedEntry chooseOversized(Delta limited, GossipAddress target, int maxBytes) {
-        List<OversizedEntry> sendable = deltas.oversized().stream()
+    private @Nullable OverBudgetDeltaEntry chooseOversized(Delta limited, GossipAddress target, int maxBytes) {
+        List<OverBudgetDeltaEntry> sendable = deltas.oversized().stream()
                 .filter(entry -> writer.length() + deltaBytes(entry) <= maxBytes)
                 .toList();
         return paths.tryWhole(target, sendable, !limited.isEmpty());
     }
 
-    private static int deltaBytes(OversizedEntry entry) {
+    private static int deltaBytes(OverBudgetDeltaEntry entry) {
         return DatagramWriter.deltaBytes(entry.node().identity(), entry.bytes());
     }
 

@@ -5,7 +5,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.DeltaBuilder;
 import io.gossip.core.reconcile.NodeDigest;
-import io.gossip.core.reconcile.OversizedEntry;
+import io.gossip.core.reconcile.OverBudgetDeltaEntry;
 import io.gossip.core.state.NodeDelta;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -147,13 +147,13 @@ final class PeerPathMtuState {
      * data and with each other.
      */
     @Nullable
-    OversizedEntry choose(List<OversizedEntry> candidates, boolean hasOtherData, long round) {
+    OverBudgetDeltaEntry choose(List<OverBudgetDeltaEntry> candidates, boolean hasOtherData, long round) {
         if (hasOtherData && lastWasOversized) {
             return null;
         }
-        OversizedEntry chosen = null;
+        OverBudgetDeltaEntry chosen = null;
         int fewest = Integer.MAX_VALUE;
-        for (OversizedEntry candidate : candidates) {
+        for (OverBudgetDeltaEntry candidate : candidates) {
             Tries earlier = triesOf(candidate);
             int count = earlier == null ? 0 : earlier.count;
             boolean isDue = earlier == null || earlier.lastRound != round || !(earlier.isReported || hasOtherData);
@@ -166,7 +166,7 @@ final class PeerPathMtuState {
     }
 
     /** Counts an attempt, and returns true once for an entry that has failed for long enough to warrant a warning. */
-    boolean tried(OversizedEntry entry, long round) {
+    boolean tried(OverBudgetDeltaEntry entry, long round) {
         Tries earlier = triesOf(entry);
         Tries current = earlier != null ? earlier : new Tries(entry.mutation().version(), round);
         tries.remove(entry.node().identity());
@@ -183,7 +183,7 @@ final class PeerPathMtuState {
         return isStuck;
     }
 
-    private @Nullable Tries triesOf(OversizedEntry entry) {
+    private @Nullable Tries triesOf(OverBudgetDeltaEntry entry) {
         Tries earlier = tries.get(entry.node().identity());
         return earlier != null && earlier.version == entry.mutation().version() ? earlier : null;
     }

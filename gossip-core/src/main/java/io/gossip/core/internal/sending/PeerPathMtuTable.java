@@ -11,7 +11,7 @@ import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.NodeDigest;
-import io.gossip.core.reconcile.OversizedEntry;
+import io.gossip.core.reconcile.OverBudgetDeltaEntry;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -104,9 +104,9 @@ final class PeerPathMtuTable {
      * Chooses an entry to send whole instead of a delta, or null for none. Warns if it has failed to arrive for long.
      */
     @Nullable
-    OversizedEntry tryWhole(GossipAddress peer, List<OversizedEntry> candidates, boolean hasOtherData) {
+    OverBudgetDeltaEntry tryWhole(GossipAddress peer, List<OverBudgetDeltaEntry> candidates, boolean hasOtherData) {
         PeerPathMtuState path = find(peer);
-        OversizedEntry entry = path == null ? null : path.choose(candidates, hasOtherData, counters.rounds);
+        OverBudgetDeltaEntry entry = path == null ? null : path.choose(candidates, hasOtherData, counters.rounds);
         if (path != null && entry != null && path.tried(entry, counters.rounds) && members.trust.isLiveMember(peer)) {
             effects.notice(
                     Effect.Notice.Kind.ENTRY_TOO_LONG,

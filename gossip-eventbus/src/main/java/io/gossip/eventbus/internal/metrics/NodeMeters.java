@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.metrics;
 
-import io.gossip.common.internal.keys.RaftGroupAnnouncement;
+import io.gossip.common.internal.keys.RaftMemberRoleAnnouncement;
 import io.gossip.common.internal.status.ClusterManagerMeters;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.core.engine.ClusterAccess;
@@ -72,16 +72,20 @@ public final class NodeMeters {
      * @param group the Raft roles that live members announce
      */
     public record Sample(
-            EngineStats stats, long publications, double[] phis, boolean ready, List<RaftGroupAnnouncement> group) {
+            EngineStats stats,
+            long publications,
+            double[] phis,
+            boolean ready,
+            List<RaftMemberRoleAnnouncement> group) {
         public static Sample of(ClusterAccess access, long publications, boolean ready) {
             double[] phis = access.vitals().stream()
                     .filter(member -> member.state() == MemberState.LIVE)
                     .flatMapToDouble(member -> member.phi().stream())
                     .sorted()
                     .toArray();
-            List<RaftGroupAnnouncement> group = access.liveNodes().stream()
+            List<RaftMemberRoleAnnouncement> group = access.liveNodes().stream()
                     .flatMap(member -> access.getVersioned(member, ReservedKeys.GROUP).stream())
-                    .flatMap(entry -> RaftGroupAnnouncement.read(entry.value()).stream())
+                    .flatMap(entry -> RaftMemberRoleAnnouncement.read(entry.value()).stream())
                     .toList();
             return new Sample(access.stats(), publications, phis, ready, group);
         }
@@ -217,14 +221,14 @@ public final class NodeMeters {
                 "Live Raft voters",
                 null,
                 it -> it.sample.group().stream()
-                        .filter(RaftGroupAnnouncement::votes)
+                        .filter(RaftMemberRoleAnnouncement::votes)
                         .count());
         gauge(
                 "gossip.consistent.leaders",
                 "Live Raft leaders, normally one",
                 null,
                 it -> it.sample.group().stream()
-                        .filter(RaftGroupAnnouncement::leads)
+                        .filter(RaftMemberRoleAnnouncement::leads)
                         .count());
     }
 

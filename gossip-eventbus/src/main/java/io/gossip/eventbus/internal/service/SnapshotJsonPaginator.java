@@ -72,14 +72,15 @@ final class SnapshotJsonPaginator {
         if (!request.has("page")) {
             return snapshots.get().map(picture -> render(picture, null, new Page(0, 0, bytes), renderer));
         }
-        PageCursor at = PageCursor.parse(request.text("page"));
+        SnapshotPageCursor at = SnapshotPageCursor.parse(request.text("page"));
         ClusterPicture picture = pinned.find(at.readerId())
                 .orElseThrow(() -> ReplyExceptionFactory.notFound(
                         "page '" + at + "' has expired or does not exist: start over with the first page"));
         return Future.succeededFuture(render(picture, at, new Page(at.member(), at.entry(), bytes), renderer));
     }
 
-    private JsonObject render(ClusterPicture picture, @Nullable PageCursor at, Page page, PageRenderer renderer) {
+    private JsonObject render(
+            ClusterPicture picture, @Nullable SnapshotPageCursor at, Page page, PageRenderer renderer) {
         JsonObject json = renderer.render(picture, page);
         if (page.isLast) {
             if (at != null) {
@@ -88,7 +89,7 @@ final class SnapshotJsonPaginator {
             return json.putNull("next");
         }
         long readerId = at == null ? pinned.pin(picture) : at.readerId();
-        return json.put("next", new PageCursor(readerId, page.member, page.entry).toString());
+        return json.put("next", new SnapshotPageCursor(readerId, page.member, page.entry).toString());
     }
 
     private static int pageBytes(JsonRequestBody request) {

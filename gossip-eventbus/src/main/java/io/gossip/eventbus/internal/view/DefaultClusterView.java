@@ -45,7 +45,7 @@ public final class DefaultClusterView implements ClusterView {
     private final PendingAwaitTracker conditions;
     private final Promise<ClusterView> first = Promise.promise();
     private @Nullable MessageConsumer<SnapshotUpdate> updates;
-    private @Nullable ExternalPublisherSubscriber fallbackSubscriber;
+    private @Nullable EventBusClusterViewSynchronizer fallbackSubscriber;
     private volatile @Nullable SnapshotUpdate latest;
     private volatile boolean catchUpScheduled;
     private boolean closed;
@@ -98,7 +98,7 @@ public final class DefaultClusterView implements ClusterView {
     private void begin() {
         catchUp();
         if (latest == null && !closed) {
-            fallbackSubscriber = new ExternalPublisherSubscriber(vertx, addresses, this::onUpdate);
+            fallbackSubscriber = new EventBusClusterViewSynchronizer(vertx, addresses, this::onUpdate);
         }
     }
 

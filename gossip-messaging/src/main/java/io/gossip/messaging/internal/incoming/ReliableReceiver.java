@@ -7,7 +7,7 @@ import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
-import io.gossip.messaging.internal.metrics.MessagingCounterValues;
+import io.gossip.messaging.internal.metrics.MessagingCounterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.streams.ReadStream;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ import java.util.function.Supplier;
 public final class ReliableReceiver<T> {
     private final PeerId self;
     private final Context context;
-    private final MessagingCounterValues counters;
+    private final MessagingCounterRegistry counters;
     private final Consumer<Frame.Data> replies;
     private final ReceivedMessageStream<T> stream;
     private final Map<PeerId, Source> sources = new HashMap<>();
@@ -85,7 +85,7 @@ public final class ReliableReceiver<T> {
             PeerId self,
             Context context,
             Supplier<MessagingLimitsSnapshot> limits,
-            MessagingCounterValues counters,
+            MessagingCounterRegistry counters,
             Function<Frame.Data, T> converter,
             IntConsumer depthListener,
             Consumer<Frame.Data> replies) {

@@ -26,7 +26,7 @@ public final class MessagingMeters {
             MeterRegistry registry,
             String clusterId,
             String nodeId,
-            MessagingCounterValues counters,
+            MessagingCounterRegistry counters,
             Set<MessagingCounter> counts) {
         this.registry = registry;
         tags = Tags.of("cluster", clusterId, "node", nodeId);

@@ -3,7 +3,7 @@ package io.gossip.messaging.internal.outgoing;
 
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.FrameConnection;
-import io.gossip.messaging.internal.connection.ReconnectingOutboundConnection;
+import io.gossip.messaging.internal.connection.ReconnectingDialer;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -19,32 +19,32 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to one event loop.
  */
 public final class LinkTransmitter {
-    private final ReconnectingOutboundConnection link;
+    private final ReconnectingDialer link;
     private final MessageSource source;
     private final Set<PeerId> busy = new LinkedHashSet<>(); // the peers that may have messages to transmit
-    private final List<PeerSendQueue> candidates = new ArrayList<>(); // reused by next() to avoid allocation
+    private final List<PeerRetransmissionQueue> candidates = new ArrayList<>(); // reused by next() to avoid allocation
     private Set<PeerId> peers = Set.of();
 
     /** Supplies the messages to transmit. */
     public interface MessageSource {
         /** Returns the queue of a peer, or null if it has none. */
         @Nullable
-        PeerSendQueue queue(PeerId peer);
+        PeerRetransmissionQueue queue(PeerId peer);
 
         /** Returns whether one frame with this predecessor is valid for all receivers of a broadcast. */
-        boolean canShareFrame(InFlightMessage message, long previous);
+        boolean canShareFrame(MessageDeliveryTracker message, long previous);
 
         /** Returns the encoded broadcast frame without a target. */
-        Buffer broadcastFrame(InFlightMessage message, long previous);
+        Buffer broadcastFrame(MessageDeliveryTracker message, long previous);
     }
 
     /** Creates a path without peers. */
-    public LinkTransmitter(ReconnectingOutboundConnection link, MessageSource source) {
+    public LinkTransmitter(ReconnectingDialer link, MessageSource source) {
         this.link = link;
         this.source = source;
     }
 
-    public ReconnectingOutboundConnection link() {
+    public ReconnectingDialer link() {
         return link;
     }
 
@@ -84,7 +84,7 @@ public final class LinkTransmitter {
     }
 
     private void rewind(PeerId peer) {
-        PeerSendQueue queue = source.queue(peer);
+        PeerRetransmissionQueue queue = source.queue(peer);
         if (queue != null) {
             queue.rewind();
             if (queue.size() > 0) {
@@ -98,7 +98,7 @@ public final class LinkTransmitter {
     public void drain() {
         FrameConnection open = link.open();
         while (open != null && !open.isWriteQueueFull() && !busy.isEmpty()) {
-            List<PeerSendQueue> next = next();
+            List<PeerRetransmissionQueue> next = next();
             if (!next.isEmpty()) {
                 send(next, open);
             }
@@ -106,13 +106,13 @@ public final class LinkTransmitter {
     }
 
     /** Returns the queues whose next message is the oldest, and removes idle peers from the busy set. */
-    private List<PeerSendQueue> next() {
-        List<PeerSendQueue> next = candidates;
+    private List<PeerRetransmissionQueue> next() {
+        List<PeerRetransmissionQueue> next = candidates;
         next.clear();
         long oldest = Long.MAX_VALUE;
         for (Iterator<PeerId> some = busy.iterator(); some.hasNext(); ) {
-            PeerSendQueue queue = source.queue(some.next());
-            InFlightMessage message = queue == null ? null : queue.next();
+            PeerRetransmissionQueue queue = source.queue(some.next());
+            MessageDeliveryTracker message = queue == null ? null : queue.next();
             if (queue == null || message == null) {
                 some.remove();
             } else if (message.sequence() <= oldest) {
@@ -126,8 +126,8 @@ public final class LinkTransmitter {
         return next;
     }
 
-    private void send(List<PeerSendQueue> to, FrameConnection open) {
-        InFlightMessage message = to.get(0).next();
+    private void send(List<PeerRetransmissionQueue> to, FrameConnection open) {
+        MessageDeliveryTracker message = to.get(0).next();
         if (message == null) {
             return;
         }
@@ -141,7 +141,7 @@ public final class LinkTransmitter {
     }
 
     // A broadcast needs no target on a direct connection, so all direct receivers can share one encoded frame.
-    private void send(InFlightMessage message, PeerSendQueue queue, FrameConnection open) {
+    private void send(MessageDeliveryTracker message, PeerRetransmissionQueue queue, FrameConnection open) {
         long previous = queue.predecessorOf(message.sequence());
         if (message.isBroadcast() && open.peer().equals(queue.peer())) {
             open.send(source.broadcastFrame(message, previous));
@@ -153,7 +153,7 @@ public final class LinkTransmitter {
     /** Returns whether any peer on this path has unacknowledged messages. */
     public boolean hasUnacknowledged() {
         return peers.stream().anyMatch(peer -> {
-            PeerSendQueue queue = source.queue(peer);
+            PeerRetransmissionQueue queue = source.queue(peer);
             return queue != null && queue.size() > 0;
         });
     }

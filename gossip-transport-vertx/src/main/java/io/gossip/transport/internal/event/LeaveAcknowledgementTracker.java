@@ -19,10 +19,10 @@ public final class LeaveAcknowledgementTracker {
     private static final int MAX_STREAM_BYTES = 1 << 20;
 
     private final NodeIdentity self;
-    private final PossiblyRunningPeerTracker peers;
+    private final LiveOrJoiningPeerTracker peers;
     private final Set<GossipAddress> pending = new HashSet<>();
 
-    public LeaveAcknowledgementTracker(NodeIdentity self, PossiblyRunningPeerTracker peers) {
+    public LeaveAcknowledgementTracker(NodeIdentity self, LiveOrJoiningPeerTracker peers) {
         this.self = self;
         this.peers = peers;
     }

@@ -4,7 +4,7 @@ package io.gossip.transport.internal.liveness;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.peer.GreetingFrame;
-import io.gossip.transport.internal.peer.PeerPortConnection;
+import io.gossip.transport.internal.peer.PeerPortConnectionHandle;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.timer.TimerScheduler;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ final class CrashVerifier {
         void gone(NodeIdentity member, boolean witnessed);
     }
 
-    private final PeerPortConnection.Network network;
+    private final PeerPortConnectionHandle.Network network;
     private final TimerScheduler timers;
     private final LongSupplier nanoTime;
     private final LivenessMemberTracker members;
@@ -72,7 +72,7 @@ final class CrashVerifier {
      * liveness connection to this node is open and in use.
      */
     CrashVerifier(
-            PeerPortConnection.Network network,
+            PeerPortConnectionHandle.Network network,
             TimerScheduler timers,
             LongSupplier nanoTime,
             LivenessMemberTracker members,
@@ -114,7 +114,7 @@ final class CrashVerifier {
         List.copyOf(open.values()).forEach(Check::end);
     }
 
-    private final class Check implements PeerPortConnection.Listener {
+    private final class Check implements PeerPortConnectionHandle.Listener {
         final NodeIdentity member;
         boolean witnessed;
         /** Whether another reason for suspicion has appeared since the last connection attempt. */
@@ -124,8 +124,8 @@ final class CrashVerifier {
         private boolean nextDatagramCounts;
         private int tries;
         private long connectNanos;
-        private @Nullable PeerPortConnection connection;
-        private PeerPortConnection.@Nullable PortProbe probe;
+        private @Nullable PeerPortConnectionHandle connection;
+        private PeerPortConnectionHandle.@Nullable PortProbe probe;
         private TimerHandle timer = TimerHandle.NONE;
 
         Check(NodeIdentity member, boolean witnessed) {
@@ -159,7 +159,7 @@ final class CrashVerifier {
         }
 
         @Override
-        public void ended(PeerPortConnection.End how) {
+        public void ended(PeerPortConnectionHandle.End how) {
             connection = null;
             timer.cancel();
             switch (how) {
@@ -216,7 +216,7 @@ final class CrashVerifier {
 
         /** Returns false if a probe was running and has not found the port closed. */
         private boolean finishProbe() {
-            PeerPortConnection.PortProbe running = probe;
+            PeerPortConnectionHandle.PortProbe running = probe;
             probe = null;
             return running == null || running.finish();
         }

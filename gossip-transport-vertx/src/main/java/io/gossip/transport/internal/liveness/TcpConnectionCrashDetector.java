@@ -6,7 +6,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.peer.GreetingFrame;
-import io.gossip.transport.internal.peer.PeerPortConnection;
+import io.gossip.transport.internal.peer.PeerPortConnectionHandle;
 import io.gossip.transport.internal.timer.ExponentialBackoff;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.timer.TimerScheduler;
@@ -62,7 +62,7 @@ public final class TcpConnectionCrashDetector {
         void write(String key, String value);
     }
 
-    private final PeerPortConnection.Network network;
+    private final PeerPortConnectionHandle.Network network;
     private final TimerScheduler timers;
     private final LongSupplier nanoTime;
     private final RandomGenerator random;
@@ -78,7 +78,7 @@ public final class TcpConnectionCrashDetector {
     /** Creates a detector. {@code network} is already listening, and is closed when the detector stops. */
     public TcpConnectionCrashDetector(
             NodeIdentity self,
-            PeerPortConnection.Network network,
+            PeerPortConnectionHandle.Network network,
             TimerScheduler timers,
             LongSupplier nanoTime,
             RandomGenerator random,
@@ -163,7 +163,7 @@ public final class TcpConnectionCrashDetector {
     }
 
     /** Takes over an incoming connection. */
-    PeerPortConnection.Listener accepted(PeerPortConnection connection) {
+    PeerPortConnectionHandle.Listener accepted(PeerPortConnectionHandle connection) {
         Incoming accepted = new Incoming(connection);
         incoming.add(accepted);
         accepted.reviewLater();
@@ -171,12 +171,12 @@ public final class TcpConnectionCrashDetector {
     }
 
     /** The connection to a neighbour, which is reopened for as long as that member is a neighbour. */
-    private final class Outgoing implements PeerPortConnection.Listener {
+    private final class Outgoing implements PeerPortConnectionHandle.Listener {
         final NodeIdentity neighbour;
         private final ExponentialBackoff backoff = new ExponentialBackoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
         private boolean suspectsOnRefusedConnect;
         private int unanswered;
-        private @Nullable PeerPortConnection connection;
+        private @Nullable PeerPortConnectionHandle connection;
         private TimerHandle timer = TimerHandle.NONE;
 
         Outgoing(NodeIdentity neighbour, boolean suspectsOnRefusedConnect) {
@@ -209,7 +209,7 @@ public final class TcpConnectionCrashDetector {
         }
 
         private void keepAlive() {
-            PeerPortConnection open = Objects.requireNonNull(connection, "the timer ends with the connection");
+            PeerPortConnectionHandle open = Objects.requireNonNull(connection, "the timer ends with the connection");
             if (unanswered++ < MAX_UNANSWERED) {
                 open.keepAlive();
                 keepAliveLater();
@@ -221,12 +221,12 @@ public final class TcpConnectionCrashDetector {
         }
 
         @Override
-        public void ended(PeerPortConnection.End how) {
+        public void ended(PeerPortConnectionHandle.End how) {
             connection = null;
             timer.cancel();
             timer = timers.setTimer(backoff.nextMillis(), this::connect);
-            boolean isSuspicious = how == PeerPortConnection.End.CLOSED
-                    || (how == PeerPortConnection.End.REFUSED && suspectsOnRefusedConnect);
+            boolean isSuspicious = how == PeerPortConnectionHandle.End.CLOSED
+                    || (how == PeerPortConnectionHandle.End.REFUSED && suspectsOnRefusedConnect);
             suspectsOnRefusedConnect = false;
             if (isSuspicious) {
                 verify(neighbour, true);
@@ -239,7 +239,7 @@ public final class TcpConnectionCrashDetector {
         }
     }
 
-    private static void end(@Nullable PeerPortConnection connection, boolean hasLeft) {
+    private static void end(@Nullable PeerPortConnectionHandle connection, boolean hasLeft) {
         if (connection != null && hasLeft) {
             connection.release();
         } else if (connection != null) {
@@ -248,13 +248,13 @@ public final class TcpConnectionCrashDetector {
     }
 
     /** The connection of another member to this node. */
-    private final class Incoming implements PeerPortConnection.Listener {
-        final PeerPortConnection connection;
+    private final class Incoming implements PeerPortConnectionHandle.Listener {
+        final PeerPortConnectionHandle connection;
         private @Nullable NodeIdentity other;
         private long lastKeepAliveNanos;
         private TimerHandle timer = TimerHandle.NONE;
 
-        Incoming(PeerPortConnection connection) {
+        Incoming(PeerPortConnectionHandle connection) {
             this.connection = connection;
         }
 
@@ -276,10 +276,10 @@ public final class TcpConnectionCrashDetector {
         }
 
         @Override
-        public void ended(PeerPortConnection.End how) {
+        public void ended(PeerPortConnectionHandle.End how) {
             timer.cancel();
             incoming.remove(this);
-            if (how == PeerPortConnection.End.CLOSED && other != null) {
+            if (how == PeerPortConnectionHandle.End.CLOSED && other != null) {
                 verify(other, true);
             }
         }

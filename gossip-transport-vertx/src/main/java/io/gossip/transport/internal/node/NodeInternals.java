@@ -6,7 +6,7 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
-import io.gossip.transport.internal.peer.PeerStreamConnector;
+import io.gossip.transport.internal.peer.PeerStreamEndpoint;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -94,7 +94,7 @@ public abstract class NodeInternals {
      * Starts to accept streams on the peer port. They are used on the node's context. The result is empty if the node
      * has no peer port.
      */
-    public abstract Future<Optional<PeerStreamConnector>> openStreams(PeerStreamConnector.Acceptor acceptor);
+    public abstract Future<Optional<PeerStreamEndpoint>> openStreams(PeerStreamEndpoint.Acceptor acceptor);
 
     /**
      * Starts another lookup of the seeds if one of their names has never resolved, without waiting for the refresh

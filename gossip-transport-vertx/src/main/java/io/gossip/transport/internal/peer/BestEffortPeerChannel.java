@@ -3,7 +3,7 @@ package io.gossip.transport.internal.peer;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
+import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
@@ -50,9 +50,9 @@ public final class BestEffortPeerChannel {
         void received(NodeIdentity sender, byte[] message);
     }
 
-    private final NettyChannelContextBridge context;
+    private final VertxContextAdapter context;
     private final LongSupplier nanoTime;
-    private final PeerPortConnection.Network network;
+    private final PeerPortConnectionHandle.Network network;
     private final Receiver receiver;
     private final int port;
     private final Map<NodeIdentity, Outbox> outboxes = new HashMap<>();
@@ -61,9 +61,9 @@ public final class BestEffortPeerChannel {
     private boolean isClosed;
 
     BestEffortPeerChannel(
-            NettyChannelContextBridge context,
+            VertxContextAdapter context,
             LongSupplier nanoTime,
-            PeerPortConnection.Network network,
+            PeerPortConnectionHandle.Network network,
             Receiver receiver,
             int port) {
         this.context = context;
@@ -133,13 +133,13 @@ public final class BestEffortPeerChannel {
     }
 
     /** The connection to one member, which queues messages until it is established. */
-    private static final class Outbox implements PeerPortConnection.Listener {
+    private static final class Outbox implements PeerPortConnectionHandle.Listener {
         final NodeIdentity target;
         final long openedNanos;
         private final List<byte[]> waiting = new ArrayList<>();
 
         @Nullable
-        PeerPortConnection connection;
+        PeerPortConnectionHandle connection;
 
         private @Nullable NettyPeerPortConnection open;
         private long waitingBytes;
@@ -166,7 +166,7 @@ public final class BestEffortPeerChannel {
         }
 
         @Override
-        public void ended(PeerPortConnection.End how) {
+        public void ended(PeerPortConnectionHandle.End how) {
             isClosed = true;
             waiting.clear();
         }

@@ -2,7 +2,7 @@
 package io.gossip.transport.internal.peer;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
+import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // closing or writing fails only if the channel is already closed
-final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf> implements PeerPortConnection {
+final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf> implements PeerPortConnectionHandle {
     /** Takes over a channel on which another protocol follows the greeting. */
     interface Upgrade {
         void take(GreetingFrame.Purpose purpose, Channel channel, NodeIdentity peer);
@@ -35,9 +35,9 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
     /** Longer than any round trip. */
     private static final long KEEP_ALIVE_ECHO_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final NettyChannelContextBridge context;
+    private final VertxContextAdapter context;
     private final NodeIdentity self;
-    private final @Nullable Function<PeerPortConnection, Listener> acceptor;
+    private final @Nullable Function<PeerPortConnectionHandle, Listener> acceptor;
     private final Upgrade upgrade;
     private @Nullable Listener listener;
     private @Nullable Channel channel;
@@ -46,9 +46,9 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
     private long answeredKeepAliveNanos = System.nanoTime() - KEEP_ALIVE_ECHO_NANOS;
 
     private NettyPeerPortConnection(
-            NettyChannelContextBridge context,
+            VertxContextAdapter context,
             NodeIdentity self,
-            @Nullable Function<PeerPortConnection, Listener> acceptor,
+            @Nullable Function<PeerPortConnectionHandle, Listener> acceptor,
             Upgrade upgrade,
             @Nullable Listener listener) {
         this.context = context;
@@ -60,7 +60,7 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
 
     /** Creates an outgoing connection. */
     static NettyPeerPortConnection outgoing(
-            NettyChannelContextBridge context, NodeIdentity self, Listener listener, Upgrade upgrade) {
+            VertxContextAdapter context, NodeIdentity self, Listener listener, Upgrade upgrade) {
         return new NettyPeerPortConnection(context, self, null, upgrade, listener);
     }
 
@@ -69,9 +69,9 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
      * {@code upgrade} takes it over if messages follow.
      */
     static NettyPeerPortConnection incoming(
-            NettyChannelContextBridge context,
+            VertxContextAdapter context,
             NodeIdentity self,
-            Function<PeerPortConnection, Listener> acceptor,
+            Function<PeerPortConnectionHandle, Listener> acceptor,
             Upgrade upgrade) {
 
         return new NettyPeerPortConnection(context, self, acceptor, upgrade, null);

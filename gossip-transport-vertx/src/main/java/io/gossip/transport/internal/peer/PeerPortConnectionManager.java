@@ -3,7 +3,7 @@ package io.gossip.transport.internal.peer;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
+import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Vert.x sockets, so that the application's metrics and limits do not apply to them. Confined to the node's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // closing or writing fails only if the channel is already closed
-public final class PeerPortConnectionManager implements PeerPortConnection.Network {
+public final class PeerPortConnectionManager implements PeerPortConnectionHandle.Network {
     /**
      * The maximum number of incoming connections, not counting channels and streams. Two are usual, but after a crash
      * all members may probe the same port.
@@ -43,26 +43,25 @@ public final class PeerPortConnectionManager implements PeerPortConnection.Netwo
      * The listener for incoming liveness connections if this node has that feature disabled, and so has not invited
      * any.
      */
-    private static final PeerPortConnection.Listener IGNORE = new PeerPortConnection.Listener() {
+    private static final PeerPortConnectionHandle.Listener IGNORE = new PeerPortConnectionHandle.Listener() {
         @Override
         public void identified(NodeIdentity other) {}
 
         @Override
-        public void ended(PeerPortConnection.End how) {}
+        public void ended(PeerPortConnectionHandle.End how) {}
     };
 
-    private final NettyChannelContextBridge context;
+    private final VertxContextAdapter context;
     private final NodeIdentity self;
     private final ConnectionSecurity security;
     private @Nullable Channel serverChannel;
-    private @Nullable Function<PeerPortConnection, PeerPortConnection.Listener> acceptor;
+    private @Nullable Function<PeerPortConnectionHandle, PeerPortConnectionHandle.Listener> acceptor;
     private @Nullable BestEffortPeerChannel messages;
-    private PeerStreamConnector.@Nullable Acceptor streams;
+    private PeerStreamEndpoint.@Nullable Acceptor streams;
     /** The incoming connections that count towards the limit, oldest first. */
     private final Set<Channel> accepted = new LinkedHashSet<>();
 
-    private PeerPortConnectionManager(
-            NettyChannelContextBridge context, NodeIdentity self, ConnectionSecurity security) {
+    private PeerPortConnectionManager(VertxContextAdapter context, NodeIdentity self, ConnectionSecurity security) {
         this.context = context;
         this.self = self;
         this.security = security;
@@ -71,7 +70,7 @@ public final class PeerPortConnectionManager implements PeerPortConnection.Netwo
     /** Binds the port on the event loop of the current context. Port 0 binds any free port. */
     public static Future<PeerPortConnectionManager> open(
             Vertx vertx, NodeIdentity self, GossipAddress address, ConnectionSecurity security) {
-        NettyChannelContextBridge context = NettyChannelContextBridge.current(vertx);
+        VertxContextAdapter context = VertxContextAdapter.current(vertx);
         PeerPortConnectionManager port = new PeerPortConnectionManager(context, self, security);
         Promise<PeerPortConnectionManager> opened = context.promise();
         new ServerBootstrap()
@@ -105,7 +104,7 @@ public final class PeerPortConnectionManager implements PeerPortConnection.Netwo
     }
 
     @Override
-    public int acceptWith(Function<PeerPortConnection, PeerPortConnection.Listener> function) {
+    public int acceptWith(Function<PeerPortConnectionHandle, PeerPortConnectionHandle.Listener> function) {
         acceptor = function;
         return number();
     }
@@ -121,12 +120,12 @@ public final class PeerPortConnectionManager implements PeerPortConnection.Netwo
     }
 
     /** Starts to accept streams. Their acceptor closes them before the node stops. */
-    public PeerStreamConnector openStreams(PeerStreamConnector.Acceptor streamAcceptor) {
+    public PeerStreamEndpoint openStreams(PeerStreamEndpoint.Acceptor streamAcceptor) {
         if (acceptor == null) {
             acceptor = liveness -> IGNORE;
         }
         streams = streamAcceptor;
-        return new PeerStreamConnector() {
+        return new PeerStreamEndpoint() {
             @Override
             public int port() {
                 return number();
@@ -145,7 +144,7 @@ public final class PeerPortConnectionManager implements PeerPortConnection.Netwo
     }
 
     private void receive(GreetingFrame.Purpose purpose, Channel channel, NodeIdentity sender) {
-        PeerStreamConnector.Acceptor streamAcceptor = streams;
+        PeerStreamEndpoint.Acceptor streamAcceptor = streams;
         if (purpose == GreetingFrame.Purpose.CHANNEL && messages != null) {
             accepted.remove(channel);
             messages.receive(channel, sender);
@@ -182,7 +181,7 @@ public final class PeerPortConnectionManager implements PeerPortConnection.Netwo
     }
 
     private void accept(Channel channel) {
-        Function<PeerPortConnection, PeerPortConnection.Listener> current = acceptor;
+        Function<PeerPortConnectionHandle, PeerPortConnectionHandle.Listener> current = acceptor;
         if (current == null || !ensureCapacity()) {
             channel.close();
             return;
@@ -206,8 +205,8 @@ public final class PeerPortConnectionManager implements PeerPortConnection.Netwo
     }
 
     @Override
-    public PeerPortConnection connect(
-            GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnection.Listener listener) {
+    public PeerPortConnectionHandle connect(
+            GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnectionHandle.Listener listener) {
         return open(
                 NettyPeerPortConnection.outgoing(context, self, listener, (other, channel, peer) -> channel.close()),
                 target,
@@ -215,11 +214,11 @@ public final class PeerPortConnectionManager implements PeerPortConnection.Netwo
     }
 
     @Override
-    public PeerPortConnection.PortProbe probe(GossipAddress target) {
+    public PeerPortConnectionHandle.PortProbe probe(GossipAddress target) {
         return UdpPortProbe.start(socketAddress(target));
     }
 
-    private PeerPortConnection open(
+    private PeerPortConnectionHandle open(
             NettyPeerPortConnection connection, GossipAddress target, GreetingFrame.Purpose purpose) {
         new Bootstrap()
                 .group(context.eventLoop())

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.peer;
 
-import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
+import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -44,9 +44,9 @@ public final class PeerPortMessageStream {
     }
 
     private final Channel channel;
-    private final NettyChannelContextBridge context;
+    private final VertxContextAdapter context;
 
-    PeerPortMessageStream(Channel channel, NettyChannelContextBridge context) {
+    PeerPortMessageStream(Channel channel, VertxContextAdapter context) {
         this.channel = channel;
         this.context = context;
     }

@@ -3,32 +3,31 @@ package io.gossip.transport.internal.peer;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.NettyChannelContextBridge;
+import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.netty.channel.Channel;
 
 /** One attempt to open a {@link PeerPortMessageStream}, which reports its result exactly once. Confined to the context of the node. */
 @SuppressWarnings("FutureReturnValueIgnored") // closing fails only if the channel is already closed
-final class PeerStreamOpenAttempt implements PeerPortConnection.Listener, NettyPeerPortConnection.Upgrade {
+final class PeerStreamOpenAttempt implements PeerPortConnectionHandle.Listener, NettyPeerPortConnection.Upgrade {
     /** A proxy may accept the connection and then forward nothing. */
     private static final long GREETING_TIMEOUT_MILLIS = 10_000;
 
-    private final NettyChannelContextBridge context;
+    private final VertxContextAdapter context;
     private final NodeIdentity target;
-    private final PeerStreamConnector.Acceptor acceptor;
+    private final PeerStreamEndpoint.Acceptor acceptor;
     private TimerHandle timeout = TimerHandle.NONE;
     private boolean isOver;
 
-    PeerStreamOpenAttempt(
-            NettyChannelContextBridge context, NodeIdentity target, PeerStreamConnector.Acceptor acceptor) {
+    PeerStreamOpenAttempt(VertxContextAdapter context, NodeIdentity target, PeerStreamEndpoint.Acceptor acceptor) {
         this.context = context;
         this.target = target;
         this.acceptor = acceptor;
     }
 
-    void begin(PeerPortConnection connection) {
+    void begin(PeerPortConnectionHandle connection) {
         timeout = context.setTimer(GREETING_TIMEOUT_MILLIS, () -> {
             connection.close();
-            ended(PeerPortConnection.End.FAILED);
+            ended(PeerPortConnectionHandle.End.FAILED);
         });
     }
 
@@ -49,7 +48,7 @@ final class PeerStreamOpenAttempt implements PeerPortConnection.Listener, NettyP
     }
 
     @Override
-    public void ended(PeerPortConnection.End how) {
+    public void ended(PeerPortConnectionHandle.End how) {
         if (!isOver) {
             isOver = true;
             timeout.cancel();

@@ -12,14 +12,14 @@ import java.nio.channels.DatagramChannel;
  * "port unreachable", which only a connected socket gets to see. A paused process still holds its port, and later drops the
  * probe. Never blocks.
  */
-final class UdpPortProbe implements PeerPortConnection.PortProbe {
+final class UdpPortProbe implements PeerPortConnectionHandle.PortProbe {
     private final DatagramChannel channel;
 
     private UdpPortProbe(DatagramChannel channel) {
         this.channel = channel;
     }
 
-    static PeerPortConnection.PortProbe start(InetSocketAddress target) {
+    static PeerPortConnectionHandle.PortProbe start(InetSocketAddress target) {
         try {
             UdpPortProbe probe = new UdpPortProbe(DatagramChannel.open());
             try {

@@ -2,7 +2,7 @@
 package io.gossip.transport.internal.security;
 
 import io.gossip.config.internal.file.SmallFileReader;
-import io.gossip.config.internal.text.CredentialRedactor;
+import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -31,7 +31,7 @@ record PermissionCheckedFile(String text, Optional<String> warning) {
             boolean isInaccessible =
                     unreadable instanceof NoSuchFileException || unreadable instanceof AccessDeniedException;
             // The cause is omitted, because its message repeats the file name, which may be a misplaced secret.
-            throw new IOException(CredentialRedactor.ofFile(
+            throw new IOException(ErrorMessageSecretRedactor.ofFile(
                     file,
                     "cannot read " + content + " from " + file + ": " + ErrorTextSanitizer.ofFile(unreadable)
                             + (isInaccessible ? ". Check the path and the file's permissions" : "")));

@@ -49,7 +49,7 @@ public final class ReplayProtectedDatagramEncryption {
 
     private final DatagramCipher cipher;
     private final Random128 self;
-    private final PeerEncryptionSessionTable sessions;
+    private final VerifiedPeerSessionTable sessions;
     private final UnverifiedSenderDatagramQueue unverified = new UnverifiedSenderDatagramQueue(MAX_UNVERIFIED_BYTES);
     private final List<GossipAddress> lastTargets = new ArrayList<>();
     private byte @Nullable [] lastMessage;
@@ -70,7 +70,7 @@ public final class ReplayProtectedDatagramEncryption {
             String clusterId, List<SharedSecret> secrets, RandomGenerator random, int maxSessions) {
         this.self = Random128.of(random);
         this.cipher = new DatagramCipher(clusterId, self, secrets);
-        this.sessions = new PeerEncryptionSessionTable(maxSessions, random);
+        this.sessions = new VerifiedPeerSessionTable(maxSessions, random);
     }
 
     /**

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
-import io.gossip.config.internal.file.CredentialLineDamageCheck;
+import io.gossip.config.internal.file.CredentialReloadCorruptionCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ public record SecretFile(List<SharedSecret> secrets, boolean endsWithNewline, Op
                 .filter(secret -> !(content.endsWithNewline && mayBeJoined(secret)))
                 .map(SharedSecret::text)
                 .toList();
-        CredentialLineDamageCheck change = new CredentialLineDamageCheck(
+        CredentialReloadCorruptionCheck change = new CredentialReloadCorruptionCheck(
                 before, content.secrets.stream().map(SharedSecret::text).toList(), SharedSecret.MIN_LENGTH);
         if (change.joinsTwoLines()) {
             throw new IllegalArgumentException("two secrets in " + file

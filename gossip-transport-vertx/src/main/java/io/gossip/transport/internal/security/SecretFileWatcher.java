@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
-import io.gossip.config.internal.file.PollingFileWatcher;
+import io.gossip.config.internal.file.FileContentChangeDetector;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
@@ -25,7 +25,7 @@ final class SecretFileWatcher {
     private final NodeEventLoopContext context;
     private final SharedSecretManager keyring;
     private final Path file;
-    private final PollingFileWatcher watch;
+    private final FileContentChangeDetector watch;
     private final Logger logger;
     private final long pollMillis;
     private String lastFailure = "";
@@ -36,7 +36,7 @@ final class SecretFileWatcher {
             NodeEventLoopContext context,
             SharedSecretManager keyring,
             Path file,
-            PollingFileWatcher watch,
+            FileContentChangeDetector watch,
             Logger logger,
             long pollMillis) {
         this.context = context;

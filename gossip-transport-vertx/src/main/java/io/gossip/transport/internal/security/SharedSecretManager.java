@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
-import io.gossip.config.internal.file.PollingFileWatcher;
+import io.gossip.config.internal.file.FileContentChangeDetector;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
@@ -49,7 +49,7 @@ public final class SharedSecretManager {
             PlainDatagrams plain,
             Path file,
             Transport delegate,
-            PollingFileWatcher watch,
+            FileContentChangeDetector watch,
             SecretFile content,
             Logger logger,
             long pollMillis) {
@@ -76,8 +76,8 @@ public final class SharedSecretManager {
             long pollMillis) {
         return context.callBlocking(() -> {
             Path file = Path.of(fileName);
-            PollingFileWatcher watch =
-                    new PollingFileWatcher(List.of(file)); // before the read, so that no change is missed
+            FileContentChangeDetector watch =
+                    new FileContentChangeDetector(List.of(file)); // before the read, so that no change is missed
             SecretFile content = SecretFile.read(file);
             content.warning().ifPresent(text -> logger.log(Level.WARNING, text));
             ReplayProtectedDatagramEncryption.warmUp();

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
-import io.gossip.config.internal.text.CredentialRedactor;
+import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -84,7 +84,7 @@ public record TlsKeyPair(Buffer certificate, Buffer key) {
             return Buffer.buffer(Files.readAllBytes(Path.of(path)));
         } catch (IOException unreadable) {
             // The cause is omitted, because its message repeats the file name, which may be the key itself.
-            throw new IllegalStateException(CredentialRedactor.ofFile(
+            throw new IllegalStateException(ErrorMessageSecretRedactor.ofFile(
                     Path.of(path),
                     "cannot read the TLS " + what + " file " + path + ": " + ErrorTextSanitizer.ofFile(unreadable)
                             + ". Check the path and the file's permissions"));

@@ -9,7 +9,7 @@
  * <p><b>Datagrams.</b> {@code EncryptedTransport} wraps the UDP transport in {@code ReplayProtectedDatagramEncryption}. Each run of a
  * member is a <em>session</em> with a random 128-bit id and its own AES-256-GCM key, so a counter serves as the nonce
  * ({@code DatagramCipher}, {@code EncryptedDatagramHeader}). A receiver verifies a new session with a stateless challenge
- * ({@code PeerEncryptionSessionTable}), and then rejects replays with a {@code ReplayWindow}. All tables that a sender can fill are
+ * ({@code VerifiedPeerSessionTable}), and then rejects replays with a {@code ReplayWindow}. All tables that a sender can fill are
  * bounded. There is no forward secrecy: a leaked secret decrypts recorded datagrams.
  *
  * <p><b>TCP.</b> {@code MutualTlsConnectionSecurity} gives every connection mutual TLS 1.3. Each secret defines an Ed25519

@@ -7,7 +7,7 @@ import io.gossip.config.internal.key.ConfigKeyCatalog;
 import io.gossip.config.internal.source.EnvironmentVariableSettings;
 import io.gossip.config.internal.source.ParsedConfigFile;
 import io.gossip.config.internal.source.RawSetting;
-import io.gossip.config.internal.text.CredentialRedactor;
+import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.config.internal.text.UnquotingTextSplitter;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
@@ -73,7 +73,7 @@ public final class ExternalOptionsReader {
         List<String> errors = new ArrayList<>(file.errors());
         settings.forEach(setting -> errors.addAll(setting.errors()));
         if (!errors.isEmpty()) {
-            throw new IllegalArgumentException(CredentialRedactor.of(String.join("; ", errors)));
+            throw new IllegalArgumentException(ErrorMessageSecretRedactor.of(String.join("; ", errors)));
         }
         misspellingWarnings(properties, environment).forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         JsonObject json = new JsonObject();
@@ -128,7 +128,7 @@ public final class ExternalOptionsReader {
             return name.isBlank() ? ParsedConfigFile.empty() : ConfigFileReader.read(Path.of(name), keys);
         } catch (IOException | InvalidPathException unreadable) {
             throw new IllegalArgumentException(
-                    CredentialRedactor.of("cannot read " + name + ": " + ErrorTextSanitizer.ofFile(unreadable)
+                    ErrorMessageSecretRedactor.of("cannot read " + name + ": " + ErrorTextSanitizer.ofFile(unreadable)
                             + ". Check the configuration file that -Dgossip.config or GOSSIP_CONFIG names"));
         }
     }

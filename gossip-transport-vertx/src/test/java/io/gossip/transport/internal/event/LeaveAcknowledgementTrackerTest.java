@@ -26,7 +26,7 @@ class LeaveAcknowledgementTrackerTest {
 
     @Test
     void ignoresResponseToSynFromBeforeTheLeave() {
-        PossiblyRunningPeerTracker others = new PossiblyRunningPeerTracker(SELF);
+        LiveOrJoiningPeerTracker others = new LiveOrJoiningPeerTracker(SELF);
         others.changed(List.of(new ClusterEvent.MemberJoined(PEER), new ClusterEvent.MemberAlive(PEER)));
         LeaveAcknowledgementTracker acks = new LeaveAcknowledgementTracker(SELF, others);
         acks.sent(new Effect.Send(

@@ -7,7 +7,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
 import io.gossip.transport.internal.peer.GreetingFrame;
-import io.gossip.transport.internal.peer.PeerPortConnection;
+import io.gossip.transport.internal.peer.PeerPortConnectionHandle;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.timer.TimerScheduler;
 import java.util.ArrayList;
@@ -19,13 +19,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** A crash detector with fake connections, virtual time and a recording node. */
-final class LivenessFixture implements PeerPortConnection.Network, TimerScheduler, TcpConnectionCrashDetector.Node {
+final class LivenessFixture
+        implements PeerPortConnectionHandle.Network, TimerScheduler, TcpConnectionCrashDetector.Node {
     /** One connection attempt. */
     record Attempt(
-            GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnection.Listener listener, End end) {}
+            GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnectionHandle.Listener listener, End end) {}
 
     /** Records what the monitor did with a connection. */
-    static final class End implements PeerPortConnection {
+    static final class End implements PeerPortConnectionHandle {
         boolean closed;
         boolean released;
         int keepAlives;
@@ -98,7 +99,7 @@ final class LivenessFixture implements PeerPortConnection.Network, TimerSchedule
                 || !attempt.target().equals(livenessAddressOf(member))) {
             throw new AssertionError(member + " was not asked, but " + attempt);
         }
-        attempt.listener().ended(PeerPortConnection.End.REFUSED);
+        attempt.listener().ended(PeerPortConnectionHandle.End.REFUSED);
     }
 
     void advance(long millis) {
@@ -119,15 +120,15 @@ final class LivenessFixture implements PeerPortConnection.Network, TimerSchedule
     }
 
     @Override
-    public PeerPortConnection connect(
-            GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnection.Listener listener) {
+    public PeerPortConnectionHandle connect(
+            GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnectionHandle.Listener listener) {
         End end = new End();
         attempts.add(new Attempt(target, purpose, listener, end));
         return end;
     }
 
     @Override
-    public PeerPortConnection.PortProbe probe(GossipAddress target) {
+    public PeerPortConnectionHandle.PortProbe probe(GossipAddress target) {
         openProbes++;
         return () -> {
             openProbes--;
@@ -136,7 +137,7 @@ final class LivenessFixture implements PeerPortConnection.Network, TimerSchedule
     }
 
     @Override
-    public int acceptWith(Function<PeerPortConnection, PeerPortConnection.Listener> acceptor) {
+    public int acceptWith(Function<PeerPortConnectionHandle, PeerPortConnectionHandle.Listener> acceptor) {
         return 9_000;
     }
 

@@ -7,7 +7,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.peer.GreetingFrame;
-import io.gossip.transport.internal.peer.PeerPortConnection;
+import io.gossip.transport.internal.peer.PeerPortConnectionHandle;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +44,7 @@ class TcpConnectionCrashDetectorTest {
     void confirmsCrashAfterCloseRefusedConnectAndSilence() {
         NodeIdentity p = fixture.joins("p");
         fixture.last().listener().identified(p);
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
 
         fixture.failsToConnect(p);
         assertThat(fixture.synTargets).containsExactly(p.gossipAddress());
@@ -60,10 +60,10 @@ class TcpConnectionCrashDetectorTest {
     void closedIncomingConnectionAlsoStartsCheck() {
         NodeIdentity a = fixture.joins("a");
         fixture.joins("p");
-        PeerPortConnection.Listener incoming = fixture.monitor.accepted(new LivenessFixture.End());
+        PeerPortConnectionHandle.Listener incoming = fixture.monitor.accepted(new LivenessFixture.End());
         incoming.identified(a);
 
-        incoming.ended(PeerPortConnection.End.CLOSED);
+        incoming.ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(a);
         fixture.advance(50);
 
@@ -73,7 +73,7 @@ class TcpConnectionCrashDetectorTest {
     @Test
     void memberThatRespondsIsAliveDespiteClosedPort() {
         NodeIdentity p = fixture.joins("p");
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
 
         fixture.monitor.datagramReceived(p.gossipAddress());
@@ -88,7 +88,7 @@ class TcpConnectionCrashDetectorTest {
     @Test
     void lateGracefulLeaveIsNotACrash() {
         NodeIdentity p = fixture.joins("p");
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
         fixture.monitor.changed(List.of(new ClusterEvent.MemberLeft(p)));
         fixture.advance(60_000);
@@ -100,7 +100,7 @@ class TcpConnectionCrashDetectorTest {
     @Test
     void datagramInFlightDoesNotCountAsResponse() {
         NodeIdentity p = fixture.joins("p");
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
 
         fixture.monitor.datagramReceived(p.gossipAddress());
@@ -112,7 +112,7 @@ class TcpConnectionCrashDetectorTest {
     @Test
     void waitsLongerForDistantMembers() {
         NodeIdentity p = fixture.joins("p");
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.advance(90);
         fixture.failsToConnect(p);
 
@@ -125,7 +125,7 @@ class TcpConnectionCrashDetectorTest {
     @Test
     void aFrozenProcessIsNotCalledDead() {
         fixture.joins("p");
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
 
         fixture.advance(60_000); // the operating system accepts the connection, but the process does not respond
 
@@ -136,8 +136,8 @@ class TcpConnectionCrashDetectorTest {
     @Test
     void otherConnectFailureIsNoEvidence() {
         fixture.joins("p");
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
-        fixture.last().listener().ended(PeerPortConnection.End.FAILED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.FAILED);
         fixture.advance(50);
 
         assertThat(fixture.synTargets).isEmpty();
@@ -149,7 +149,7 @@ class TcpConnectionCrashDetectorTest {
         NodeIdentity p = fixture.joins("p");
 
         for (int tries = 1; tries < 5; tries++) {
-            fixture.last().listener().ended(PeerPortConnection.End.REFUSED);
+            fixture.last().listener().ended(PeerPortConnectionHandle.End.REFUSED);
             fixture.advance(30_000);
             assertThat(fixture.attempts).as("tried again").hasSize(tries + 1);
         }
@@ -166,12 +166,12 @@ class TcpConnectionCrashDetectorTest {
         NodeIdentity o = fixture.joins("o");
         fixture.joins("p");
         fixture.joins("q");
-        fixture.attempts.get(0).listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.attempts.get(0).listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(n);
         fixture.advance(50);
         assertThat(fixture.last().target()).isEqualTo(LivenessFixture.livenessAddressOf(o));
 
-        fixture.last().listener().ended(PeerPortConnection.End.REFUSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.REFUSED);
         fixture.failsToConnect(o);
         fixture.advance(50);
 
@@ -182,8 +182,8 @@ class TcpConnectionCrashDetectorTest {
     @Test
     void retriesWhileProcessIsStillClosingItsPort() {
         NodeIdentity p = fixture.joins("p");
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.advance(20);
 
         fixture.failsToConnect(p);
@@ -235,7 +235,7 @@ class TcpConnectionCrashDetectorTest {
     @Test
     void successorOnThePeerPortProvesCrash() {
         NodeIdentity p = fixture.joins("p");
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.last().listener().identified(LivenessFixture.member("p", 2));
 
         assertThat(fixture.gone).containsExactly(p);
@@ -244,7 +244,7 @@ class TcpConnectionCrashDetectorTest {
     @Test
     void successorOnTheGossipAddressProvesCrash() {
         NodeIdentity p = fixture.joins("p");
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
         fixture.monitor.datagramReceived(p.gossipAddress());
         fixture.monitor.changed(List.of(new ClusterEvent.MemberJoined(LivenessFixture.member("p", 2))));
@@ -261,7 +261,7 @@ class TcpConnectionCrashDetectorTest {
                 new ClusterEvent.MemberAlive(former),
                 new ClusterEvent.MemberDead(former)));
         NodeIdentity p = fixture.joins("p");
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
 
         fixture.monitor.datagramReceived(p.gossipAddress());
@@ -275,7 +275,7 @@ class TcpConnectionCrashDetectorTest {
     @Test
     void unrelatedMemberOnThePortProvesNothing() {
         fixture.joins("p");
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.last().listener().identified(LivenessFixture.member("x", 2));
         fixture.advance(60_000);
 
@@ -286,7 +286,7 @@ class TcpConnectionCrashDetectorTest {
     void releasedConnectionStartsNoCheck() {
         NodeIdentity p = fixture.joins("p");
         fixture.last().listener().identified(p);
-        fixture.last().listener().ended(PeerPortConnection.End.RELEASED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.RELEASED);
 
         assertThat(fixture.attempts).hasSize(1);
     }
@@ -336,7 +336,7 @@ class TcpConnectionCrashDetectorTest {
     void pausedMemberBehindStoppedProxyIsNotDead() {
         NodeIdentity p = fixture.joins("p");
         fixture.isUdpPortClosed = false;
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
 
         fixture.advance(600);
@@ -351,7 +351,7 @@ class TcpConnectionCrashDetectorTest {
     void aDeathIsKnownWithinASecondWhereIcmpIsDropped() {
         NodeIdentity p = fixture.joins("p");
         fixture.isUdpPortClosed = false;
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
 
         fixture.advance(650);
@@ -362,14 +362,14 @@ class TcpConnectionCrashDetectorTest {
     @Test
     void memberIsNotDeadWhileItsIncomingConnectionIsInUse() {
         NodeIdentity p = fixture.joins("p");
-        PeerPortConnection.Listener incoming = fixture.monitor.accepted(new LivenessFixture.End());
+        PeerPortConnectionHandle.Listener incoming = fixture.monitor.accepted(new LivenessFixture.End());
         incoming.identified(p);
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
         fixture.advance(2_000);
         assertThat(fixture.gone).isEmpty();
 
-        incoming.ended(PeerPortConnection.End.CLOSED);
+        incoming.ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
         fixture.advance(50);
 
@@ -382,7 +382,7 @@ class TcpConnectionCrashDetectorTest {
         fixture.monitor.accepted(new LivenessFixture.End()).identified(p);
         fixture.advance(60_000);
 
-        fixture.last().listener().ended(PeerPortConnection.End.CLOSED);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
         fixture.advance(50);
 

@@ -62,19 +62,19 @@ class PeerPortConnectionManagerTest {
             RecordingListener incoming = accepting();
             RecordingListener outgoing = new RecordingListener();
 
-            PeerPortConnection connection = connect(port.number(), GreetingFrame.Purpose.LIVENESS, outgoing);
+            PeerPortConnectionHandle connection = connect(port.number(), GreetingFrame.Purpose.LIVENESS, outgoing);
             assertThat(outgoing.next()).isEqualTo(called);
             assertThat(incoming.next()).isEqualTo(caller);
 
             vertx.runOnContext(ignored -> connection.close());
-            assertThat(incoming.next()).isEqualTo(PeerPortConnection.End.CLOSED);
+            assertThat(incoming.next()).isEqualTo(PeerPortConnectionHandle.End.CLOSED);
         }
 
         @Test
         void bothEndsSeeKeepAlive() {
             RecordingListener incoming = accepting();
             RecordingListener outgoing = new RecordingListener();
-            PeerPortConnection connection = connect(port.number(), GreetingFrame.Purpose.LIVENESS, outgoing);
+            PeerPortConnectionHandle connection = connect(port.number(), GreetingFrame.Purpose.LIVENESS, outgoing);
             assertThat(outgoing.next()).isEqualTo(called);
             assertThat(incoming.next()).isEqualTo(caller);
 
@@ -92,7 +92,7 @@ class PeerPortConnectionManagerTest {
             RecordingListener outgoing = new RecordingListener();
             try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 GossipAddress target = GossipAddress.parse("127.0.0.1:" + server.getLocalPort());
-                PeerPortConnection connection = get(onLoop(
+                PeerPortConnectionHandle connection = get(onLoop(
                         () -> Future.succeededFuture(plain.connect(target, GreetingFrame.Purpose.LIVENESS, outgoing))));
                 try (Socket socket = server.accept()) {
                     int frameBytes = GreetingFrame.HEAD_BYTES + caller.wireLength();
@@ -103,7 +103,7 @@ class PeerPortConnectionManagerTest {
                 }
             }
 
-            assertThat(outgoing.next()).isEqualTo(PeerPortConnection.End.FAILED);
+            assertThat(outgoing.next()).isEqualTo(PeerPortConnectionHandle.End.FAILED);
         }
 
         @Test
@@ -123,13 +123,13 @@ class PeerPortConnectionManagerTest {
         void peerSeesDeliberateRelease() {
             RecordingListener incoming = accepting();
             RecordingListener outgoing = new RecordingListener();
-            PeerPortConnection connection = connect(port.number(), GreetingFrame.Purpose.LIVENESS, outgoing);
+            PeerPortConnectionHandle connection = connect(port.number(), GreetingFrame.Purpose.LIVENESS, outgoing);
             assertThat(outgoing.next()).isEqualTo(called);
 
             vertx.runOnContext(ignored -> connection.release());
 
             assertThat(incoming.next()).isEqualTo(caller);
-            assertThat(incoming.next()).isEqualTo(PeerPortConnection.End.RELEASED);
+            assertThat(incoming.next()).isEqualTo(PeerPortConnectionHandle.End.RELEASED);
         }
 
         @Test
@@ -154,7 +154,7 @@ class PeerPortConnectionManagerTest {
 
             connect(number, GreetingFrame.Purpose.LIVENESS, outgoing);
 
-            assertThat(outgoing.next()).isEqualTo(PeerPortConnection.End.REFUSED);
+            assertThat(outgoing.next()).isEqualTo(PeerPortConnectionHandle.End.REFUSED);
         }
 
         @Test
@@ -218,7 +218,8 @@ class PeerPortConnectionManagerTest {
         @Test
         void evictsIdleSocketsButNoLivenessConnection() throws IOException {
             RecordingListener incoming = accepting();
-            PeerPortConnection first = connect(port.number(), GreetingFrame.Purpose.LIVENESS, new RecordingListener());
+            PeerPortConnectionHandle first =
+                    connect(port.number(), GreetingFrame.Purpose.LIVENESS, new RecordingListener());
             assertThat(incoming.next()).isEqualTo(caller);
             List<Socket> silent = new ArrayList<>();
             try {
@@ -230,7 +231,7 @@ class PeerPortConnectionManagerTest {
                 assertThat(probe.next()).isEqualTo(called);
 
                 vertx.runOnContext(ignored -> first.release());
-                assertThat(incoming.next()).isEqualTo(PeerPortConnection.End.RELEASED);
+                assertThat(incoming.next()).isEqualTo(PeerPortConnectionHandle.End.RELEASED);
             } finally {
                 for (Socket socket : silent) {
                     socket.close();
@@ -248,8 +249,8 @@ class PeerPortConnectionManagerTest {
             return get(onLoop(() -> PeerPortConnectionManager.open(vertx, self, ANY_PORT, security.get())));
         }
 
-        private PeerPortConnection connect(
-                int number, GreetingFrame.Purpose purpose, PeerPortConnection.Listener listener) {
+        private PeerPortConnectionHandle connect(
+                int number, GreetingFrame.Purpose purpose, PeerPortConnectionHandle.Listener listener) {
             PeerPortConnectionManager from = open(caller);
             GossipAddress target = GossipAddress.parse("127.0.0.1:" + number);
             return get(onLoop(() -> Future.succeededFuture(from.connect(target, purpose, listener))));
@@ -306,7 +307,7 @@ class PeerPortConnectionManagerTest {
     }
 
     /** Records the events of a connection. */
-    private static final class RecordingListener implements PeerPortConnection.Listener {
+    private static final class RecordingListener implements PeerPortConnectionHandle.Listener {
         final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
 
         @Override
@@ -315,7 +316,7 @@ class PeerPortConnectionManagerTest {
         }
 
         @Override
-        public void ended(PeerPortConnection.End how) {
+        public void ended(PeerPortConnectionHandle.End how) {
             events.add(how);
         }
 

@@ -159,7 +159,7 @@ class ReplayProtectedDatagramEncryptionTest {
 
     @Test
     void distinguishesSessionIdsWithTheSameFirstHalf() {
-        PeerEncryptionSessionTable sessions = new PeerEncryptionSessionTable(10, random);
+        VerifiedPeerSessionTable sessions = new VerifiedPeerSessionTable(10, random);
         GossipAddress address = GossipAddress.parse("10.0.0.1:1");
         Random128 known = new Random128(1, 1);
         Random128 alike = new Random128(1, 2);

@@ -8,7 +8,7 @@ import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.ServiceInfo;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
-import io.gossip.web.internal.cluster.ConditionalReadHandler;
+import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
 import io.gossip.web.internal.cluster.HeartbeatSnapshot;
 import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.dashboard.DashboardResources;
@@ -33,7 +33,7 @@ import java.util.List;
  */
 public final class ChitchatReadRoutes {
     private final LocalNodeViewTracker cluster;
-    private final ConditionalReadHandler reads;
+    private final ConditionalLongPollHandler reads;
     private final CachedNodeQuery<HeartbeatSnapshot> heartbeats;
     private final ChitchatStateRenderer stateRenderer = new ChitchatStateRenderer();
     private final MemberFragmentCache<byte[]> fragments =
@@ -45,7 +45,7 @@ public final class ChitchatReadRoutes {
     public ChitchatReadRoutes(
             Vertx vertx,
             LocalNodeViewTracker cluster,
-            ConditionalReadHandler reads,
+            ConditionalLongPollHandler reads,
             CachedNodeQuery<HeartbeatSnapshot> heartbeats) {
         this.cluster = cluster;
         this.reads = reads;
@@ -73,7 +73,7 @@ public final class ChitchatReadRoutes {
         boolean shortIds = parameters.oneOf("ids", List.of("full", "short")).equals("short");
         reads.respondWithSettings(context, parameters.waitMillis(), picture -> {
             List<GossipAddress> seedNodes = cluster.seedAddresses();
-            return new ConditionalReadHandler.Selected(
+            return new ConditionalLongPollHandler.Selected(
                     ChitchatStateRenderer.tag(picture, seedNodes, shortIds),
                     () -> heartbeats
                             .get()
@@ -91,7 +91,7 @@ public final class ChitchatReadRoutes {
         reads.respond(
                 context,
                 parameters.waitMillis(),
-                picture -> new ConditionalReadHandler.Selected(
+                picture -> new ConditionalLongPollHandler.Selected(
                         tag(picture, all), () -> (all ? allMembers : liveMembers).of(picture)));
     }
 

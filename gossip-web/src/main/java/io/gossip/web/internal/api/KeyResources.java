@@ -10,7 +10,7 @@ import io.gossip.eventbus.WriteReply;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.eventbus.internal.snapshot.ImmutableSortedKeyTable;
 import io.gossip.web.internal.cluster.ConditionalKeyWriter;
-import io.gossip.web.internal.cluster.ConditionalReadHandler;
+import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.QueryDocumentCache;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
@@ -37,11 +37,11 @@ import java.util.Optional;
 public final class KeyResources {
     private static final int MAX_LIMIT = 10_000;
 
-    private final ConditionalReadHandler reads;
+    private final ConditionalLongPollHandler reads;
     private final ConditionalKeyWriter writes;
     private final QueryDocumentCache<MemberQuery, KeyListRenderer.Source> lists;
 
-    public KeyResources(Vertx vertx, ConditionalReadHandler reads, ConditionalKeyWriter writes) {
+    public KeyResources(Vertx vertx, ConditionalLongPollHandler reads, ConditionalKeyWriter writes) {
         this.reads = reads;
         this.writes = writes;
         lists = new QueryDocumentCache<>(
@@ -91,7 +91,7 @@ public final class KeyResources {
             MemberPicture member = member(picture, nodeId);
             MemberQuery memberQuery = new MemberQuery(member.identity().nodeId(), query);
             EntityTag tag = EntityTag.of(picture, KeyListRenderer.REPRESENTATION);
-            return new ConditionalReadHandler.Selected(
+            return new ConditionalLongPollHandler.Selected(
                     tag, () -> lists.of(memberQuery, new KeyListRenderer.Source(tag, member)));
         });
     }
@@ -105,13 +105,14 @@ public final class KeyResources {
         reads.respond(context, parameters.waitMillis(), picture -> entry(picture, parameters.get("node_id"), key));
     }
 
-    private static ConditionalReadHandler.Selected entry(ClusterPicture picture, Optional<String> nodeId, String key) {
+    private static ConditionalLongPollHandler.Selected entry(
+            ClusterPicture picture, Optional<String> nodeId, String key) {
         MemberPicture member = member(picture, nodeId);
         KeyMutation entry = member.entry(key)
                 .filter(found -> ImmutableSortedKeyTable.isVisible(found, true))
                 .orElseThrow(() -> new HttpProblemException(404, missingKeyDetail(picture, member)));
         EntityTag tag = EntityTag.ofEntry(member.identity().generation(), entry.version());
-        return new ConditionalReadHandler.Selected(
+        return new ConditionalLongPollHandler.Selected(
                 tag, () -> Future.succeededFuture(RenderedJsonDocument.of(tag, JsonFieldCodec.entry(entry))));
     }
 

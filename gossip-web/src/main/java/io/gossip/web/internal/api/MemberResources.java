@@ -6,7 +6,7 @@ import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
-import io.gossip.web.internal.cluster.ConditionalReadHandler;
+import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
 import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.rendering.CoalescingRenderer;
 import io.gossip.web.internal.rendering.EntityTag;
@@ -39,7 +39,7 @@ public final class MemberResources {
     private static final List<String> STATES = List.of("all", "live", "dead", "left");
 
     private final LocalNodeViewTracker cluster;
-    private final ConditionalReadHandler reads;
+    private final ConditionalLongPollHandler reads;
     private final MemberSummaryRenderer summaries = new MemberSummaryRenderer();
     private final CoalescingRenderer<Source, RenderedJsonDocument> clusterSummary;
     private final QueryDocumentCache<MemberSummaryRenderer.Filter, ClusterPicture> lists;
@@ -55,7 +55,7 @@ public final class MemberResources {
         }
     }
 
-    public MemberResources(Vertx vertx, LocalNodeViewTracker cluster, ConditionalReadHandler reads) {
+    public MemberResources(Vertx vertx, LocalNodeViewTracker cluster, ConditionalLongPollHandler reads) {
         this.cluster = cluster;
         this.reads = reads;
         clusterSummary = new CoalescingRenderer<>(vertx, MemberResources::summary);
@@ -89,7 +89,7 @@ public final class MemberResources {
         RequestParameters parameters = RequestParameters.of(context, RequestParameters.WAIT);
         reads.respondWithSettings(context, parameters.waitMillis(), picture -> {
             Source source = new Source(picture, cluster.protocolVersion());
-            return new ConditionalReadHandler.Selected(source.tag(), () -> clusterSummary.of(source));
+            return new ConditionalLongPollHandler.Selected(source.tag(), () -> clusterSummary.of(source));
         });
     }
 
@@ -128,7 +128,7 @@ public final class MemberResources {
         reads.respond(
                 context,
                 parameters.waitMillis(),
-                picture -> new ConditionalReadHandler.Selected(
+                picture -> new ConditionalLongPollHandler.Selected(
                         EntityTag.of(picture, MemberSummaryRenderer.LIST), () -> lists.of(filter, picture)));
     }
 
@@ -137,7 +137,7 @@ public final class MemberResources {
         String nodeId = parameters.required("node_id");
         reads.respond(context, parameters.waitMillis(), picture -> {
             MemberPicture member = find(picture, nodeId);
-            return new ConditionalReadHandler.Selected(
+            return new ConditionalLongPollHandler.Selected(
                     EntityTag.of(picture, MemberSummaryRenderer.ONE),
                     () -> Future.succeededFuture(MemberSummaryRenderer.one(picture, member)));
         });

@@ -6,7 +6,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.ServiceProvider;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
-import io.gossip.web.internal.cluster.ConditionalReadHandler;
+import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
 import io.gossip.web.internal.routing.HttpProblemException;
@@ -26,9 +26,9 @@ import io.vertx.ext.web.RoutingContext;
 public final class RendezvousOwnersResource {
     private static final int MAX_LIMIT = 100;
 
-    private final ConditionalReadHandler reads;
+    private final ConditionalLongPollHandler reads;
 
-    public RendezvousOwnersResource(ConditionalReadHandler reads) {
+    public RendezvousOwnersResource(ConditionalLongPollHandler reads) {
         this.reads = reads;
     }
 
@@ -50,7 +50,7 @@ public final class RendezvousOwnersResource {
                                 + " A member is ready when it is live and has all required keys");
             }
             EntityTag tag = EntityTag.of(picture, "owners");
-            return new ConditionalReadHandler.Selected(
+            return new ConditionalLongPollHandler.Selected(
                     tag,
                     () -> Future.succeededFuture(RenderedJsonDocument.of(tag, owners(picture, service, key, limit))));
         });

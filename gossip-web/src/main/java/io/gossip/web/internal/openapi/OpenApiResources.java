@@ -24,7 +24,7 @@ public final class OpenApiResources {
         resources.add(HttpResource.at("/openapi.json").readByAnyone(this::sendDocument));
         resources.add(HttpResource.at("/docs").readByAnyone(page::respondAsPage));
         JsonObject template = new JsonObject(ETaggedStaticResponse.load("openapi.json"));
-        JsonObject described = new OpenApiDocumentBuilder(template, constraints, access).limitedTo(resources);
+        JsonObject described = new OpenApiTemplateCustomizer(template, constraints, access).limitedTo(resources);
         document = new ETaggedStaticResponse(described.toBuffer(), Map.of("Content-Type", AcceptHeaderCheck.JSON));
     }
 

@@ -60,7 +60,7 @@ public final class CsrfGuard {
                         + "; to allow writes from that page, pass its origin to --cors-origin");
             }
         }
-        ForwardedRequestHeaders original = new ForwardedRequestHeaders(request);
+        RequestTargetOriginResolver original = new RequestTargetOriginResolver(request);
         if (!origins.stream()
                 .allMatch(page ->
                         isSameOrigin(page, original) || (!sites.isEmpty() && isHostRewritten(page, original)))) {
@@ -77,7 +77,7 @@ public final class CsrfGuard {
         }
     }
 
-    private static boolean isSameOrigin(WebOrigin page, ForwardedRequestHeaders original) {
+    private static boolean isSameOrigin(WebOrigin page, RequestTargetOriginResolver original) {
         return !(original.isSecure() && page.scheme().equals("http"))
                 && original.authorities().stream().anyMatch(page::hasAuthority);
     }
@@ -86,7 +86,7 @@ public final class CsrfGuard {
      * Returns whether a proxy has rewritten {@code Host} without forwarding the original. In that case the only
      * evidence of a same-origin request is {@code Sec-Fetch-Site}, which pages cannot set.
      */
-    private boolean isHostRewritten(WebOrigin page, ForwardedRequestHeaders original) {
+    private boolean isHostRewritten(WebOrigin page, RequestTargetOriginResolver original) {
         List<String> authorities = original.authorities();
         return authorities.size() == 1 && !page.hasHostOf(authorities.get(0)) && hosts.contains(page.host());
     }

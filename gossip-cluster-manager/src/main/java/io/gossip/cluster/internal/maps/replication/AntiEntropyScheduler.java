@@ -24,22 +24,23 @@ final class AntiEntropyScheduler {
         this.nextBackgroundMillis = nowMillis + BACKGROUND_INTERVAL_MILLIS;
     }
 
-    void startDue(List<ReplicationSession> links, long nowMillis) {
+    void startDue(List<ReplicationConnectionState> links, long nowMillis) {
         if (links.stream().anyMatch(link -> link.isSyncingSince(nowMillis - STALL_MILLIS))) {
             return;
         }
-        List<ReplicationSession> idle =
-                links.stream().filter(ReplicationSession::canStartSync).toList();
-        ReplicationSession next = idle.stream()
-                .filter(ReplicationSession::isSyncRequested)
-                .max(Comparator.comparing(ReplicationSession::lacksPeerWrites)
-                        .thenComparing(ReplicationSession::isPeerReady))
+        List<ReplicationConnectionState> idle =
+                links.stream().filter(ReplicationConnectionState::canStartSync).toList();
+        ReplicationConnectionState next = idle.stream()
+                .filter(ReplicationConnectionState::isSyncRequested)
+                .max(Comparator.comparing(ReplicationConnectionState::lacksPeerWrites)
+                        .thenComparing(ReplicationConnectionState::isPeerReady))
                 .orElse(null);
         if (next == null && nowMillis >= nextBackgroundMillis && !idle.isEmpty()) {
             nextBackgroundMillis = nowMillis + BACKGROUND_INTERVAL_MILLIS;
-            List<ReplicationSession> incomplete =
-                    idle.stream().filter(ReplicationSession::isOverCapacity).toList();
-            List<ReplicationSession> candidates = incomplete.isEmpty() ? idle : incomplete;
+            List<ReplicationConnectionState> incomplete = idle.stream()
+                    .filter(ReplicationConnectionState::isOverCapacity)
+                    .toList();
+            List<ReplicationConnectionState> candidates = incomplete.isEmpty() ? idle : incomplete;
             next = candidates.get(random.nextInt(candidates.size()));
         }
         if (next != null) {

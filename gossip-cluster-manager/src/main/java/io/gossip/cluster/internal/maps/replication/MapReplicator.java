@@ -123,7 +123,7 @@ public final class MapReplicator {
         lastWriteSequence = entry.sequence();
         store.seen().advance(writeOrigin, lastWriteSequence);
         for (PeerAckAndBackoffState peer : peers.values()) {
-            ReplicationSession link = peer.link();
+            ReplicationConnectionState link = peer.link();
             if (link != null) {
                 link.queue().addWrite(entry);
             }
@@ -173,7 +173,7 @@ public final class MapReplicator {
         } else if (peer.link() == null) {
             peers.remove(peer.identity());
             // Its last writes may have reached only some of the others.
-            status.links().forEach(ReplicationSession::requestSync);
+            status.links().forEach(ReplicationConnectionState::requestSync);
         }
     }
 
@@ -189,7 +189,8 @@ public final class MapReplicator {
             return;
         }
         closeLink(peer);
-        ReplicationSession link = new ReplicationSession(store, connection, isOutgoing, lastWriteSequence, now);
+        ReplicationConnectionState link =
+                new ReplicationConnectionState(store, connection, isOutgoing, lastWriteSequence, now);
         peer.attach(link);
         connection.send(new ReplicationMessage.Hello(
                 isReady, store.limitBytes(), store.seen().toMap()));
@@ -198,7 +199,7 @@ public final class MapReplicator {
 
     /** When both ends connect at once, both keep the connection that the smaller identity opened. */
     private boolean replaces(PeerAckAndBackoffState peer, boolean isOutgoing, long now) {
-        ReplicationSession current = peer.link();
+        ReplicationConnectionState current = peer.link();
         return current == null
                 || current.isOutgoing() == isOutgoing
                 || now - current.openedAtMillis() > SIMULTANEOUS_MILLIS
@@ -214,7 +215,7 @@ public final class MapReplicator {
 
     public void closed(NodeIdentity identity, ReplicationConnection connection) {
         PeerAckAndBackoffState peer = peers.get(identity);
-        ReplicationSession link = peer == null ? null : peer.link();
+        ReplicationConnectionState link = peer == null ? null : peer.link();
         if (peer != null && link != null && link.connection().equals(connection)) {
             dropLink(peer);
         }
@@ -227,7 +228,7 @@ public final class MapReplicator {
     }
 
     private void closeLink(PeerAckAndBackoffState peer) {
-        ReplicationSession link = peer.link();
+        ReplicationConnectionState link = peer.link();
         if (link != null) {
             peer.detach(runningMillis());
             link.connection().close();
@@ -241,7 +242,7 @@ public final class MapReplicator {
      */
     public void received(NodeIdentity identity, ReplicationConnection connection, ReplicationMessage message) {
         PeerAckAndBackoffState peer = peers.get(identity);
-        ReplicationSession link = peer == null ? null : peer.link();
+        ReplicationConnectionState link = peer == null ? null : peer.link();
         if (peer == null || link == null || !link.connection().equals(connection)) {
             return;
         }
@@ -277,7 +278,7 @@ public final class MapReplicator {
     public void flush() {
         isFlushScheduled = false;
         for (PeerAckAndBackoffState peer : peers.values()) {
-            ReplicationSession link = peer.link();
+            ReplicationConnectionState link = peer.link();
             if (link != null) {
                 link.flush();
             }
@@ -291,7 +292,7 @@ public final class MapReplicator {
         if (isReady && environment.nowMillis() - lastTickMillis > PAUSE_MILLIS) {
             isResyncing = true;
             resumedAtMillis = now;
-            status.links().forEach(ReplicationSession::requestSync);
+            status.links().forEach(ReplicationConnectionState::requestSync);
         }
         runningAtTickMillis = now;
         lastTickMillis = environment.nowMillis();
@@ -299,7 +300,7 @@ public final class MapReplicator {
         store.sweep(lastTickMillis, SWEPT_ENTRIES_PER_TICK);
         pending.enforceDeadlines(now, peer -> environment.peerTimedOut(peer.identity()));
         for (PeerAckAndBackoffState peer : List.copyOf(peers.values())) {
-            ReplicationSession link = peer.link();
+            ReplicationConnectionState link = peer.link();
             if (link != null && !peer.isAwaited() && link.queue().backlogBytes() > maxBacklogBytes(link)) {
                 closeLink(peer);
             }
@@ -331,7 +332,7 @@ public final class MapReplicator {
     }
 
     /** Disconnecting a peer that is still synchronizing would only make it start again. */
-    private long maxBacklogBytes(ReplicationSession link) {
+    private long maxBacklogBytes(ReplicationConnectionState link) {
         return link.isPeerSynced() ? MAX_BACKLOG_BYTES : Math.max(MAX_BACKLOG_BYTES, store.limitBytes() / 4);
     }
 
@@ -371,7 +372,7 @@ public final class MapReplicator {
     private long peerLimitBytes() {
         long limit = Long.MAX_VALUE;
         for (PeerAckAndBackoffState peer : peers.values()) {
-            ReplicationSession link = peer.link();
+            ReplicationConnectionState link = peer.link();
             limit = link == null ? limit : Math.min(limit, link.peerLimitBytes());
         }
         return limit;
@@ -396,8 +397,8 @@ public final class MapReplicator {
         if (!pending.isEmpty()) {
             return false;
         }
-        List<ReplicationSession> links = status.links();
-        links.forEach(ReplicationSession::requestHandover);
-        return links.stream().anyMatch(ReplicationSession::isHandedOver);
+        List<ReplicationConnectionState> links = status.links();
+        links.forEach(ReplicationConnectionState::requestHandover);
+        return links.stream().anyMatch(ReplicationConnectionState::isHandedOver);
     }
 }

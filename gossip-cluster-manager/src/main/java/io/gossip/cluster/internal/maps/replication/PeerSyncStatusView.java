@@ -35,12 +35,12 @@ public final class PeerSyncStatusView {
 
     /** {@return the live peers that a joining member still has to synchronize with} */
     public List<NodeIdentity> unsynchronizedPeers() {
-        return select(peer -> peer.isLive() && !linkIs(peer, ReplicationSession::isComplete));
+        return select(peer -> peer.isLive() && !linkIs(peer, ReplicationConnectionState::isComplete));
     }
 
     /** {@return the peers that have this member's data and whose data this member has} */
     public List<NodeIdentity> synchronizedPeers() {
-        return select(peer -> peer.isLive() && linkIs(peer, ReplicationSession::isInSync));
+        return select(peer -> peer.isLive() && linkIs(peer, ReplicationConnectionState::isInSync));
     }
 
     /** {@return the live peers without a connection for {@link #UNREACHABLE_MILLIS}} */
@@ -54,7 +54,7 @@ public final class PeerSyncStatusView {
         long now = runningMillis.getAsLong();
         return select(peer -> {
             if (!peer.wasAwaited()) {
-                return linkIs(peer, ReplicationSession::isPeerReady)
+                return linkIs(peer, ReplicationConnectionState::isPeerReady)
                         || peer.disconnectedForMillis(now) >= SILENT_PEER_MILLIS;
             }
             boolean isJoining = linkIs(peer, link -> link.hasReceivedHello() && !link.isPeerReady());
@@ -76,7 +76,7 @@ public final class PeerSyncStatusView {
     public Map<NodeIdentity, Long> clockSkewMillis() {
         Map<NodeIdentity, Long> skews = new LinkedHashMap<>();
         for (PeerAckAndBackoffState peer : peers) {
-            ReplicationSession link = peer.link();
+            ReplicationConnectionState link = peer.link();
             if (link != null) {
                 skews.put(peer.identity(), link.clockSkewMillis());
             }
@@ -86,22 +86,22 @@ public final class PeerSyncStatusView {
 
     /** {@return whether this member has dropped entries of its peers for lack of capacity} */
     public boolean isOverCapacity() {
-        return links().stream().anyMatch(ReplicationSession::isOverCapacity);
+        return links().stream().anyMatch(ReplicationConnectionState::isOverCapacity);
     }
 
     /** {@return the {@linkplain MapReplicator#runningMillis running time} at which a synchronization last made progress} */
     public long lastTransferMillis() {
         return links().stream()
-                .mapToLong(ReplicationSession::transferMillis)
+                .mapToLong(ReplicationConnectionState::transferMillis)
                 .max()
                 .orElse(0);
     }
 
     /** {@return the links of all connected peers} */
-    List<ReplicationSession> links() {
-        List<ReplicationSession> links = new ArrayList<>(peers.size());
+    List<ReplicationConnectionState> links() {
+        List<ReplicationConnectionState> links = new ArrayList<>(peers.size());
         for (PeerAckAndBackoffState peer : peers) {
-            ReplicationSession link = peer.link();
+            ReplicationConnectionState link = peer.link();
             if (link != null) {
                 links.add(link);
             }
@@ -116,8 +116,8 @@ public final class PeerSyncStatusView {
                 .toList();
     }
 
-    private static boolean linkIs(PeerAckAndBackoffState peer, Predicate<ReplicationSession> condition) {
-        ReplicationSession link = peer.link();
+    private static boolean linkIs(PeerAckAndBackoffState peer, Predicate<ReplicationConnectionState> condition) {
+        ReplicationConnectionState link = peer.link();
         return link != null && condition.test(link);
     }
 }

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.logging;
+
+import io.gossip.core.identity.NodeIdentity;
+import java.util.Collection;
+import java.util.stream.Collectors;
+
+/** Lists members in a message. */
+public final class MemberNamesAbbreviator {
+    /** The maximum number of members that one message names. */
+    public static final int MAX_LISTED = 5;
+
+    private MemberNamesAbbreviator() {}
+
+    /** {@return for example "member a" or "members a, b, c, d, e and 3 more"} */
+    public static String of(Collection<NodeIdentity> members) {
+        String listed = members.stream()
+                .map(NodeIdentity::nodeId)
+                .sorted()
+                .limit(MAX_LISTED)
+                .collect(Collectors.joining(", "));
+        int more = members.size() - MAX_LISTED;
+        return (members.size() == 1 ? "member " : "members ") + listed + (more > 0 ? " and " + more + " more" : "");
+    }
+}

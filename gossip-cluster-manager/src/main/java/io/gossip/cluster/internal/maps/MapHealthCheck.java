@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps;
+
+import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
+import io.gossip.cluster.internal.maps.replication.MapReplicator;
+import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.core.identity.NodeIdentity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Describes the degraded states of the replicated maps for an operator. Confined to the context of the node. */
+public final class MapHealthCheck {
+    /** Wall clocks order concurrent writes, and clocks that NTP keeps differ by far less. */
+    private static final long MAX_CLOCK_SKEW_MILLIS = 5_000;
+
+    private MapHealthCheck() {}
+
+    /** {@code rejectedGrowth} is the size of a recently rejected write, or 0. */
+    public static List<Problem> of(MapReplicationRuntime maps, long rejectedGrowth) {
+        MapReplicator replicator = maps.replica();
+        List<Problem> problems = new ArrayList<>();
+        List<NodeIdentity> ahead = replicator.status().peersAhead();
+        if (!ahead.isEmpty()) {
+            problems.add(new Problem(
+                    Kind.MISSING_DATA,
+                    "This member is catching up with map writes of " + MemberNamesAbbreviator.of(ahead)
+                            + ". This is normal after a partition or a pause, and ends by itself"));
+        }
+        long bytes = maps.store().bytes();
+        long limit = replicator.limitBytes();
+        if (bytes + Math.max(rejectedGrowth, limit / 100) > limit || maps.isOverCapacity()) {
+            problems.add(new Problem(
+                    Kind.MAP_FULL,
+                    "The maps hold " + bytes + " of " + limit + " bytes, so writes that add data fail"
+                            + (maps.isOverCapacity() ? ", and this member has dropped entries of other members" : "")
+                            + ". Remove entries, or raise max-map-bytes on every member"));
+        }
+        if (maps.fallback().isActive()) {
+            long omitted = maps.fallback().omitted();
+            problems.add(new Problem(
+                    Kind.GOSSIP_FALLBACK,
+                    "Map entries are also replicated through the gossip fallback, which limits their size and number"
+                            + (omitted == 0 ? "" : "; " + omitted + " entries of this member do not fit") + ". "
+                            + fallbackReason(maps)));
+        }
+        replicator.status().clockSkewMillis().forEach((peer, skew) -> {
+            if (Math.abs(skew) > MAX_CLOCK_SKEW_MILLIS) {
+                problems.add(new Problem(
+                        Kind.CLOCK_SKEW,
+                        "The clock of member " + peer.nodeId() + " is " + Math.abs(skew) / 1_000 + " s "
+                                + (skew > 0 ? "ahead of" : "behind") + " this member's clock, so an older map write"
+                                + " can win against a concurrent newer one. Synchronize the clocks"));
+            }
+        });
+        return problems;
+    }
+
+    /** {@return which members need the gossip fallback and what ends it, as sentences} */
+    public static String fallbackReason(MapReplicationRuntime maps) {
+        return maps.others().stream()
+                .filter(member -> maps.fallback().readers().contains(member.identity()))
+                .limit(MemberNamesAbbreviator.MAX_LISTED)
+                .map(
+                        member -> member.replicates()
+                                ? "Member " + member.identity().nodeId() + " is unreachable at " + peerPort(member)
+                                        + ": allow that port between the members (peer-port)"
+                                : "Member " + member.identity().nodeId()
+                                        + " runs a release without this replication protocol, such as 0.2: complete the upgrade")
+                .collect(Collectors.joining(". "));
+    }
+
+    public static String peerPort(ReplicationPeerStatus member) {
+        return "TCP port " + member.port() + " of "
+                + member.identity().gossipAddress().host();
+    }
+}

@@ -1,0 +1,239 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.fallback;
+
+import io.gossip.cluster.internal.maps.replication.MapReplicator;
+import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
+import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import io.gossip.core.identity.NodeIdentity;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Mirrors the maps into gossip keys while some member can read them in no other way.
+ *
+ * <p>Such a member runs release 0.2, or it and this member both report that TCP does not connect them. Requiring its
+ * report shows that it is alive, so a crash or a full partition does not copy the store into gossip. While the fallback
+ * is active, each write is also published, and a scan in small steps publishes this member's share of the older entries.
+ * Soon after the last such member has gone, the scan deletes the keys.
+ *
+ * <p><b>Threads:</b> confined to one thread.
+ */
+public final class MapToGossipFallbackCoordinator {
+    /** The time between two scans, and for which keys are kept after the fallback has become inactive. */
+    private static final long SCAN_INTERVAL_MILLIS = 10_000;
+
+    private static final int VISITS_PER_STEP = 5_000;
+
+    /** Writing a gossip key costs about as much as visiting this many entries. */
+    private static final int VISITS_PER_WRITE = 10;
+
+    private final ReplicationPeerStatus self;
+    private final Collection<ReplicationPeerStatus> others;
+    private final LocalMapEntryStore store;
+    private final MapReplicator replicator;
+    private final MapReplicatorEnvironment clock;
+    private final MapEntryGossipReconciler entries;
+
+    private Set<NodeIdentity> readers = Set.of();
+    private Set<NodeIdentity> present = Set.of();
+    private Set<NodeIdentity> servedReaders = Set.of();
+    private Set<NodeIdentity> servedView = Set.of();
+    private long omitted;
+    private long nextScanMillis;
+    private int bucketsLeft;
+    private int cursor;
+    private long omittedInScan;
+    private boolean hasProgress;
+
+    /**
+     * Creates an inactive fallback.
+     *
+     * @param others a live view of the other listed members
+     * @param budgetBytes the maximum size of the map entries that all live members publish together
+     */
+    public MapToGossipFallbackCoordinator(
+            NodeIdentity identity,
+            Collection<ReplicationPeerStatus> others,
+            LocalMapEntryStore store,
+            MapReplicator replicator,
+            MapReplicatorEnvironment clock,
+            LongSupplier budgetBytes) {
+        this.self = new ReplicationPeerStatus(identity, clock.nowMillis());
+        this.self.setLive(true, clock.nowMillis());
+        this.others = others;
+        this.store = store;
+        this.replicator = replicator;
+        this.clock = clock;
+        this.entries = new MapEntryGossipReconciler(self, store, replicator, clock, budgetBytes);
+        // Members that cannot coordinate start at different buckets, and so mostly publish different entries.
+        this.cursor = new QualifiedMapKey(identity.nodeId(), "").bucket();
+    }
+
+    /** Applies a change of any gossip key of another member. */
+    public void keyChanged(ReplicationPeerStatus publisher, String gossipKey, @Nullable String value) {
+        QualifiedMapKey key = GossipEncodedMapEntry.parseKey(gossipKey);
+        if (key != null) {
+            entries.changed(publisher, key, value);
+            hasProgress = true;
+        }
+    }
+
+    /** {@return whether entries have arrived since the last call} */
+    public boolean takeProgress() {
+        boolean had = hasProgress;
+        hasProgress = false;
+        return had;
+    }
+
+    /** Imports all entries that a member publishes. */
+    public void importAll(ReplicationPeerStatus publisher) {
+        entries.importAll(publisher);
+    }
+
+    /** Forgets which entries a member publishes; the imported ones stay in the store. */
+    public void forget(ReplicationPeerStatus publisher) {
+        entries.forget(publisher);
+    }
+
+    /** Determines which members need the fallback, and starts a scan if the members have changed. */
+    public void review() {
+        List<NodeIdentity> unreachable = replicator.status().unreachablePeers();
+        Set<NodeIdentity> nowPresent = new HashSet<>(Set.of(self.identity()));
+        Set<NodeIdentity> nowReaders = new HashSet<>();
+        for (ReplicationPeerStatus member : others) {
+            if (member.isPresent()) {
+                nowPresent.add(member.identity());
+                if (!member.replicates()
+                        || (unreachable.contains(member.identity()) && member.cannotReach(self.identity()))) {
+                    nowReaders.add(member.identity());
+                }
+            }
+        }
+        long now = clock.nowMillis();
+        if (nowReaders.isEmpty() && isActive()) {
+            bucketsLeft = 0;
+            nextScanMillis = now + SCAN_INTERVAL_MILLIS;
+            servedReaders = Set.of();
+            omitted = 0;
+        } else if (!nowReaders.isEmpty() && !(nowReaders.equals(readers) && nowPresent.equals(present))) {
+            startScan();
+        } else if (bucketsLeft == 0 && now >= nextScanMillis && (isActive() || entries.isPublishing())) {
+            startScan();
+        }
+        readers = nowReaders;
+        present = nowPresent;
+        if (entries.retryRejectedImports()) {
+            others.stream().filter(ReplicationPeerStatus::isPresent).forEach(entries::importAll);
+        }
+    }
+
+    private void startScan() {
+        bucketsLeft = LocalMapEntryStore.BUCKETS;
+        omittedInScan = 0;
+    }
+
+    public boolean isActive() {
+        return !readers.isEmpty();
+    }
+
+    /** {@return the members that need the fallback; not to be modified} */
+    public Set<NodeIdentity> readers() {
+        return readers;
+    }
+
+    /** {@return whether this member has the share of the entries that an unreachable member could publish} */
+    public boolean isServedBy(ReplicationPeerStatus member) {
+        return readers.contains(member.identity()) && member.hasPublishedFor(self.identity(), present);
+    }
+
+    /** {@return whether some reader still waits for this member's share of the entries} */
+    public boolean isBackfilling() {
+        return !servedReaders.containsAll(readers);
+    }
+
+    /** {@return the number of entries in this member's share that gossip could not carry at the last scan} */
+    public long omitted() {
+        return omitted;
+    }
+
+    /** {@return whether an imported entry was dropped for lack of capacity} */
+    public boolean hasRejectedImport() {
+        return entries.hasRejectedImport();
+    }
+
+    /** {@return the value for {@link ReplicationPeerStatus#PUBLISHED_KEY}} */
+    public Optional<String> publishedValue() {
+        return servedReaders.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ReplicationPeerStatus.publishedValue(omitted, servedView, servedReaders));
+    }
+
+    /**
+     * Publishes a write before it is stored.
+     *
+     * @return the version of the gossip state that has it
+     * @throws FallbackBudgetExceededException if the budget has no capacity for it
+     * @throws io.gossip.core.engine.RefusedWriteException if the gossip state rejects it
+     */
+    public long publish(VersionedMapEntry entry, GossipKeyWriter gossip) {
+        return entries.publish(entry, gossip);
+    }
+
+    /** {@return whether {@link #step} has work to do} */
+    public boolean hasWork() {
+        return bucketsLeft > 0 || entries.hasRedundantCopies();
+    }
+
+    /**
+     * Does a bounded part of the pending work.
+     *
+     * @param isComplete whether this member has joined and lacks no entries
+     */
+    public void step(GossipKeyWriter gossip, boolean isComplete) {
+        entries.dropRedundantCopies(gossip);
+        if (bucketsLeft == 0) {
+            return;
+        }
+        OrphanedEntryPublisherSelector selector =
+                new OrphanedEntryPublisherSelector(self.identity(), others, publishingPeers());
+        for (int work = 0; work < VISITS_PER_STEP && bucketsLeft > 0; bucketsLeft--) {
+            cursor = (cursor + 1) % LocalMapEntryStore.BUCKETS;
+            Set<QualifiedMapKey> keys = new HashSet<>(entries.publishedKeys(cursor));
+            if (isActive()) {
+                store.bucket(cursor).forEach(entry -> keys.add(entry.key()));
+            }
+            for (QualifiedMapKey key : keys) {
+                MapEntryGossipReconciler.Result result = isActive()
+                        ? entries.reconcile(key, selector, isComplete, gossip)
+                        : entries.withdraw(key, gossip);
+                omittedInScan += result == MapEntryGossipReconciler.Result.OMITTED ? 1 : 0;
+                work += result == MapEntryGossipReconciler.Result.UNCHANGED ? 1 : VISITS_PER_WRITE;
+            }
+        }
+        if (bucketsLeft == 0) {
+            servedReaders = readers;
+            servedView = present;
+            omitted = omittedInScan;
+            nextScanMillis = clock.nowMillis() + SCAN_INTERVAL_MILLIS;
+        }
+    }
+
+    /** {@return the peers that are in sync with this member and serve one of its readers too} */
+    private List<NodeIdentity> publishingPeers() {
+        Set<ReplicationPeerStatus> served = others.stream()
+                .filter(member -> readers.contains(member.identity()))
+                .collect(Collectors.toSet());
+        return replicator.status().synchronizedPeers().stream()
+                .filter(peer -> served.stream().anyMatch(reader -> !reader.replicates() || reader.cannotReach(peer)))
+                .toList();
+    }
+}

@@ -1,0 +1,333 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.fallback;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.gossip.cluster.internal.maps.replication.MapReplicator;
+import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
+import io.gossip.cluster.internal.maps.replication.PeerSyncStatusView;
+import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.internal.serialization.MapKeyValueSerializer;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The fallback of member "b" in virtual time. The texts are those that release 0.2 writes and reads. */
+class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, GossipKeyWriter {
+    private static final NodeIdentity SELF = identity("b", 1, 2);
+    private static final QualifiedMapKey KEY = new QualifiedMapKey("m", "skey");
+    private static final String GOSSIP_KEY = "gossip:map/1/m/skey";
+
+    private final Map<String, String> published = new HashMap<>();
+    private final List<ReplicationPeerStatus> others = new ArrayList<>();
+    private final LocalMapEntryStore store = new LocalMapEntryStore(1 << 20);
+    private long now;
+    private final MapReplicator replica = new MapReplicator(SELF, store, this, new SplittableRandom(1));
+    private final MapToGossipFallbackCoordinator fallback =
+            new MapToGossipFallbackCoordinator(SELF, others, store, replica, this, () -> 100_000);
+
+    private static NodeIdentity identity(String nodeId, long generation, int port) {
+        return new NodeIdentity(nodeId, generation, GossipAddress.of(new byte[] {127, 0, 0, 1}, port));
+    }
+
+    private ReplicationPeerStatus listed(NodeIdentity identity) {
+        ReplicationPeerStatus member = new ReplicationPeerStatus(identity, now);
+        member.keyChanged(EventBusReservedKeys.NODE, "{}");
+        others.add(member);
+        return member;
+    }
+
+    private ReplicationPeerStatus old(String nodeId) {
+        ReplicationPeerStatus member = listed(identity(nodeId, 1, nodeId.charAt(0)));
+        member.setLive(true, now);
+        return member;
+    }
+
+    private void run(long millis) {
+        for (long end = now + millis; now < end; now += MapReplicator.TICK_MILLIS) {
+            replica.tick();
+            fallback.review();
+            while (fallback.hasWork()) {
+                fallback.step(this, true);
+            }
+        }
+    }
+
+    private VersionedMapEntry write(QualifiedMapKey key, @Nullable String value) {
+        VersionedMapEntry entry = replica.prepare(
+                key, value == null ? null : MapKeyValueSerializer.encode(value), VersionedMapEntry.NEVER);
+        if (fallback.isActive()) {
+            fallback.publish(entry, this);
+        }
+        replica.write(entry, outcome -> {});
+        return entry;
+    }
+
+    private @Nullable String value() {
+        VersionedMapEntry entry = store.get(KEY);
+        byte[] value = entry == null ? null : entry.valueAt(now);
+        return value == null ? null : MapKeyValueSerializer.toText(value).substring(1);
+    }
+
+    @Test
+    void importsTheLatestWriteOfAnyMember() {
+        ReplicationPeerStatus a = old("a");
+        fallback.keyChanged(old("c"), GOSSIP_KEY, "2  =slater");
+        fallback.keyChanged(a, GOSSIP_KEY, "1  =searlier");
+        assertThat(value()).isEqualTo("later");
+
+        fallback.keyChanged(a, GOSSIP_KEY, "2  -");
+        assertThat(value()).isNull();
+    }
+
+    @Test
+    void convertsTheExpiryInBothDirections() {
+        ReplicationPeerStatus a = old("a");
+        String text = "1 " + Long.toString(wallMillis() + 5_000, 36) + " =svalue";
+        fallback.keyChanged(a, GOSSIP_KEY, text);
+        old("A");
+        a.setLive(false, now);
+
+        run(4_900);
+        assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, text));
+        assertThat(value()).isEqualTo("value");
+        run(20_000);
+        assertThat(value()).isNull();
+        assertThat(published).as("expiry is not published as a removal").isEmpty();
+    }
+
+    @Test
+    void keepsAnEntryWhoseCopyIsDeleted() {
+        ReplicationPeerStatus a = old("a");
+        fallback.keyChanged(a, GOSSIP_KEY, "1  =svalue");
+        fallback.keyChanged(a, GOSSIP_KEY, null);
+
+        assertThat(value()).isEqualTo("value");
+    }
+
+    @Test
+    void publishesNothingWithoutAReader() {
+        write(KEY, "value");
+        run(30_000);
+
+        assertThat(published).isEmpty();
+    }
+
+    @Test
+    void publishesTheStoreForAnOldMemberAndDeletesItAfterwards() {
+        VersionedMapEntry entry = write(KEY, "value");
+        ReplicationPeerStatus a = old("a");
+        fallback.review();
+        assertThat(fallback.isBackfilling()).isTrue();
+
+        run(100);
+        assertThat(fallback.isBackfilling()).isFalse();
+        assertThat(published)
+                .containsExactly(Map.entry(GOSSIP_KEY, Long.toString(entry.timestamp(), 36) + "  =svalue"));
+
+        a.setLive(false, now);
+        run(11_000);
+        assertThat(published).isEmpty();
+        assertThat(value()).isEqualTo("value");
+    }
+
+    @Test
+    void servesAnUnreachableMemberOnlyAfterItHasReportedTheSame() {
+        write(KEY, "value");
+        ReplicationPeerStatus a = old("a");
+        a.keyChanged(ReplicationPeerStatus.ENDPOINT_KEY, ReplicationPeerStatus.endpointValue(7_280, null));
+        replica.setLivePeers(Set.of(a.identity()));
+        run(2 * PeerSyncStatusView.UNREACHABLE_MILLIS);
+        assertThat(published).isEmpty();
+
+        a.keyChanged(ReplicationPeerStatus.UNREACHABLE_KEY, ReplicationPeerStatus.unreachableValue(List.of(SELF)));
+        run(100);
+
+        assertThat(published).containsOnlyKeys(GOSSIP_KEY);
+        List<NodeIdentity> view = List.of(SELF, a.identity());
+        assertThat(fallback.publishedValue())
+                .contains(ReplicationPeerStatus.publishedValue(0, view, List.of(a.identity())));
+
+        List<NodeIdentity> withDeadMember = List.of(SELF, a.identity(), identity("dead", 1, 1));
+        a.keyChanged(
+                ReplicationPeerStatus.PUBLISHED_KEY,
+                ReplicationPeerStatus.publishedValue(0, withDeadMember, List.of(SELF)));
+        assertThat(fallback.isServedBy(a))
+                .as("it left a share to a member that is gone")
+                .isFalse();
+        a.keyChanged(ReplicationPeerStatus.PUBLISHED_KEY, ReplicationPeerStatus.publishedValue(0, view, List.of(SELF)));
+        assertThat(fallback.isServedBy(a)).isTrue();
+    }
+
+    @Test
+    void staysWithinItsBudgetAndCountsWhatIsLeftOut() {
+        IntStream.range(0, 200).forEach(i -> write(new QualifiedMapKey("m", "s" + i), "x".repeat(1_000)));
+        old("a");
+        run(100);
+
+        assertThat(published.size()).isBetween(80, 100);
+        assertThat(fallback.omitted()).isEqualTo(200 - published.size());
+        assertThatExceptionOfType(FallbackBudgetExceededException.class)
+                .isThrownBy(() -> write(KEY, "x".repeat(2_000)));
+        QualifiedMapKey carried =
+                GossipEncodedMapEntry.parseKey(published.keySet().iterator().next());
+        assertThat(carried).isNotNull();
+        write(carried, "y".repeat(1_000));
+        write(carried, null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, c, true", "c, d, false", "d, a, false", "d, c, true"})
+    void takesOverOnlyFromItsPredecessor(String gone, String staying, boolean takesOver) {
+        ReplicationPeerStatus writer = old(gone);
+        old(staying);
+        fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
+        run(1_000);
+        assertThat(published).isEmpty();
+
+        writer.setLive(false, now);
+        run(1_000);
+
+        assertThat(published).isEqualTo(takesOver ? Map.of(GOSSIP_KEY, "1  =svalue") : Map.of());
+    }
+
+    @Test
+    void doesNotChooseTheRestartedWriterAsItsSuccessor() {
+        ReplicationPeerStatus writer = old("a");
+        listed(identity("a", 2, 9)).setLive(true, now);
+        fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
+        writer.setLive(false, now);
+
+        run(100);
+
+        assertThat(published).containsOnlyKeys(GOSSIP_KEY);
+    }
+
+    @Test
+    void takesOverWhenTheSuccessorDoesNot() {
+        ReplicationPeerStatus writer = old("c");
+        old("d");
+        fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
+        writer.setLive(false, now);
+
+        run(21_000);
+
+        assertThat(published).containsOnlyKeys(GOSSIP_KEY);
+    }
+
+    @Test
+    void dropsItsCopyWhenAnotherMemberPublishesTheSameOrALaterWrite() {
+        ReplicationPeerStatus a = old("a");
+        run(100);
+        VersionedMapEntry entry = write(KEY, "value");
+        fallback.keyChanged(a, GOSSIP_KEY, "1  =searlier");
+        run(100);
+        assertThat(published).containsOnlyKeys(GOSSIP_KEY);
+
+        fallback.keyChanged(a, GOSSIP_KEY, Long.toString(entry.timestamp(), 36) + "  =svalue");
+        run(100);
+        assertThat(published).isEmpty();
+    }
+
+    @Test
+    void hidesADeadMembersValueThatWasRemovedLongAgoFromARolledBackMember() {
+        ReplicationPeerStatus a = old("a");
+        fallback.keyChanged(a, GOSSIP_KEY, "1  =ssession");
+        a.setLive(false, now);
+        run(100);
+        write(KEY, null);
+        run(2 * LocalMapEntryStore.TOMBSTONE_MILLIS);
+        assertThat(store.get(KEY)).isNull();
+
+        ReplicationPeerStatus rolledBack = old("c");
+        run(100);
+        fallback.keyChanged(rolledBack, GOSSIP_KEY, "1  =ssession");
+
+        assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, "1  -"));
+        assertThat(value()).isNull();
+    }
+
+    @Test
+    void importsARejectedEntryWhenThereIsCapacityAgain() {
+        QualifiedMapKey large = new QualifiedMapKey("m", "slarge");
+        replica.importWrite(large, new byte[(3 << 19) - 300], 1, 1_000);
+        fallback.keyChanged(old("a"), GOSSIP_KEY, "1  =svalue");
+        assertThat(fallback.hasRejectedImport()).isTrue();
+
+        run(2_000);
+
+        assertThat(fallback.hasRejectedImport()).isFalse();
+        assertThat(value()).isEqualTo("value");
+    }
+
+    @Test
+    void importsNothingFromAMemberThatItNeverSawLive() {
+        fallback.keyChanged(listed(identity("a", 1, 1)), GOSSIP_KEY, "1  =sremoved long ago");
+
+        assertThat(store.get(KEY)).isNull();
+    }
+
+    @Test
+    void distinguishesMapNamesThatContainTheSeparator() {
+        for (QualifiedMapKey key : List.of(
+                new QualifiedMapKey("a/b", "c"), new QualifiedMapKey("a", "b/c"), new QualifiedMapKey("", ""))) {
+            assertThat(GossipEncodedMapEntry.parseKey(GossipEncodedMapEntry.gossipKey(key)))
+                    .isEqualTo(key);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "x", "1 2", "1  ", "!  =svalue", "1 ! =svalue", "1  =b!"})
+    void ignoresMalformedEntries(String text) {
+        ReplicationPeerStatus a = old("a");
+        fallback.keyChanged(a, GOSSIP_KEY, text);
+        fallback.keyChanged(a, "gossip:map/" + text, "1  =svalue");
+
+        assertThat(store.usage()).isEmpty();
+    }
+
+    @Override
+    public long set(String key, Optional<String> value) {
+        published.compute(key, (same, former) -> value.orElse(null));
+        return 1;
+    }
+
+    @Override
+    public long nowMillis() {
+        return now;
+    }
+
+    @Override
+    public long wallMillis() {
+        return 1_800_000_000_000L + now;
+    }
+
+    @Override
+    public void connect(NodeIdentity peer) {}
+
+    @Override
+    public void scheduleFlush() {}
+
+    @Override
+    public void peerTimedOut(NodeIdentity peer) {}
+
+    @Override
+    public void resyncTimedOut(List<NodeIdentity> peers) {}
+}

@@ -1,0 +1,330 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.microraft;
+
+import io.gossip.transport.internal.timer.TimerScheduler;
+import io.microraft.Ordered;
+import io.microraft.QueryPolicy;
+import io.microraft.RaftConfig;
+import io.microraft.RaftEndpoint;
+import io.microraft.RaftNode;
+import io.microraft.RaftNodeStatus;
+import io.microraft.RaftRole;
+import io.microraft.impl.RaftNodeImpl;
+import io.microraft.impl.log.RaftLog;
+import io.microraft.impl.state.FollowerState;
+import io.microraft.impl.state.LeaderState;
+import io.microraft.impl.state.RaftState;
+import io.microraft.impl.statemachine.InternalCommitAware;
+import io.microraft.model.groupop.RaftGroupOp;
+import io.microraft.model.log.LogEntry;
+import io.microraft.model.message.AppendEntriesFailureResponse;
+import io.microraft.model.message.AppendEntriesRequest;
+import io.microraft.model.message.InstallSnapshotRequest;
+import io.microraft.model.message.InstallSnapshotResponse;
+import io.microraft.model.message.PreVoteResponse;
+import io.microraft.model.message.RaftMessage;
+import io.microraft.report.RaftNodeReport;
+import io.microraft.statemachine.StateMachine;
+import io.microraft.transport.Transport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A MicroRaft node with all workarounds of this package applied. It has no thread, clock or network of its own.
+ *
+ * <p>Reads never use MicroRaft's leader lease, which counts learners: each batch of reads is confirmed by a quorum.
+ *
+ * <p><b>Threads:</b> not thread-safe.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // start and terminate complete at once
+public final class PatchedMicroRaftNode {
+    /** The number of uncommitted entries, and separately of unconfirmed reads, at which MicroRaft rejects further ones. */
+    public static final int MAX_PENDING = 5_000;
+
+    private static final int MAX_BATCH_ENTRIES = 200;
+
+    /** The state machine of a replica. */
+    public interface Host {
+        /** Applies a committed operation, and returns its result. */
+        @Nullable
+        Object apply(long index, Object operation);
+
+        /** {@return the state in chunks that later operations do not change} */
+        List<?> snapshot();
+
+        /** Replaces the state with a snapshot. */
+        void install(long index, List<Object> chunks);
+
+        /** Notes that the next operation or snapshot comes from a later leader than those before. */
+        void leaderChanged();
+
+        /** {@return the operation with which a leader begins its term} {@code unapplied} is the last one in its log, unless applied. */
+        Object newTermOperation(@Nullable Object unapplied);
+
+        /** {@return the approximate size of an operation or a chunk in bytes, or 0 for MicroRaft's own operations} */
+        long sizeOf(Object operation);
+
+        /** {@return the approximate size of the state in bytes} */
+        long stateBytes();
+    }
+
+    /**
+     * The timers, clock, network and listeners of a replica. {@code roles} is notified whether the replica leads, at
+     * least after each change.
+     */
+    public record Wiring(
+            TimerScheduler timers,
+            LongSupplier nanoTime,
+            long randomSeed,
+            BiConsumer<RaftEndpoint, RaftMessage> sender,
+            Consumer<Boolean> roles,
+            Consumer<Throwable> bugs) {}
+
+    /** A member as the leader sees it. {@code lag} is in entries, and {@link Long#MAX_VALUE} while it needs a snapshot. */
+    public record Progress(RaftEndpoint member, boolean votes, long silentMillis, boolean hasAcknowledged, long lag) {}
+
+    private record Read(Supplier<?> reader) {}
+
+    private final Host host;
+    private final Wiring wiring;
+    private final AcceleratedRaftClock clock;
+    private final Random random;
+    private final InlineRaftNodeExecutor tasks;
+    private final RaftNode node;
+    private final RaftState state;
+    private final CatchUpAwareLogCompactor compactor;
+    private final EvenVoterQuorumWorkaround quorum = new EvenVoterQuorumWorkaround();
+    private final SlowSnapshotTransferWorkaround snapshots = new SlowSnapshotTransferWorkaround();
+
+    /** The latest term that the host has seen an operation of. */
+    private int hostTerm;
+
+    /** Creates a replica that takes a snapshot after {@code snapshotEntries} entries at the latest. */
+    public PatchedMicroRaftNode(
+            String group,
+            RaftEndpoint self,
+            List<RaftEndpoint> initialVoters,
+            int snapshotEntries,
+            Host host,
+            Wiring wiring) {
+        this.host = host;
+        this.wiring = wiring;
+        this.clock = new AcceleratedRaftClock(wiring.nanoTime());
+        this.random = new Random(wiring.randomSeed());
+        this.tasks = new InlineRaftNodeExecutor(wiring.timers(), this::delayMillis, wiring.bugs());
+        Adapter adapter = new Adapter();
+        this.node = RaftNode.newBuilder()
+                .setGroupId(group)
+                .setLocalEndpoint(self)
+                .setInitialGroupMembers(initialVoters)
+                .setConfig(RaftConfig.newBuilder()
+                        .setLeaderHeartbeatPeriodSecs(1)
+                        .setLeaderHeartbeatTimeoutSecs(AcceleratedRaftClock.SPEED_FACTOR)
+                        .setAppendEntriesRequestBatchSize(MAX_BATCH_ENTRIES)
+                        .setCommitCountToTakeSnapshot(CatchUpAwareLogCompactor.upstreamInterval(snapshotEntries))
+                        .setMaxPendingLogEntryCount(MAX_PENDING)
+                        .setTransferSnapshotsFromFollowersEnabled(false)
+                        .build())
+                .setExecutor(tasks)
+                .setTransport(adapter)
+                .setStateMachine(adapter)
+                .setRandom(random)
+                .setClock(clock)
+                .setRaftNodeReportListener(this::reported)
+                .build();
+        this.state = ((RaftNodeImpl) node).state();
+        this.compactor = new CatchUpAwareLogCompactor(state, clock, host, snapshotEntries);
+    }
+
+    private long delayMillis(Runnable task, long requestedMillis) {
+        return ElectionWorkarounds.delayMillis(task, requestedMillis, state, random);
+    }
+
+    private void reported(RaftNodeReport report) {
+        snapshots.membersChanged(report.getEffectiveMembers().getMembers());
+        wiring.roles().accept(report.getRole() == RaftRole.LEADER && report.getStatus() != RaftNodeStatus.TERMINATED);
+    }
+
+    /** Starts the replica. The only voter of a group leads when this returns. */
+    public void start() {
+        node.start();
+    }
+
+    /** Stops the replica. Its log stays readable. */
+    public void stop() {
+        node.terminate();
+        tasks.stop();
+    }
+
+    /** {@return the node, for its status and for membership changes} */
+    public RaftNode node() {
+        return node;
+    }
+
+    /** Handles a message of another replica. */
+    public void receive(RaftMessage message) {
+        for (RaftMessage allowed :
+                quorum.filter(message, state.term(), node.getEffectiveMembers().getVotingMembers())) {
+            handle(allowed);
+        }
+    }
+
+    private void handle(RaftMessage message) {
+        if (message instanceof AppendEntriesFailureResponse failure) {
+            node.handle(LogReplicationWorkarounds.skipBack(failure, state));
+        } else if (message instanceof InstallSnapshotResponse response) {
+            // MicroRaft fails on a response of a member that it has just removed.
+            if (state.isKnownMember(response.getSender())) {
+                node.handle(snapshots.renumbered(response));
+            }
+        } else if (message instanceof PreVoteResponse response) {
+            tasks.execute(() -> ElectionWorkarounds.adoptTerm(response, (RaftNodeImpl) node));
+            node.handle(response);
+        } else {
+            node.handle(message);
+        }
+    }
+
+    /** {@return whether a client's operation may be appended now; false while writes are slowed down for a learner} */
+    public boolean tryAppend(long operationBytes) {
+        return compactor.tryAppend(operationBytes);
+    }
+
+    /** {@return the result of an operation} After a failure the operation may still be committed. */
+    public <T extends @Nullable Object> CompletableFuture<Ordered<T>> replicate(Object operation) {
+        return node.replicate(operation);
+    }
+
+    /** {@return the result of a linearizable read} The reader runs once a quorum has confirmed the leadership. */
+    public <T> CompletableFuture<Ordered<T>> read(Supplier<T> reader) {
+        return node.query(new Read(reader), QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty());
+    }
+
+    /** Applies the entries that are not known to be committed. Only for a stopped replica whose state starts a new group. */
+    public void applyWholeLog() {
+        RaftLog log = state.log();
+        for (long index = state.lastApplied() + 1; index <= log.lastLogOrSnapshotIndex(); index++) {
+            Object operation = log.getLogEntry(index).getOperation();
+            if (!(operation instanceof RaftGroupOp)) {
+                apply(index, operation);
+            }
+        }
+    }
+
+    private @Nullable Object apply(long index, Object operation) {
+        noteTerm(state.log().getLogEntry(index).getTerm());
+        return host.apply(index, operation);
+    }
+
+    private void noteTerm(int term) {
+        if (term > hostTerm) {
+            hostTerm = term;
+            host.leaderChanged();
+        }
+    }
+
+    /** {@return the index of the last entry, committed or not, or 0 for an empty log} */
+    public long lastIndex() {
+        return state.log().lastLogOrSnapshotIndex();
+    }
+
+    /** {@return the progress of all members, including this one; empty unless this replica leads} */
+    public List<Progress> progress() {
+        LeaderState leadership = state.leaderState();
+        List<Progress> members = new ArrayList<>();
+        if (leadership == null) {
+            return members;
+        }
+        long lowestNextIndex = LogReplicationWorkarounds.lowestNextIndex(state.log());
+        for (RaftEndpoint member : node.getEffectiveMembers().getMembers()) {
+            FollowerState follower = leadership.getFollowerStateOrNull(member);
+            boolean votes = state.isVotingMember(member);
+            if (follower == null) {
+                members.add(new Progress(member, votes, 0, true, 0));
+            } else {
+                long match = follower.matchIndex();
+                long lag = match == 0 || match + 1 < lowestNextIndex ? Long.MAX_VALUE : state.commitIndex() - match;
+                long silentMillis = (clock.millis() - follower.responseTimestamp()) / AcceleratedRaftClock.SPEED_FACTOR;
+                members.add(new Progress(member, votes, silentMillis, match > 0, lag));
+            }
+        }
+        return members;
+    }
+
+    private final class Adapter implements StateMachine, InternalCommitAware, Transport {
+        @Override
+        public @Nullable Object runOperation(long index, Object operation) {
+            try {
+                if (operation instanceof Read read) {
+                    return read.reader().get();
+                }
+                Object result = apply(index, operation);
+                compactor.applied(index, host.sizeOf(operation));
+                return result;
+            } catch (RuntimeException bug) { // MicroRaft would only log it, perhaps to no provider
+                wiring.bugs().accept(bug);
+                throw bug;
+            }
+        }
+
+        @Override
+        public void onInternalCommit(long index) {
+            compactor.applied(index, 0);
+        }
+
+        @Override
+        public void takeSnapshot(long index, Consumer<Object> chunks) {
+            host.snapshot().forEach(chunks);
+        }
+
+        @Override
+        public void installSnapshot(long index, List<Object> chunks) {
+            noteTerm(state.log().snapshotEntry().getTerm());
+            host.install(index, chunks);
+            compactor.snapshotReplaced();
+        }
+
+        @Override
+        public Object getNewTermOperation() {
+            Object unapplied = null;
+            for (long index = lastIndex(); index > state.lastApplied() && unapplied == null; index--) {
+                LogEntry entry = state.log().getLogEntry(index);
+                if (!(entry.getOperation() instanceof RaftGroupOp)) {
+                    noteTerm(entry.getTerm());
+                    unapplied = entry.getOperation();
+                }
+            }
+            hostTerm = state.term();
+            return host.newTermOperation(unapplied);
+        }
+
+        @Override
+        public void send(RaftEndpoint target, RaftMessage message) {
+            RaftMessage sent = message;
+            if (message instanceof AppendEntriesRequest request) {
+                if (ElectionWorkarounds.isTooEarlyFor(target, state)) {
+                    return;
+                }
+                sent = LogReplicationWorkarounds.shortened(request, host::sizeOf);
+            } else if (message instanceof InstallSnapshotRequest request) {
+                snapshots.sent(target, request);
+            }
+            compactor.sent(target, sent);
+            wiring.sender().accept(target, sent);
+        }
+
+        /** Only consulted for snapshot transfers from followers, which are switched off. */
+        @Override
+        public boolean isReachable(RaftEndpoint endpoint) {
+            return true;
+        }
+    }
+}

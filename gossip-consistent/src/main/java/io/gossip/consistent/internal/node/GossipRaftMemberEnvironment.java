@@ -1,0 +1,282 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.node;
+
+import io.gossip.common.internal.keys.RaftMemberRoleAnnouncement;
+import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.member.LocalRaftGroupView;
+import io.gossip.consistent.internal.member.RaftGroupMember;
+import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.engine.RefusedWriteException;
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.peer.BestEffortPeerChannel;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a {@link RaftGroupMember} on a gossip node. Membership comes from gossip, and messages travel over the TCP peer
+ * channel. Confined to the node's context.
+ */
+public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment {
+    /** Named after the public class, which is the logger that operators configure. */
+    private static final Logger LOG = VertxAwareLoggerFactory.named("io.gossip.consistent.ConsistentData");
+
+    private final GossipNode node;
+    private final Context context;
+    private final GossipRaftMemberTracker membership;
+    private final RaftGroupMember member;
+    private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
+    private final RaftAvailabilityLogger availability = new RaftAvailabilityLogger(LOG, System.nanoTime());
+    private final @Nullable SeedlessDuplicateBootstrapGuard seedless;
+    private final UnreachableSeedCheck seeds;
+    private final boolean requiresSignatures;
+    private @Nullable BestEffortPeerChannel channel;
+    private boolean isLeaving;
+
+    private GossipRaftMemberEnvironment(GossipNode node, RaftMemberSettings settings, Context context) {
+        this.node = node;
+        this.context = context;
+        this.requiresSignatures = !node.options().getTrustedSigners().isEmpty();
+        this.membership = new GossipRaftMemberTracker(node.self());
+        this.seedless = settings.expectedMembers() == 1 ? new SeedlessDuplicateBootstrapGuard(node, membership) : null;
+        this.seeds = new UnreachableSeedCheck(node, context, membership);
+        this.member = new RaftGroupMember(node.self().toString(), settings, this);
+    }
+
+    /** Starts a group member on a node. The future completes when the member has announced itself. */
+    public static Future<GossipRaftMemberEnvironment> join(GossipNode node, RaftMemberSettings settings) {
+        return node.withState(access ->
+                        new GossipRaftMemberEnvironment(node, settings, Objects.requireNonNull(Vertx.currentContext())))
+                .compose(environment -> NodeInternals.of(node)
+                        .openChannel(environment::received)
+                        .compose(channel -> node.withState(access -> {
+                            environment.channel = channel;
+                            return channel;
+                        }))
+                        .compose(channel -> node.observe(
+                                first -> {
+                                    environment.membership.initialize(first);
+                                    environment.updateMembership();
+                                },
+                                changes -> {
+                                    if (environment.membership.update(changes)) {
+                                        environment.updateMembership();
+                                    }
+                                }))
+                        .compose(observed -> node.withState(access -> {
+                            announceCapability(access);
+                            environment.publish("");
+                            environment.checkSeeds();
+                            environment.member.start();
+                            environment.scheduleStep();
+                            return environment;
+                        })));
+    }
+
+    /** Must precede the group key, so that no peer that sees that key mistakes this member for one that runs 0.2.0. */
+    private static void announceCapability(ClusterAccess access) {
+        String others = access.get(ReservedKeys.CAN).orElse("");
+        String capabilities = others.isEmpty()
+                ? GossipRaftMemberTracker.CAPABILITY
+                : others + "," + GossipRaftMemberTracker.CAPABILITY;
+        access.setReserved(ReservedKeys.CAN, Optional.of(capabilities));
+    }
+
+    public Context context() {
+        return context;
+    }
+
+    public RaftGroupMember member() {
+        return member;
+    }
+
+    /**
+     * Returns the status. {@code rejected} is the number of operations that were rejected before they reached the
+     * member.
+     */
+    public GroupStatus status(long rejected) {
+        LocalRaftGroupView view = member.view();
+        String leader = view.leader();
+        return new GroupStatus(
+                view.group(),
+                leader == null ? null : membership.nodeId(leader),
+                view.voters().stream().map(membership::nodeId).toList(),
+                view.votes(),
+                view.otherGroup() != null,
+                view.refused() + rejected,
+                view.trouble(),
+                member.warnings());
+    }
+
+    public boolean restart(boolean allowEmpty) {
+        boolean hadData = member.restart(allowEmpty);
+        LOG.log(
+                Level.WARNING,
+                "Restarted the Raft group on this member at an operator's request, "
+                        + (hadData
+                                ? "with this member's maps and counters, which may lack the latest writes"
+                                : "with empty maps and counters")
+                        + ". The other members join it automatically");
+        return hadData;
+    }
+
+    /**
+     * Leaves the group gracefully. Afterwards no peer counts on this member as a voter, although its node may keep
+     * running.
+     */
+    public CompletableFuture<Void> leave() {
+        isLeaving = true;
+        return member.leave().thenRun(() -> {
+            if (member.hasLeaveTimedOut()) {
+                LOG.log(
+                        Level.WARNING,
+                        "The Raft group did not confirm in time that this member left. Its locks stay held until their"
+                                + " leases end, and it may still count as a voter. Check with 'gossip group status' at a"
+                                + " remaining member that the group has a leader");
+            }
+            node.withState(access -> access.setReserved(ReservedKeys.GROUP, Optional.empty()));
+        });
+    }
+
+    private void scheduleStep() {
+        setTimer(SeedlessDuplicateBootstrapGuard.STEP_MILLIS, () -> {
+            if (!isLeaving && !node.termination().isComplete()) {
+                GroupStatus status = status(0);
+                availability.update(status, nanoTime());
+                if (seedless != null) {
+                    seedless.step(status.isVoter());
+                }
+                if (status.group() == null) {
+                    checkSeeds();
+                }
+                scheduleStep();
+            }
+        });
+    }
+
+    private void checkSeeds() {
+        if (seedless == null) {
+            seeds.step();
+        }
+    }
+
+    @Override
+    public @Nullable String bootstrapObstacle() {
+        if (seedless != null) {
+            return null; // the member that bootstraps alone has no seeds, and a shorter wait of its own
+        }
+        return membership.knowsOfGroup()
+                ? "gossip reports an existing group whose members are unreachable"
+                : seeds.describe();
+    }
+
+    @Override
+    public void warn(String message) {
+        LOG.log(Level.WARNING, message);
+    }
+
+    @Override
+    public void error(String message) {
+        LOG.log(Level.ERROR, message);
+    }
+
+    @Override
+    public ObservedRaftMemberAttributes describe(String name) {
+        return membership.describe(name);
+    }
+
+    @Override
+    public Map<String, String> unreachableMembers() {
+        return membership.unreachable();
+    }
+
+    @Override
+    public boolean isDiscoveringGroup() {
+        return seedless != null && seedless.mustWait();
+    }
+
+    private void updateMembership() {
+        member.updateMembership(membership.live(), membership.gone());
+    }
+
+    public void received(NodeIdentity sender, byte[] message) {
+        String name = sender.toString();
+        // A new member whose keys have not arrived yet could not be sent a response anyway, and it will retry.
+        boolean isVerified = !requiresSignatures || membership.address(name) != null;
+        boolean hasStarted = channel != null;
+        if (hasStarted && isVerified) {
+            member.received(name, message);
+        }
+    }
+
+    @Override
+    public void send(String target, byte[] message) {
+        BestEffortPeerChannel open = channel;
+        GossipRaftMemberTracker.Address address = membership.address(target);
+        if (open != null && address != null) {
+            open.send(address.member(), address.port(), message);
+        }
+    }
+
+    @Override
+    public void publish(String text) {
+        String value =
+                new RaftMemberRoleAnnouncement(Objects.requireNonNull(channel).port(), text).write();
+        node.withState(access -> access.setReserved(ReservedKeys.GROUP, Optional.of(value)))
+                .onFailure(failure -> {
+                    if (failure instanceof RefusedWriteException) { // otherwise the node is closed
+                        LOG.log(
+                                Level.WARNING,
+                                "Cannot write the gossip key with this member's Raft role, so other members may not"
+                                        + " find the group or its leader: " + failure.getMessage());
+                    }
+                });
+    }
+
+    @Override
+    public TimerHandle setTimer(long delayMillis, Runnable task) {
+        return TimerHandleFactory.setTimer(context, delayMillis, task);
+    }
+
+    @Override
+    public long nanoTime() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public long wallMillis() {
+        return System.currentTimeMillis();
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return random;
+    }
+
+    @Override
+    public void failed(Throwable bug) {
+        LOG.log(
+                Level.ERROR,
+                "Unexpected exception in the Raft group. This member keeps running. Please report this bug",
+                bug);
+    }
+}

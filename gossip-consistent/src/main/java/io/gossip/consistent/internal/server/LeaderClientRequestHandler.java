@@ -1,0 +1,306 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.server;
+
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessage.Outcome;
+import io.gossip.consistent.internal.message.VoterEndpoint;
+import io.gossip.consistent.internal.microraft.PatchedMicroRaftNode;
+import io.gossip.consistent.internal.routing.RaftMessageRoute;
+import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.RaftLogRequest;
+import io.gossip.consistent.internal.state.RaftStateMachine;
+import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
+import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.microraft.exception.CannotReplicateException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves the members' requests on the leader, and ends the sessions whose leases have expired. Not thread-safe.
+ *
+ * <p>Every limit is checked here, before a request enters the log. Replicas therefore apply the log as 0.2.0 does, and
+ * a group may mix both versions during an upgrade or a rollback, without a step that enables features. Clients that run
+ * 0.2.0 do not understand rejections, so the state limit does not apply to them.
+ */
+@SuppressWarnings(
+        "FutureReturnValueIgnored") // outcomes are handled in callbacks, and the leader's own entries are retried
+final class LeaderClientRequestHandler {
+    /** Leaves room in MicroRaft's limits for keep-alives and for opening and ending sessions. */
+    private static final int MAX_PENDING = PatchedMicroRaftNode.MAX_PENDING * 4 / 5;
+
+    private static final long MAX_PENDING_BYTES = 8 << 20;
+
+    /** Small requests can have large responses. Beyond this size per member and tick, the member is asked to repeat them. */
+    private static final long MAX_RESPONSE_BYTES_PER_TICK = 8 << 20;
+
+    private static final long LARGE_RESPONSE_BYTES = 4_096;
+
+    /** A follower that has applied entries late corrects its clock with the next one, so an idle leader appends its time. */
+    private static final long MAX_TIME_AGE_MILLIS = 1_000;
+
+    private final PatchedMicroRaftNode raft;
+    private final RaftStateMachine state;
+    private final EntryExpiryClock clock;
+    private final RaftMemberSettings settings;
+    private final RaftMemberEnvironment environment;
+    private final BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> sender;
+    private final Supplier<@Nullable String> leader;
+    private final BooleanSupplier isElected;
+    private final SessionExpiryTracker expiry;
+    private final MapListingPaginator pager;
+    private final SessionWriteOrderGuard order = new SessionWriteOrderGuard();
+    private final Map<String, RaftMessageRoute> relayedMembers = new HashMap<>();
+    private final Map<String, Long> responseBytes = new HashMap<>();
+
+    private int pending;
+    private long pendingBytes;
+    private long pendingGrowth;
+
+    LeaderClientRequestHandler(
+            PatchedMicroRaftNode raft,
+            RaftStateMachine state,
+            EntryExpiryClock clock,
+            RaftMemberSettings settings,
+            RaftMemberEnvironment environment,
+            BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> sender,
+            Supplier<@Nullable String> leader,
+            BooleanSupplier isElected) {
+        this.raft = raft;
+        this.state = state;
+        this.clock = clock;
+        this.settings = settings;
+        this.environment = environment;
+        this.sender = sender;
+        this.leader = leader;
+        this.isElected = isElected;
+        this.expiry = new SessionExpiryTracker(this::leaseMillis);
+        this.pager = new MapListingPaginator(state, environment);
+    }
+
+    /** The lease of a session that passed through 0.2.0 is unknown. Its member most likely has this member's setting. */
+    private long leaseMillis(long session) {
+        long recorded = state.leaseMillis(session);
+        return recorded > 0 ? recorded : Math.max(RaftMemberSettings.LEGACY_LEASE_MILLIS, settings.leaseMillis());
+    }
+
+    /** Restarts all leases. Must be called when this replica has gained or lost the leadership. */
+    void roleChanged() {
+        expiry.clear();
+        if (!isElected.getAsBoolean()) {
+            expiry.leadershipLost();
+            relayedMembers.clear();
+            order.retain(Set.of());
+        }
+    }
+
+    /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}. Only silence ends a session: a member that seems gone may be running. */
+    void tick(boolean leads) {
+        responseBytes.clear();
+        pager.dropIdle();
+        order.retain(state.sessions());
+        if (leads) {
+            expiry.findExpired(state.sessions(), environment.nanoTime()).forEach(this::endSession);
+            boolean isTimeOld = state.hasExpiringEntries() && clock.millis() - state.timeMillis() > MAX_TIME_AGE_MILLIS;
+            if (isTimeOld || state.isBehind(clock.millis())) {
+                advanceTime();
+            }
+        }
+    }
+
+    private void endSession(long session) {
+        relayedMembers.remove(state.owner(session));
+        raft.replicate(RaftLogRequest.byLeader(clock.millis(), StateMachineOperation.endSession(session)));
+    }
+
+    /** Appends the current time to the log. */
+    CompletableFuture<?> advanceTime() {
+        return raft.replicate(RaftLogRequest.byLeader(clock.millis(), StateMachineOperation.tick()));
+    }
+
+    void notifyGranted(String member, long session, long requestId, long token) {
+        sender.accept(
+                relayedMembers.getOrDefault(member, RaftMessageRoute.direct(member)),
+                new RaftMemberProtocolMessage.LockGranted(session, requestId, token));
+    }
+
+    void serve(RaftMessageRoute from, ClientRequest request) {
+        StateMachineOperation command = request.command();
+        if (!expiry.renew(request.session(), environment.nanoTime())) {
+            decline(from, request);
+            return;
+        }
+        if (command.verb() == Verb.KEEP_ALIVE) {
+            noteRoute(from);
+        }
+        boolean isControl = switch (command.verb()) {
+            case KEEP_ALIVE, OPEN_SESSION, END_SESSION -> true;
+            default -> request.number() == ClientRequest.PROBE_NUMBER;
+        };
+        if ((isOrdered(command) && !order.isNext(request)) || (!isControl && pending >= MAX_PENDING)) {
+            decline(from, request);
+        } else if (command.verb().isRead()) {
+            read(from, request);
+        } else if (isControl) {
+            append(from, request, 0);
+        } else if (command.isTryAcquire() && isLockHeld(request)) {
+            rejectIfHeld(from, request);
+        } else {
+            write(from, request);
+        }
+    }
+
+    private static boolean isOrdered(StateMachineOperation command) {
+        return command.verb().needsSession() || command.verb() == Verb.END_SESSION;
+    }
+
+    private void noteRoute(RaftMessageRoute from) {
+        if (from.relay() == null) {
+            relayedMembers.remove(from.member());
+        } else {
+            relayedMembers.put(from.member(), from);
+        }
+    }
+
+    private boolean isLockHeld(ClientRequest request) {
+        return state.isHeld(request.command().name()) && !state.isSettled(request);
+    }
+
+    private void rejectIfHeld(RaftMessageRoute from, ClientRequest request) {
+        pending++;
+        raft.read(() -> isLockHeld(request)).whenComplete((isHeld, failure) -> {
+            pending--;
+            if (failure != null) {
+                decline(from, request);
+            } else if (isHeld.getResult()) {
+                reply(from, request, Outcome.LOCK_HELD, null);
+            } else {
+                write(from, request);
+            }
+        });
+    }
+
+    private void write(RaftMessageRoute from, ClientRequest request) {
+        StateMachineOperation command = request.command();
+        long growth = state.growth(command);
+        long free = settings.maxStateBytes() - state.bytes();
+        if (growth > 0 && growth > free - pendingGrowth && !state.isSettled(request) && supportsRaftV2(from)) {
+            if (growth > free) {
+                reply(from, request, Outcome.STATE_FULL, StateMachineResponse.of(false, settings.maxStateBytes()));
+            } else {
+                decline(from, request); // the pending writes may overlap, and grow the state by less
+            }
+        } else if (pendingBytes >= MAX_PENDING_BYTES || !raft.tryAppend(command.length())) {
+            decline(from, request);
+        } else {
+            append(from, request, growth);
+        }
+    }
+
+    private void append(RaftMessageRoute from, ClientRequest request, long growth) {
+        long bytes = request.command().length();
+        pending++;
+        pendingBytes += bytes;
+        pendingGrowth += growth;
+        raft.<@Nullable StateMachineResponse>replicate(new RaftLogRequest(clock.millis(), request))
+                .whenComplete((result, failure) -> {
+                    pending--;
+                    pendingBytes -= bytes;
+                    pendingGrowth -= growth;
+                    StateMachineResponse response = failure == null ? result.getResult() : null;
+                    if (failure instanceof CannotReplicateException) {
+                        decline(from, request);
+                    } else if (failure != null) {
+                        reply(from, request, Outcome.RETRY, null);
+                    } else if (response == null) {
+                        reply(from, request, Outcome.SESSION_ENDED, null);
+                    } else {
+                        // Only remove, which is a put without a value, returns the former value to the application.
+                        boolean isPut = request.command().verb() == Verb.PUT
+                                && request.command().value() != null;
+                        respond(from, request, isPut ? StateMachineResponse.of(response.isDone(), 0) : response);
+                    }
+                });
+    }
+
+    private void read(RaftMessageRoute from, ClientRequest request) {
+        pending++;
+        long floor = request.command().tokenFloor();
+        CompletableFuture<?> preparation = floor > state.highestToken()
+                ? raft.replicate(RaftStateMachine.raiseTokens(clock.millis(), floor))
+                : state.isBehind(clock.millis()) ? advanceTime() : null;
+        Supplier<Optional<StateMachineResponse>> reader = () -> Optional.ofNullable(readNow(from, request));
+        (preparation == null ? raft.read(reader) : preparation.thenCompose(done -> raft.read(reader)))
+                .whenComplete((result, failure) -> {
+                    pending--;
+                    StateMachineResponse response =
+                            failure == null ? result.getResult().orElse(null) : null;
+                    if (response == null) {
+                        decline(from, request);
+                    } else {
+                        respond(from, request, response);
+                    }
+                });
+    }
+
+    private @Nullable StateMachineResponse readNow(RaftMessageRoute from, ClientRequest request) {
+        StateMachineOperation command = request.command();
+        if (command.isFirstPage()) {
+            boolean isOverBudget = responseBytes.getOrDefault(from.member(), 0L) > MAX_RESPONSE_BYTES_PER_TICK;
+            return isOverBudget ? null : pager.first(command);
+        }
+        if (command.isNextPage()) {
+            return pager.next(command);
+        }
+        StateMachineResponse response = state.read(request);
+        return command.verb() == Verb.KEEP_ALIVE && isInGroup(new VoterEndpoint(command.name(), command.number()))
+                ? new StateMachineResponse(response.isDone(), 1, null, response.entries())
+                : response;
+    }
+
+    private boolean isInGroup(VoterEndpoint voter) {
+        return raft.node().getCommittedMembers().getMembers().contains(voter)
+                || raft.node().getEffectiveMembers().getMembers().contains(voter);
+    }
+
+    private void respond(RaftMessageRoute from, ClientRequest request, StateMachineResponse response) {
+        StateMachineOperation command = request.command();
+        // A listing has only one page in flight, and a keep-alive must not be delayed.
+        boolean isExempt = command.verb() == Verb.KEEP_ALIVE
+                || command.isNextPage()
+                || (command.isFirstPage() && response.number() != 0);
+        long bytes = isExempt ? 0 : response.length();
+        if (bytes > LARGE_RESPONSE_BYTES
+                && responseBytes.merge(from.member(), bytes, Long::sum) - bytes > MAX_RESPONSE_BYTES_PER_TICK) {
+            reply(from, request, Outcome.RETRY, null);
+        } else {
+            reply(from, request, Outcome.SUCCESS, response);
+        }
+    }
+
+    /** Responds that a request had no effect. */
+    void decline(RaftMessageRoute from, ClientRequest request) {
+        if (isOrdered(request.command()) && isElected.getAsBoolean()) {
+            order.declined(request);
+        }
+        reply(from, request, supportsRaftV2(from) ? Outcome.DECLINED : Outcome.RETRY, null);
+    }
+
+    private boolean supportsRaftV2(RaftMessageRoute from) {
+        return from.relay() != null || environment.describe(from.member()).supportsRaftV2();
+    }
+
+    private void reply(
+            RaftMessageRoute to, ClientRequest request, Outcome outcome, @Nullable StateMachineResponse response) {
+        sender.accept(to, new RaftMemberProtocolMessage.Reply(request.number(), outcome, leader.get(), response));
+    }
+}

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import io.gossip.core.identity.GossipAddress;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** A bounded set of recently seen addresses, used to act once per address instead of once per datagram. */
+final class AddressDeduplicator {
+    private final Map<GossipAddress, Boolean> addresses = new LinkedHashMap<>();
+    private final int capacity;
+
+    AddressDeduplicator(int capacity) {
+        this.capacity = capacity;
+    }
+
+    /** Adds an address, and returns whether it was absent. */
+    boolean add(GossipAddress address) {
+        if (addresses.putIfAbsent(address, Boolean.TRUE) != null) {
+            return false;
+        }
+        if (addresses.size() > capacity) {
+            addresses.remove(addresses.keySet().iterator().next());
+        }
+        return true;
+    }
+
+    void clear() {
+        addresses.clear();
+    }
+}

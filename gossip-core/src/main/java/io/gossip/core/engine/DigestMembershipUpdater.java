@@ -1,0 +1,294 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.admission.MemberAdmissionPolicy;
+import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.heartbeat.HeartbeatValidator;
+import io.gossip.core.internal.memberliveness.HeartbeatArrivalRecorder;
+import io.gossip.core.internal.memberliveness.RelayedHeartbeatBatch;
+import io.gossip.core.internal.membership.MemberLifecycleRegistry;
+import io.gossip.core.internal.membership.SourceAddressTrustTracker;
+import io.gossip.core.internal.membership.TrackedMember;
+import io.gossip.core.internal.protocolv2.ResolvedCompactDigest;
+import io.gossip.core.internal.receipts.WriteReceiptTracker;
+import io.gossip.core.reconcile.Digest;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Extracts the heartbeats from a received digest, and admits the unknown members that it lists. */
+final class DigestMembershipUpdater {
+    private final MemberLifecycleRegistry members;
+    private final MemberAdmissionPolicy admission;
+    private final LocalStateWriter localState;
+    private final EngineCounters counters;
+    private final EffectBuffer effects;
+    private final WriteReceiptTracker receipts;
+    private boolean cameFromLiveMember;
+
+    /**
+     * The context that all entries of one digest share. {@code listenedNanos} is the time on the clock of
+     * {@link MemberLifecycleRegistry#hearing()}. The batch of relayed heartbeats is applied after the last entry.
+     */
+    private record Context(
+            GossipAddress address,
+            Digest digest,
+            @Nullable ResolvedCompactDigest resolved,
+            SourceAddressTrustTracker.Level level,
+            boolean isAuthenticated,
+            long nowNanos,
+            long listenedNanos,
+            RelayedHeartbeatBatch batch) {
+
+        /** Returns whether the digest lists an identity, in an entry or in a bucket that could be resolved. */
+        boolean lists(NodeIdentity identity) {
+            return anyListed(identity::equals);
+        }
+
+        boolean anyListed(Predicate<NodeIdentity> condition) {
+            for (int i = 0; i < digest.size(); i++) {
+                if (condition.test(digest.identity(i))) {
+                    return true;
+                }
+            }
+            for (int i = 0; resolved != null && i < resolved.heard(); i++) {
+                if (condition.test(resolved.identity(i))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    DigestMembershipUpdater(
+            MemberLifecycleRegistry members,
+            MemberAdmissionPolicy admission,
+            LocalStateWriter localState,
+            EngineCounters counters,
+            EffectBuffer effects,
+            WriteReceiptTracker receipts) {
+        this.members = members;
+        this.admission = admission;
+        this.localState = localState;
+        this.counters = counters;
+        this.effects = effects;
+        this.receipts = receipts;
+    }
+
+    /** Processes a digest. {@code resolved} holds the content of its V2 buckets, and is null for V0 and V1. */
+    void process(Digest digest, @Nullable ResolvedCompactDigest resolved, GossipAddress source, long nowNanos) {
+        members.index.expectLookups(digest.size());
+        members.index.digestBegins();
+        cameFromLiveMember = false;
+        SourceAddressTrustTracker.Level level = members.trust.of(source);
+        if (level == SourceAddressTrustTracker.Level.TRUSTED) {
+            members.hearing().heard(nowNanos);
+        }
+        var context = new Context(
+                source,
+                digest,
+                resolved,
+                level,
+                members.config().authenticated(),
+                nowNanos,
+                members.hearing().listenedNanos(nowNanos),
+                RelayedHeartbeatBatch.begin(members.index.size()));
+        if (resolved != null) {
+            processBuckets(
+                    resolved,
+                    context); // first, because a member that an entry admits may reuse an evicted member's slot
+        }
+        processEntries(digest, context);
+        context.batch()
+                .apply(
+                        members,
+                        context.listenedNanos(),
+                        nowNanos,
+                        (slot, heartbeat) -> validate(slot, heartbeat, context));
+    }
+
+    /**
+     * Returns whether the last digest showed that a live member sent it, which saves a lookup. False proves nothing.
+     */
+    boolean cameFromLiveMember() {
+        return cameFromLiveMember;
+    }
+
+    private void processBuckets(ResolvedCompactDigest resolved, Context context) {
+        int first = collect(resolved, 0, context);
+        cameFromLiveMember = context.isAuthenticated() && first == resolved.heard() && resolved.heardAllListed();
+        for (int i = first; i < resolved.heard(); i = collect(resolved, i + 1, context)) {
+            processHeartbeat(resolved.slot(i), resolved.heartbeat(i), context);
+        }
+        if (context.level() == SourceAddressTrustTracker.Level.TRUSTED) {
+            if (resolved.showsOwnVersion()) {
+                receipts.digestShows(context.address(), members.self.maxVersion(), context::lists);
+            }
+            localState.reconcileWithPeer(resolved.ownHeartbeat(), 0, 0, context.nowNanos());
+        }
+    }
+
+    /**
+     * Batches heartbeats up to the first that needs validation, and returns its index. This is a separate method
+     * because a loop without calls keeps its tables in registers.
+     */
+    private int collect(ResolvedCompactDigest resolved, int from, Context context) {
+        int i = from;
+        for (int end = resolved.heard(); i < end && isBatched(resolved.slot(i), context); i++) {
+            int slot = resolved.slot(i);
+            members.index.mention(slot); // no member is in two buckets
+            context.batch().add(slot, resolved.heartbeat(i));
+        }
+        return i;
+    }
+
+    // With authenticated senders, finding the sender among the members of a bucket is not worth the time.
+    private boolean isBatched(int slot, Context context) {
+        return context.isAuthenticated() ? members.index.isOrdinary(slot) : isRelayed(slot, context);
+    }
+
+    private boolean isRelayed(int slot, Context context) {
+        return context.level() != SourceAddressTrustTracker.Level.UNVERIFIED
+                && members.index.isOrdinary(slot)
+                && !members.index.mayBeAt(slot, context.address());
+    }
+
+    /** Iterates backwards, because the last of two entries for one identity takes precedence. */
+    private void processEntries(Digest digest, Context context) {
+        NodeIdentity self = members.self.identity();
+        boolean selfSeen = false;
+        for (int i = digest.size() - 1; i >= 0; i--) {
+            NodeIdentity identity = digest.identity(i);
+            int slot = members.index.slotOf(identity);
+            if (slot >= 0) {
+                processHeartbeat(slot, digest.heartbeat(i), context);
+            } else if (!identity.equals(self)) {
+                admit(identity, digest.heartbeat(i), context);
+            } else if (context.level() == SourceAddressTrustTracker.Level.TRUSTED && !selfSeen) {
+                selfSeen = true;
+                receipts.digestShows(context.address(), digest.maxVersion(i), context::lists);
+                localState.reconcileWithPeer(
+                        digest.heartbeat(i), digest.lastGcVersion(i), digest.maxVersion(i), context.nowNanos());
+            }
+        }
+    }
+
+    private void admit(NodeIdentity identity, long heartbeat, Context context) {
+        TrackedMember member = admission.consider(
+                identity, heartbeat, context.digest(), context.address(), context.level(), context.nowNanos());
+        if (member != null) {
+            if (member.origin() == TrackedMember.Origin.RELAYED) {
+                HeartbeatArrivalRecorder.heard(members, member.slot(), context.listenedNanos());
+            }
+            members.index.mention(member.slot());
+        }
+    }
+
+    private void processHeartbeat(int slot, long heartbeat, Context context) {
+        if (!members.index.mention(slot)) {
+            return;
+        }
+        if (isRelayed(slot, context)) {
+            context.batch().add(slot, heartbeat);
+        } else {
+            validate(slot, heartbeat, context);
+        }
+    }
+
+    private void validate(int slot, long heartbeat, Context context) {
+        members.heartbeats.resume(slot, context.nowNanos());
+        boolean isDirect = members.sender.isDirect(slot, context.address());
+        boolean ordinary = members.index.isOrdinary(slot);
+        cameFromLiveMember |= isDirect && ordinary;
+        if (!ordinary) {
+            updateOrigin(members.index.at(slot), isDirect, context.level());
+        }
+        if (!isDirect && !needsValidation(slot, ordinary, heartbeat, context.level())) {
+            return;
+        }
+        double phi = members.detector.phi(slot, context.listenedNanos());
+        HeartbeatValidator.Verdict verdict =
+                members.heartbeats.observe(slot, heartbeat, isDirect, phi, context.nowNanos());
+        switch (verdict) {
+            case OLD, FIRST, DISOWNED, OUTVOTED -> {}
+            case HELD -> reportJump(members.index.at(slot), heartbeat);
+            case RISE, ADOPTED_JUMP, REFUTED -> heartbeatRose(slot, ordinary, context);
+        }
+    }
+
+    private boolean needsValidation(int slot, boolean ordinary, long heartbeat, SourceAddressTrustTracker.Level level) {
+        if (members.heartbeats.isAccepted(slot, heartbeat)) {
+            return false; // the common case: the heartbeat is already known
+        }
+        if (ordinary) {
+            return level != SourceAddressTrustTracker.Level.UNVERIFIED;
+        }
+        TrackedMember member = members.index.at(slot);
+        if (level == SourceAddressTrustTracker.Level.UNVERIFIED && !member.isUnverified()) {
+            return false;
+        }
+        // As for members that were removed after the grace period, only a greater heartbeat counts.
+        return !member.isUnlisted() || Long.compareUnsigned(heartbeat, members.heartbeats.accepted(slot)) > 0;
+    }
+
+    private void updateOrigin(TrackedMember member, boolean isDirect, SourceAddressTrustTracker.Level level) {
+        if (!member.isUnverified()) {
+            return;
+        }
+        if (level == SourceAddressTrustTracker.Level.TRUSTED) {
+            members.verify(member);
+        } else if (isDirect && member.origin() == TrackedMember.Origin.RELAYED) {
+            members.selfAnnounced(member);
+        }
+    }
+
+    private void heartbeatRose(int slot, boolean ordinary, Context context) {
+        HeartbeatArrivalRecorder.heard(members, slot, context.listenedNanos());
+        if (!ordinary) {
+            TrackedMember member = members.index.at(slot);
+            expireLeave(member, context.nowNanos());
+            if (member.isGone() && (isOld(member.goneSinceNanos(), context.nowNanos()) || isSender(member, context))) {
+                members.processReturned(member, context.listenedNanos(), context.nowNanos());
+            }
+            if (members.sender.isDirect(slot, context.address())) {
+                members.directHeartbeatRose(member);
+            }
+            members.tryBecomeLive(member, context.listenedNanos(), context.nowNanos());
+        }
+    }
+
+    /** Returns whether a member whose process was reported as ended is the sender of the digest. */
+    private boolean isSender(TrackedMember gone, Context context) {
+        ResolvedCompactDigest resolved = context.resolved();
+        return !context.anyListed(listed -> members.sender.rulesOut(listed, gone))
+                && (resolved == null || resolved.includesSender())
+                && gone.identity().gossipAddress().equals(context.address());
+    }
+
+    private void expireLeave(TrackedMember member, long nowNanos) {
+        if (member.isLeaving() && isOld(member.leavingSinceNanos(), nowNanos)) {
+            members.cancelLeave(member);
+        }
+    }
+
+    /** Returns whether a reported end is so long ago that a rising heartbeat disproves it. */
+    private boolean isOld(long endNanos, long nowNanos) {
+        long intervalNanos = members.config().gossipInterval().toNanos();
+        return nowNanos - endNanos > Math.max(10_000_000_000L, 10 * intervalNanos);
+    }
+
+    private void reportJump(TrackedMember member, long heartbeat) {
+        if (counters.heartbeatJumps++ == 0) {
+            effects.notice(
+                    Effect.Notice.Kind.IMPLAUSIBLE_CLAIM,
+                    "ignoring an implausible heartbeat of " + member.identity() + ": received "
+                            + Long.toUnsignedString(heartbeat)
+                            + ", but the accepted value is "
+                            + Long.toUnsignedString(members.heartbeats.accepted(member.slot()))
+                            + ". No action is needed after a long network partition. Otherwise datagrams may be"
+                            + " forged, which a secret-file on all members prevents. Further jumps are only counted");
+        }
+    }
+}

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.resolver;
+
+import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.endpoint.InteractionMetrics;
+import io.vertx.core.net.endpoint.LoadBalancer;
+import io.vertx.core.net.endpoint.ServerEndpoint;
+import io.vertx.core.net.endpoint.ServerSelector;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A round-robin load balancer that skips recently failed servers. Failures are stored by address and outlive each
+ * server list, because a crash often causes membership changes, and each change creates a new list.
+ *
+ * <p><b>Threads:</b> thread-safe.
+ */
+final class PassiveHealthCheckLoadBalancer implements LoadBalancer {
+    private final long skipNanos;
+    private final Map<SocketAddress, Long> failures = new ConcurrentHashMap<>(); // times from System.nanoTime()
+
+    /** Creates a load balancer that skips a server for the given time after each failure, but for at most one day. */
+    PassiveHealthCheckLoadBalancer(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("the time given to passingOverFailed must not be negative, was " + time);
+        }
+        skipNanos = time.compareTo(Duration.ofDays(1)) > 0 ? Duration.ofDays(1).toNanos() : time.toNanos();
+    }
+
+    @Override
+    public InteractionMetrics<?> newMetrics() {
+        return new OutcomeListener();
+    }
+
+    @Override
+    public ServerSelector selector(List<? extends ServerEndpoint> servers) {
+        for (ServerEndpoint server : servers) {
+            if (server.metrics() instanceof OutcomeListener listener) {
+                listener.server = server.address();
+            }
+        }
+        AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt());
+        return () -> select(servers, turn.getAndIncrement());
+    }
+
+    private int select(List<? extends ServerEndpoint> servers, int turn) {
+        long now = System.nanoTime();
+        int[] healthy = new int[servers.size()];
+        int count = 0;
+        int oldest = -1;
+        long longest = -1;
+        for (int i = 0; i < healthy.length; i++) {
+            Long failed = failures.get(servers.get(i).address());
+            long age = failed == null ? Long.MAX_VALUE : now - failed;
+            if (age >= skipNanos) {
+                healthy[count++] = i;
+            } else if (age > longest) {
+                longest = age;
+                oldest = i;
+            }
+        }
+        return count == 0 ? oldest : healthy[Math.floorMod(turn, count)];
+    }
+
+    private void failed(SocketAddress server) {
+        long now = System.nanoTime();
+        failures.values().removeIf(before -> now - before >= skipNanos); // drops servers that never return
+        failures.put(server, now);
+    }
+
+    /** Receives the outcomes of the requests to one server from Vert.x. */
+    private final class OutcomeListener implements InteractionMetrics<Object> {
+        private volatile @Nullable SocketAddress server;
+
+        @Override
+        public void reportFailure(@Nullable Object request, Throwable failure) {
+            SocketAddress known = server;
+            if (known != null) {
+                failed(known);
+            }
+        }
+
+        @Override
+        public void reportResponseBegin(@Nullable Object request) {
+            SocketAddress known = server;
+            if (known != null) {
+                failures.remove(known);
+            }
+        }
+    }
+}

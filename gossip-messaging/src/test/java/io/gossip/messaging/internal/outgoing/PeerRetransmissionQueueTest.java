@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.messaging.internal.outgoing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.messaging.frame.Frame;
+import io.gossip.messaging.frame.PeerId;
+import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class PeerRetransmissionQueueTest {
+    private static final PeerId SELF = new PeerId("self", 1, 1);
+    private static final PeerId PEER = new PeerId("peer", 1, 1);
+    private static final int MAX_MESSAGES = 100;
+    private static final int MAX_BYTES = 64 << 10;
+
+    private final PeerRetransmissionQueue ledger = new PeerRetransmissionQueue(
+            PEER, () -> new MessagingLimitsSnapshot(1_000, MAX_MESSAGES, MAX_BYTES, true, 1, 1, 1, 1, 1));
+
+    @Test
+    void evictionKeepsQueueWithinLimits() {
+        List<MessageDeliveryTracker> all = new ArrayList<>();
+        List<MessageDeliveryTracker> dropped = new ArrayList<>();
+        for (int i = 1; i <= 10_000; i++) {
+            MessageDeliveryTracker message = message(i, i % 3 == 0 ? 5_000 : 10);
+            all.add(message);
+            dropped.addAll(ledger.evictFor(message.bytes()));
+            ledger.add(message);
+
+            assertThat(ledger.size()).isLessThanOrEqualTo(MAX_MESSAGES);
+            assertThat(ledger.bytes()).isLessThanOrEqualTo(MAX_BYTES);
+        }
+
+        assertThat(dropped).isEqualTo(all.subList(0, 10_000 - ledger.size()));
+        assertThat(ledger.removeAll()).isEqualTo(all.subList(dropped.size(), all.size()));
+    }
+
+    @Test
+    void emptyQueueAcceptsOversizedMessage() {
+        MessageDeliveryTracker large = message(1, 2 * MAX_BYTES);
+
+        assertThat(ledger.hasCapacityFor(large.bytes())).isTrue();
+        ledger.add(large);
+        assertThat(ledger.hasCapacityFor(1)).isFalse();
+        assertThat(ledger.evictFor(1)).containsExactly(large);
+        assertThat(ledger.bytes()).isZero();
+    }
+
+    @Test
+    void loweredLimitRemovesLargeMessagesAndRelinksPredecessors() {
+        for (int i = 1; i <= 4; i++) {
+            ledger.add(message(i, i == 2 ? 5_000 : 10));
+            ledger.sent(i);
+        }
+
+        assertThat(ledger.setMaxPayloadBytes(1_000)).hasSize(1);
+        assertThat(ledger.setMaxPayloadBytes(1_000)).isEmpty();
+
+        ledger.rewind();
+        assertThat(Objects.requireNonNull(ledger.next()).sequence()).isEqualTo(1);
+        assertThat(ledger.predecessorOf(3)).isEqualTo(1);
+        assertThat(ledger.accepts(message(5, 1_001))).isFalse();
+        assertThat(ledger.accepts(message(5, 1_000))).isTrue();
+    }
+
+    private static MessageDeliveryTracker message(long sequence, int bytes) {
+        Frame.Data data = new Frame.Data(
+                SELF, PEER, false, sequence, 0, Frame.Kind.PLAIN, 0, 0, false, Buffer.buffer(new byte[bytes]));
+        return new MessageDeliveryTracker(data, Set.of(PEER));
+    }
+}
