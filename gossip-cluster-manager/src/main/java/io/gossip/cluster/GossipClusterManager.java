@@ -258,12 +258,12 @@ public class GossipClusterManager implements ClusterManager {
 
     private Future<Void> announce(ClusterManagerNode running, NodeInfo own) {
         if (info == null) { // the last step of the start, and the first one that knows the port of the bus
-            NodeStartupInfo report = NodeInternals.of(running.node())
+            NodeStartupInfo startup = NodeInternals.of(running.node())
                     .extension(NodeStartupInfo.class)
                     .orElseThrow();
             LOG.log(
                     Level.INFO,
-                    report.logLine(
+                    startup.logLine(
                             EventBusAddressConfigurer.text(own), getNodes().size()));
         }
         info = own;

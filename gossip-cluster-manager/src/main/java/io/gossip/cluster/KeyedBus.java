@@ -82,7 +82,7 @@ public final class KeyedBus {
             throw new IllegalStateException(
                     "Cannot create the keyed bus '" + name + "'. " + ClusterManagerLookup.NOT_JOINED);
         }
-        memberState.drain().startResponding();
+        memberState.unregistrationBarrier().startResponding();
         return new KeyedBus(manager, memberState, name, 1);
     }
 

@@ -101,7 +101,7 @@ public final class KeyedConsumer {
                 .future()
                 .compose(requested -> registered.future().otherwiseEmpty())
                 .compose(settled -> Future.<Void>future(removed -> manager.removeRegistration(owners, share, removed)))
-                .compose(removed -> registry.drain().await(ownAddress))
+                .compose(removed -> registry.unregistrationBarrier().await(ownAddress))
                 .eventually(() -> afterQueuedMessages().compose(handled -> listener.unregister()))
                 .onComplete(outcome -> {
                     address = null;

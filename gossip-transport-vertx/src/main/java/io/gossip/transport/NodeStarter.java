@@ -183,7 +183,7 @@ final class NodeStarter {
         SplittableRandom random = new SplittableRandom(randomSeed != null ? randomSeed : new SecureRandom().nextLong());
         NodeIdentity self = identity(advertised, random);
         Map<String, String> configured = initialKeyValues.apply(self);
-        StartupKeyMergePlan restorePlan = StartupKeyMergePlan.of(
+        StartupKeyMergePlan mergePlan = StartupKeyMergePlan.of(
                 persisted,
                 self,
                 options.getClusterId(),
@@ -193,14 +193,14 @@ final class NodeStarter {
         Gossiper engine = new Gossiper(
                 EngineConfigFactory.of(options, self, transport),
                 identityKey,
-                restorePlan.initial(),
+                mergePlan.initial(),
                 random.split(),
                 System.nanoTime());
-        restore(restorePlan.restored(), engine);
+        restore(mergePlan.restored(), engine);
         if (writer == null) {
             return begin(socket, engine, random, null);
         }
-        restorePlan.records().forEach(writer::add);
+        mergePlan.records().forEach(writer::add);
         writer.keys(() -> NodeStateRecorder.keys(engine, self, clock.instant()));
         RejoinPeerTracker peers = new RejoinPeerTracker(
                 self, options.getFanout(), EngineDriver.gracePeriodRounds(options), persisted.peers());
@@ -305,8 +305,8 @@ final class NodeStarter {
         if (keyring != null) {
             keyring.setSnapshotSource(node::snapshot);
         }
-        NodeStartupInfo report = report(engine.config().self(), socket.address(), port);
-        NodeInternals.of(node).attach(NodeStartupInfo.class, report);
+        NodeStartupInfo startup = startupInfo(engine.config().self(), socket.address(), port);
+        NodeInternals.of(node).attach(NodeStartupInfo.class, startup);
         ZstdAvailability.nativeFailure()
                 .ifPresent(reason -> logger.log(
                         Level.INFO,
@@ -317,15 +317,16 @@ final class NodeStarter {
             driver.announce(ReservedKeys.PEER_PORT, Integer.toString(port.number()));
         }
         if (!addressHints.isClusterManager()) {
-            logger.log(Level.INFO, report.logLine());
+            logger.log(Level.INFO, startup.logLine());
         }
         if (transport.hasTcp()) {
-            warnAbout(report);
+            warnAbout(startup);
         }
         return node;
     }
 
-    private NodeStartupInfo report(NodeIdentity self, GossipAddress listen, @Nullable PeerPortConnectionManager port) {
+    private NodeStartupInfo startupInfo(
+            NodeIdentity self, GossipAddress listen, @Nullable PeerPortConnectionManager port) {
         List<String> seeds = new ArrayList<>(options.getSeedNodes());
         if (seedPoller != null) {
             seeds.add("from a seed source");
@@ -346,14 +347,15 @@ final class NodeStarter {
                 encryption);
     }
 
-    private void warnAbout(NodeStartupInfo report) {
+    private void warnAbout(NodeStartupInfo startup) {
         addresses.warnings().forEach(warning -> logger.log(Level.WARNING, warning));
-        GossipAddress advertised = report.self().gossipAddress();
-        boolean isLoopback = AddressSelectionRules.ip(report.listen()).isLoopbackAddress();
+        GossipAddress advertised = startup.self().gossipAddress();
+        boolean isLoopback = AddressSelectionRules.ip(startup.listen()).isLoopbackAddress();
         if (!isLoopback && options.getSecretFile() == null) {
             logger.log(
                     Level.WARNING,
-                    "Gossip at " + report.listen() + " is open to the network without a secret: anyone who can reach it"
+                    "Gossip at " + startup.listen()
+                            + " is open to the network without a secret: anyone who can reach it"
                             + " can join, and read and change the cluster's data. Run 'gossip secret new' once, and"
                             + " give all members that secret with secret-file (GOSSIP_SECRET_FILE). In a running"
                             + " cluster, also set plain=send, and then follow 'gossip secret status'");
@@ -361,10 +363,10 @@ final class NodeStarter {
         if (isLoopback && !AddressSelectionRules.ip(advertised).isLoopbackAddress()) {
             logger.log(
                     Level.WARNING,
-                    "This member advertises " + advertised + " but listens on the loopback, at " + report.listen()
+                    "This member advertises " + advertised + " but listens on the loopback, at " + startup.listen()
                             + ". Unless a proxy forwards to it, set gossip-addr (GOSSIP_GOSSIP_ADDR) to an"
                             + " address that other machines can reach, such as 0.0.0.0:"
-                            + report.listen().port());
+                            + startup.listen().port());
         }
     }
 

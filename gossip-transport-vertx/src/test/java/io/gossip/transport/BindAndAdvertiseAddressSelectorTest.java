@@ -183,7 +183,7 @@ class BindAndAdvertiseAddressSelectorTest {
 
         assertThat(nodes)
                 .map(GossipNode::listenAddress)
-                .isEqualTo(report(nodes.get(0)).localRange());
+                .isEqualTo(startupInfo(nodes.get(0)).localRange());
         assertThat(nodes.get(9).listenAddress()).hasToString("127.0.0.1:10009");
         assertThat(nodes.get(9).options().hasSeeds()).isFalse();
         assertThat(Waiting.result(nodes.get(9).snapshot()).seedAddresses()).isEmpty();
@@ -194,7 +194,7 @@ class BindAndAdvertiseAddressSelectorTest {
     void withoutLocalDiscoveryThereIsOnlyTheDefaultPort() {
         GossipNode first = Waiting.result(start(seeded(null).setLocalDiscovery(false), MANAGER));
 
-        assertThat(report(first).localRange()).isEmpty();
+        assertThat(startupInfo(first).localRange()).isEmpty();
         assertThat(Waiting.failure(start(seeded(null).setLocalDiscovery(false), MANAGER)))
                 .isInstanceOf(BindException.class);
         assertThat(Waiting.failure(start(seeded(null), NodeAddressSelectionInputs.NONE)))
@@ -223,8 +223,8 @@ class BindAndAdvertiseAddressSelectorTest {
         GossipNode second = Waiting.result(start(seeded(seed), MANAGER));
 
         assertThat(first.listenAddress()).hasToString(firstAddress);
-        assertThat(report(first).localRange()).contains(second.listenAddress());
-        assertThat(report(second).localRange()).contains(first.listenAddress());
+        assertThat(startupInfo(first).localRange()).contains(second.listenAddress());
+        assertThat(startupInfo(second).localRange()).contains(first.listenAddress());
     }
 
     @Test
@@ -241,8 +241,8 @@ class BindAndAdvertiseAddressSelectorTest {
         GossipNode remote = Waiting.result(start(seeded("members:7280"), MANAGER));
         GossipNode optedOut = Waiting.result(start(seeded("localhost:7280").setLocalDiscovery(false), MANAGER));
 
-        assertThat(report(remote).localRange()).isEmpty();
-        assertThat(report(optedOut).localRange()).isEmpty();
+        assertThat(startupInfo(remote).localRange()).isEmpty();
+        assertThat(startupInfo(optedOut).localRange()).isEmpty();
     }
 
     @Test
@@ -313,13 +313,13 @@ class BindAndAdvertiseAddressSelectorTest {
     void describesItsStartInOneLine() {
         GossipNode node = Waiting.result(start(seeded("members:7280").setNodeId("a"), MANAGER));
 
-        assertThat(report(node).logLine("10.1.0.7:7290", 3))
+        assertThat(startupInfo(node).logLine("10.1.0.7:7290", 3))
                 .isEqualTo("Member a of cluster 'default-cluster' started: gossip 10.1.0.7:7280/udp (the route to seed"
                         + " 10.1.0.8:7280), no peer port, event bus 10.1.0.7:7290/tcp, seeds members:7280, encryption off,"
                         + " members 3");
     }
 
-    private static NodeStartupInfo report(GossipNode node) {
+    private static NodeStartupInfo startupInfo(GossipNode node) {
         return NodeInternals.of(node).extension(NodeStartupInfo.class).orElseThrow();
     }
 

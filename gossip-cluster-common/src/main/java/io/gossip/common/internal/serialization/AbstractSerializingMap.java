@@ -55,12 +55,12 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     private static final int BYTES_PER_OBJECT = 128;
 
     private final String name;
-    private final MapValueFormat<E> codec;
+    private final MapValueFormat<E> valueFormat;
 
-    /** Creates a map whose values are stored with the given codec. Errors name the map. */
-    protected AbstractSerializingMap(String name, MapValueFormat<E> codec) {
+    /** Creates a map whose values are stored in the given format. Errors name the map. */
+    protected AbstractSerializingMap(String name, MapValueFormat<E> valueFormat) {
         this.name = name;
-        this.codec = codec;
+        this.valueFormat = valueFormat;
     }
 
     /** {@return the value of an entry, or null if it is absent or has expired} The value is only read, so it need not be a copy. */
@@ -132,7 +132,7 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     public final Future<List<V>> values() {
         ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
         return encodedEntries()
-                .compose(encoded -> run(isLarge(encoded.values(), codec::length), () -> {
+                .compose(encoded -> run(isLarge(encoded.values(), valueFormat::length), () -> {
                     List<V> values = new ArrayList<>(encoded.size());
                     encoded.values().forEach(value -> values.add(decodeValue(value, loader)));
                     return values;
@@ -142,7 +142,8 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     @Override
     public final Future<Map<K, V>> entries() {
         ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
-        ToIntFunction<Map.Entry<String, E>> length = entry -> entry.getKey().length() + codec.length(entry.getValue());
+        ToIntFunction<Map.Entry<String, E>> length =
+                entry -> entry.getKey().length() + valueFormat.length(entry.getValue());
         return encodedEntries()
                 .compose(encoded -> run(isLarge(encoded.entrySet(), length), () -> {
                     Map<K, V> entries = new HashMap<>();
@@ -172,7 +173,7 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
 
     /** Encodes a value that the operation may store. */
     protected final E encodeValue(V value) {
-        return codec.encode(value);
+        return valueFormat.encode(value);
     }
 
     /** {@return the application's time to live, with {@link #NO_EXPIRY} for 0 or below} */
@@ -190,7 +191,7 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     protected final Future<@Nullable V> decode(@Nullable E encoded, ClassLoader loader) {
         return encoded == null
                 ? Future.succeededFuture()
-                : run(codec.length(encoded) > MAX_INLINE_BYTES, () -> decodeValue(encoded, loader));
+                : run(valueFormat.length(encoded) > MAX_INLINE_BYTES, () -> decodeValue(encoded, loader));
     }
 
     @SuppressWarnings("unchecked")
@@ -205,7 +206,7 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     @SuppressWarnings("unchecked")
     private V decodeValue(E encoded, ClassLoader loader) {
         try {
-            return (V) codec.decode(encoded, loader);
+            return (V) valueFormat.decode(encoded, loader);
         } catch (IllegalArgumentException | IllegalStateException unreadable) {
             throw SerializationExceptionFactory.unreadableValue(name, unreadable);
         }

@@ -5,7 +5,7 @@ import java.io.ObjectInputFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The filter of one Java serialization stream: this library's limits, merged with the JVM-wide filter. Either can reject, and the
+ * Applies this library's limits and the JVM-wide filter to one Java serialization stream. Either can reject, and the
  * limits never allow anything. Unlike {@link ObjectInputFilter#merge}, it keeps the reason for a rejection.
  *
  * <p>The JDK allocates an array before it reads the elements, so a few bytes can claim gigabytes. Arrays are therefore limited by

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of the clustered event bus and their consumers, as the members' gossip keys describe them.
+ * The registry of the clustered event bus's members and their consumers, built from the members' gossip keys.
  *
  * <p>A member is <em>present</em> while it is live and has joined the bus. Only the consumers of present members are
  * returned. The address of a member stays available for longer, so that a reply in flight can still be delivered.

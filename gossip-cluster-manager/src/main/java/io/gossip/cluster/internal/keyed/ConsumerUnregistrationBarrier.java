@@ -15,9 +15,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Waits until no member uses a consumer that has given up its keys. A fixed delay would lose requests whenever a sender or
- * the handler is slow, so the consumer's member asks each sender instead. The response follows the sender's earlier
- * messages on the same connection, so messages without a reply have arrived by then too.
+ * Delays the unregistration of a consumer that has given up its keys until no member uses it. A fixed delay would lose
+ * requests whenever a sender or the handler is slow, so the consumer's member asks each sender instead. The response
+ * follows the sender's earlier messages on the same connection, so messages without a reply have arrived by then too.
  *
  * <p><b>Threads:</b> thread-safe. It works on a context that belongs to no verticle.
  */

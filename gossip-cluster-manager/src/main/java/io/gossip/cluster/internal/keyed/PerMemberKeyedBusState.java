@@ -29,13 +29,13 @@ public final class PerMemberKeyedBusState {
 
     private final Vertx vertx;
     private final KeyedBusRoutingRegistry routes = new KeyedBusRoutingRegistry(this::changed);
-    private final ConsumerUnregistrationBarrier drain;
+    private final ConsumerUnregistrationBarrier unregistrationBarrier;
     private final Map<String, Map<Integer, LocalConsumer>> consumersByName = new HashMap<>();
 
     /** Creates the state of a joining member, given a context that belongs to no verticle. */
     public PerMemberKeyedBusState(Context context, ClusterManager manager) {
         vertx = context.owner();
-        drain = new ConsumerUnregistrationBarrier(context, manager, routes);
+        unregistrationBarrier = new ConsumerUnregistrationBarrier(context, manager, routes);
     }
 
     /** {@return the clustered Vert.x instance} */
@@ -49,8 +49,8 @@ public final class PerMemberKeyedBusState {
     }
 
     /** {@return the protocol that stops consumers gracefully} */
-    public ConsumerUnregistrationBarrier drain() {
-        return drain;
+    public ConsumerUnregistrationBarrier unregistrationBarrier() {
+        return unregistrationBarrier;
     }
 
     /** Adds a consumer, and returns its number: the lowest free one, so that keys return to the same instance. */

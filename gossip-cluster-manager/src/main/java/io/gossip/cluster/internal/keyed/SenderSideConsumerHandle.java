@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * A consumer as a sender sees it. Routing tables and messages in flight hold references to it. When the last reference is
- * released, this member no longer uses the consumer, and no thread can start to.
+ * A sender's reference-counted handle to a keyed consumer. Routing tables and messages in flight hold the references. When
+ * the last one is released, this member no longer uses the consumer, and no thread can start to.
  *
  * <p><b>Threads:</b> thread-safe.
  */

@@ -40,7 +40,7 @@ record ClusterManagerStatusCollector(
 
     @Override
     public ClusterManagerStatus get() {
-        List<Problem> problems = new ArrayList<>(MapHealthCheck.of(maps, monitor.rejectedGrowth()));
+        List<Problem> problems = new ArrayList<>(MapHealthCheck.findProblems(maps, monitor.rejectedGrowth()));
         checks.forEach(check -> check.get().ifPresent(problems::add));
 
         Set<NodeIdentity> lagging = new HashSet<>(maps.replica().status().laggingPeers());

@@ -5,7 +5,7 @@ import io.gossip.core.identity.NodeIdentity;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/** Lists members in a message. */
+/** Abbreviates a list of members for a message to the first few names and the number of the others. */
 public final class MemberNamesAbbreviator {
     /** The maximum number of members that one message names. */
     public static final int MAX_LISTED = 5;

@@ -11,15 +11,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Describes the degraded states of the replicated maps for an operator. Confined to the context of the node. */
+/**
+ * Checks the replicated maps for degraded states, and describes them for an operator. Confined to the context of the node.
+ */
 public final class MapHealthCheck {
     /** Wall clocks order concurrent writes, and clocks that NTP keeps differ by far less. */
     private static final long MAX_CLOCK_SKEW_MILLIS = 5_000;
 
     private MapHealthCheck() {}
 
-    /** {@code rejectedGrowth} is the size of a recently rejected write, or 0. */
-    public static List<Problem> of(MapReplicationRuntime maps, long rejectedGrowth) {
+    /** {@return the current problems} {@code rejectedGrowth} is the size of a recently rejected write, or 0. */
+    public static List<Problem> findProblems(MapReplicationRuntime maps, long rejectedGrowth) {
         MapReplicator replicator = maps.replica();
         List<Problem> problems = new ArrayList<>();
         List<NodeIdentity> ahead = replicator.status().peersAhead();

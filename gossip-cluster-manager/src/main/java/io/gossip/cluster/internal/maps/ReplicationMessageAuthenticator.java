@@ -15,7 +15,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Extends signed state to one replication connection, so that only a trusted member can write to the maps.
+ * Authenticates the messages of one replication connection, so that with signed state only a trusted member can write to
+ * the maps.
  *
  * <p>Each member announces an X25519 public key in its signed gossip state. The two ends derive a shared secret from
  * those keys and exchange nonces. Each later message ends with an HMAC-SHA256 over its position and content, under a key

@@ -4,7 +4,7 @@ package io.gossip.config.internal.file;
 import java.util.List;
 
 /**
- * Detects damaged lines in a changed file that holds one secret or token per line. A line that was truncated, or joined
+ * Checks a reloaded file of secrets or tokens, one per line, for corrupted lines. A line that was truncated, or joined
  * with another because a newline was missing, still is a valid credential. Only the comparison with the previous
  * content shows the damage.
  *

@@ -54,7 +54,7 @@ public final class FileContentChangeDetector {
     }
 
     /**
-     * Records that the caller has just read these files. For a file that is new or differs from the last reported content, the watch
+     * Records that the caller has just read these files. For a file that is new or differs from the last reported content, the detector
      * cannot know what the caller saw, so it reports the next settled content as a change.
      */
     public synchronized void wereRead(Collection<Path> files) {

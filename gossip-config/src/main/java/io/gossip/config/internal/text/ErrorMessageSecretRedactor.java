@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Removes credentials from error messages. Messages quote the value that is wrong, and that value may be a secret, a token or a
+ * Redacts secrets in error messages. Messages quote the value that is wrong, and that value may be a secret, a token or a
  * private key that was given in the wrong place. Such a value is recognized by its form, so this is a heuristic: it also hides
  * hashes and public keys, and it cannot recognize a password that consists of words.
  */

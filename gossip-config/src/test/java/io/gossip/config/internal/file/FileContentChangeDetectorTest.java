@@ -29,40 +29,40 @@ final class FileContentChangeDetectorTest {
 
     @Test
     void reportsAnEditOnceAfterItHasSettled() throws IOException {
-        FileContentChangeDetector watch = new FileContentChangeDetector(List.of(file));
-        assertThat(watch.hasChanged(List.of(file))).isFalse();
+        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
+        assertThat(detector.hasChanged(List.of(file))).isFalse();
 
         write(file, "half");
-        assertThat(watch.hasChanged(List.of(file))).isFalse();
+        assertThat(detector.hasChanged(List.of(file))).isFalse();
         write(file, "whole");
-        assertThat(watch.hasChanged(List.of(file))).isFalse();
-        assertThat(watch.hasChanged(List.of(file))).isTrue();
-        assertThat(watch.hasChanged(List.of(file))).isFalse();
+        assertThat(detector.hasChanged(List.of(file))).isFalse();
+        assertThat(detector.hasChanged(List.of(file))).isTrue();
+        assertThat(detector.hasChanged(List.of(file))).isFalse();
     }
 
     @Test
     void reportsAnEditAgainAfterRetry() throws IOException {
-        FileContentChangeDetector watch = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
         write(file, "b");
-        assertChangedOnce(watch);
+        assertChangedOnce(detector);
 
-        watch.retry();
-        assertThat(watch.hasChanged(List.of(file))).isTrue();
-        assertThat(watch.hasChanged(List.of(file))).isFalse();
-        watch.retry();
+        detector.retry();
+        assertThat(detector.hasChanged(List.of(file))).isTrue();
+        assertThat(detector.hasChanged(List.of(file))).isFalse();
+        detector.retry();
         write(file, "half");
-        assertChangedOnce(watch);
+        assertChangedOnce(detector);
     }
 
     @Test
     void detectsAnAtomicReplacement() throws IOException {
-        FileContentChangeDetector watch = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
         Path next = directory.resolve("next");
         write(next, "b");
         Files.setLastModifiedTime(next, Files.getLastModifiedTime(file));
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
 
-        assertChangedOnce(watch);
+        assertChangedOnce(detector);
     }
 
     @Test
@@ -78,92 +78,92 @@ final class FileContentChangeDetectorTest {
         Path data = Files.createSymbolicLink(directory.resolve("..data"), first);
         Files.delete(file);
         Files.createSymbolicLink(file, data.resolve("gossip.yaml"));
-        FileContentChangeDetector watch = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
 
         Path swapped = Files.createSymbolicLink(directory.resolve("..data_tmp"), second);
         Files.move(swapped, data, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
 
-        assertChangedOnce(watch);
+        assertChangedOnce(detector);
     }
 
     @Test
     void ignoresARewriteWithTheSameContent() throws IOException {
-        FileContentChangeDetector watch = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
         write(file, "a");
 
-        assertThat(watch.hasChanged(List.of(file))).isFalse();
-        assertThat(watch.hasChanged(List.of(file))).isFalse();
+        assertThat(detector.hasChanged(List.of(file))).isFalse();
+        assertThat(detector.hasChanged(List.of(file))).isFalse();
     }
 
     @Test
     void seesAnEditOfTheSameLengthWithinOneTickOfTheClock() throws IOException {
         FileTime now = FileTime.from(Instant.now());
         Files.setLastModifiedTime(file, now);
-        FileContentChangeDetector watch = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
         Files.writeString(file, "b");
         Files.setLastModifiedTime(file, now);
 
-        assertChangedOnce(watch);
+        assertChangedOnce(detector);
     }
 
     @Test
     void detectsDeletionAndRecreation() throws IOException {
-        FileContentChangeDetector watch = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
         Files.delete(file);
-        assertChangedOnce(watch);
+        assertChangedOnce(detector);
         write(file, "a");
-        assertChangedOnce(watch);
+        assertChangedOnce(detector);
     }
 
     @Test
     void doesNotReportANewlyWatchedFile() throws IOException {
-        FileContentChangeDetector watch = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
         Path tokens = directory.resolve("tokens");
         write(tokens, "1");
         List<Path> both = List.of(file, tokens);
-        assertThat(watch.hasChanged(both)).isFalse();
-        assertThat(watch.hasChanged(both)).isFalse();
+        assertThat(detector.hasChanged(both)).isFalse();
+        assertThat(detector.hasChanged(both)).isFalse();
 
         write(tokens, "2");
-        assertThat(watch.hasChanged(both)).isFalse();
-        assertThat(watch.hasChanged(both)).isTrue();
+        assertThat(detector.hasChanged(both)).isFalse();
+        assertThat(detector.hasChanged(both)).isTrue();
     }
 
     @Test
     void seesAnEditThatKeepsAnOldTimeAndTheSize() throws IOException {
         FileTime time = Files.getLastModifiedTime(file);
-        FileContentChangeDetector watch = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
         Files.writeString(file, "b");
         Files.setLastModifiedTime(file, time);
 
-        assertChangedOnce(watch);
+        assertChangedOnce(detector);
     }
 
     @Test
     void seesAnEditUndoneAfterItWasReadBetweenTwoPolls() throws IOException {
-        FileContentChangeDetector watch = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
         write(file, "b");
-        watch.wereRead(List.of(file));
+        detector.wereRead(List.of(file));
         write(file, "a");
 
-        assertThat(watch.hasChanged(List.of(file))).isTrue();
-        watch.wereRead(List.of(file));
-        assertThat(watch.hasChanged(List.of(file))).isFalse();
+        assertThat(detector.hasChanged(List.of(file))).isTrue();
+        detector.wereRead(List.of(file));
+        assertThat(detector.hasChanged(List.of(file))).isFalse();
     }
 
     @Test
     void seesAnEditBetweenTheFirstReadAndTheFirstPoll() throws IOException {
-        FileContentChangeDetector watch = new FileContentChangeDetector(List.of());
-        watch.wereRead(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(List.of());
+        detector.wereRead(List.of(file));
         write(file, "b");
 
-        assertChangedOnce(watch);
+        assertChangedOnce(detector);
     }
 
-    private void assertChangedOnce(FileContentChangeDetector watch) {
-        assertThat(watch.hasChanged(List.of(file))).isFalse();
-        assertThat(watch.hasChanged(List.of(file))).isTrue();
-        assertThat(watch.hasChanged(List.of(file))).isFalse();
+    private void assertChangedOnce(FileContentChangeDetector detector) {
+        assertThat(detector.hasChanged(List.of(file))).isFalse();
+        assertThat(detector.hasChanged(List.of(file))).isTrue();
+        assertThat(detector.hasChanged(List.of(file))).isFalse();
     }
 
     /** Gives each write its own modification time, however coarse the file system's clock is. */

@@ -9,7 +9,8 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses that a node was started with. Every node has one as an extension.
+ * The identity, addresses, seeds and encryption state with which a node started, as its startup log line shows them. Every
+ * node has one as an extension.
  *
  * @param self the node, with its advertised address
  * @param clusterId its cluster

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tracks the other members that may be running: live ones, and new ones that the failure detector has not judged yet.
+ * Tracks the other members that are live, or are joining and have not been judged by the failure detector yet.
  * Confined to the node's context.
  */
 public final class LiveOrJoiningPeerTracker {

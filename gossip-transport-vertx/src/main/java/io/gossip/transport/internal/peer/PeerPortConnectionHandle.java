@@ -5,7 +5,10 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.function.Function;
 
-/** A TCP connection between the peer ports of two members. Confined to the node's context. */
+/**
+ * A handle that keeps alive or closes a TCP connection between the peer ports of two members. Confined to the node's
+ * context.
+ */
 public interface PeerPortConnectionHandle {
     /** Closes the connection as a crash would. Its listener gets no further events. */
     void close();

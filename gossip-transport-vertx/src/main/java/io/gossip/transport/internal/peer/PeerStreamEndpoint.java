@@ -3,7 +3,10 @@ package io.gossip.transport.internal.peer;
 
 import io.gossip.core.identity.NodeIdentity;
 
-/** Opens and accepts {@linkplain PeerPortMessageStream streams} on the peer port. Confined to the context of the node. */
+/**
+ * This member's endpoint for {@linkplain PeerPortMessageStream streams} on the peer port, which both opens and accepts them.
+ * Confined to the context of the node.
+ */
 public interface PeerStreamEndpoint {
     /** Receives new streams. */
     interface Acceptor {

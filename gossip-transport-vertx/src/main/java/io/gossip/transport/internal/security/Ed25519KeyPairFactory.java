@@ -7,12 +7,12 @@ import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.security.spec.NamedParameterSpec;
 
-/** Derives Ed25519 key pairs from given private bytes. */
+/** Creates Ed25519 key pairs from given private bytes. */
 public final class Ed25519KeyPairFactory {
     private Ed25519KeyPairFactory() {}
 
     /** {@return the key pair whose private key is these 32 bytes} */
-    public static KeyPair pair(byte[] privateBytes) {
+    public static KeyPair fromPrivateBytes(byte[] privateBytes) {
         // The JDK computes a public key only while it generates a pair, so the generator is given these bytes as its
         // randomness.
         SecureRandom given = new SecureRandom() {

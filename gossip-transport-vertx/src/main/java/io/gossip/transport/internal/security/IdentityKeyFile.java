@@ -36,7 +36,9 @@ public record IdentityKeyFile(KeyPair key, Optional<String> warning) {
     public static IdentityKeyFile read(Path file) throws IOException {
         PermissionCheckedFile content = PermissionCheckedFile.read(file, "the identity key");
         return new IdentityKeyFile(
-                Ed25519KeyPairFactory.pair(privateBytes(file, content.text().strip())), content.warning());
+                Ed25519KeyPairFactory.fromPrivateBytes(
+                        privateBytes(file, content.text().strip())),
+                content.warning());
     }
 
     /** Generates a key and writes it to a new file that only its owner can read. Blocks. */
@@ -44,7 +46,9 @@ public record IdentityKeyFile(KeyPair key, Optional<String> warning) {
         byte[] bytes = new byte[32];
         new SecureRandom().nextBytes(bytes);
         String line = Base64.getEncoder()
-                .encodeToString(Ed25519KeyPairFactory.pair(bytes).getPrivate().getEncoded());
+                .encodeToString(Ed25519KeyPairFactory.fromPrivateBytes(bytes)
+                        .getPrivate()
+                        .getEncoded());
         try {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         } catch (UnsupportedOperationException noPermissionsHere) {

@@ -37,13 +37,13 @@ final class SecretDerivedCertificateAuthority {
         this.secret = secret;
         this.clusterId = clusterId;
         this.name = new X500Principal("CN=gossip secret " + secret.name());
-        this.keys = Ed25519KeyPairFactory.pair(derive(new byte[0], "gossip authority of "));
+        this.keys = Ed25519KeyPairFactory.fromPrivateBytes(derive(new byte[0], "gossip authority of "));
     }
 
     static KeyPair keyPair(SecureRandom random) {
         byte[] drawn = new byte[32];
         random.nextBytes(drawn);
-        return Ed25519KeyPairFactory.pair(drawn);
+        return Ed25519KeyPairFactory.fromPrivateBytes(drawn);
     }
 
     /**

@@ -62,13 +62,13 @@ public record SecretFile(List<SharedSecret> secrets, boolean endsWithNewline, Op
                 .filter(secret -> !(content.endsWithNewline && mayBeJoined(secret)))
                 .map(SharedSecret::text)
                 .toList();
-        CredentialReloadCorruptionCheck change = new CredentialReloadCorruptionCheck(
+        CredentialReloadCorruptionCheck corruption = new CredentialReloadCorruptionCheck(
                 before, content.secrets.stream().map(SharedSecret::text).toList(), SharedSecret.MIN_LENGTH);
-        if (change.joinsTwoLines()) {
+        if (corruption.joinsTwoLines()) {
             throw new IllegalArgumentException("two secrets in " + file
                     + " are on one line, probably because it had no final newline. Put each on its own line");
         }
-        if (change.truncatesALine()) {
+        if (corruption.truncatesALine()) {
             throw new IllegalArgumentException("a secret in " + file
                     + " looks truncated: it is a prefix of a previous secret. Write the complete file again");
         }

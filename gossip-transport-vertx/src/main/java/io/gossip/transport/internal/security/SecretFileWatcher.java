@@ -25,7 +25,7 @@ final class SecretFileWatcher {
     private final NodeEventLoopContext context;
     private final SharedSecretManager keyring;
     private final Path file;
-    private final FileContentChangeDetector watch;
+    private final FileContentChangeDetector changeDetector;
     private final Logger logger;
     private final long pollMillis;
     private String lastFailure = "";
@@ -36,13 +36,13 @@ final class SecretFileWatcher {
             NodeEventLoopContext context,
             SharedSecretManager keyring,
             Path file,
-            FileContentChangeDetector watch,
+            FileContentChangeDetector changeDetector,
             Logger logger,
             long pollMillis) {
         this.context = context;
         this.keyring = keyring;
         this.file = file;
-        this.watch = watch;
+        this.changeDetector = changeDetector;
         this.logger = logger;
         this.pollMillis = pollMillis;
     }
@@ -71,8 +71,9 @@ final class SecretFileWatcher {
     /** Rotates the keys if the file has changed and is no longer being written. */
     private Future<?> poll() {
         SecretFile current = keyring.secretFile();
-        return context.callBlocking(
-                        () -> watch.hasChanged(List.of(file)) ? Optional.of(read(current)) : Optional.<Rotation>empty())
+        return context.callBlocking(() -> changeDetector.hasChanged(List.of(file))
+                        ? Optional.of(read(current))
+                        : Optional.<Rotation>empty())
                 .onSuccess(rotation -> rotation.ifPresent(this::apply))
                 .onFailure(this::readFailed);
     }
@@ -92,7 +93,7 @@ final class SecretFileWatcher {
 
     /** Logs the failure once. Later polls retry, because fixing the file mode does not change the content. */
     private void readFailed(Throwable failure) {
-        watch.retry();
+        changeDetector.retry();
         String reason = ErrorTextSanitizer.oneLine(failure);
         if (!reason.equals(lastFailure)) {
             lastFailure = reason;

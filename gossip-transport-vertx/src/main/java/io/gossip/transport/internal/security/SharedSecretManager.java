@@ -49,7 +49,7 @@ public final class SharedSecretManager {
             PlainDatagrams plain,
             Path file,
             Transport delegate,
-            FileContentChangeDetector watch,
+            FileContentChangeDetector changeDetector,
             SecretFile content,
             Logger logger,
             long pollMillis) {
@@ -61,7 +61,7 @@ public final class SharedSecretManager {
         this.tls =
                 new MutualTlsConnectionSecurity(new SecretDerivedTlsCredentials(clusterId, content.secrets()), logger);
         this.logger = logger;
-        this.watcher = new SecretFileWatcher(context, this, file, watch, logger, pollMillis);
+        this.watcher = new SecretFileWatcher(context, this, file, changeDetector, logger, pollMillis);
         applyPlaintextPolicy();
     }
 
@@ -76,13 +76,13 @@ public final class SharedSecretManager {
             long pollMillis) {
         return context.callBlocking(() -> {
             Path file = Path.of(fileName);
-            FileContentChangeDetector watch =
+            FileContentChangeDetector changeDetector =
                     new FileContentChangeDetector(List.of(file)); // before the read, so that no change is missed
             SecretFile content = SecretFile.read(file);
             content.warning().ifPresent(text -> logger.log(Level.WARNING, text));
             ReplayProtectedDatagramEncryption.warmUp();
             return new SharedSecretManager(
-                    context, clusterId, plain, file, delegate, watch, content, logger, pollMillis);
+                    context, clusterId, plain, file, delegate, changeDetector, content, logger, pollMillis);
         });
     }
 

@@ -16,7 +16,7 @@ import io.vertx.core.internal.ContextInternal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Vert.x context for code that uses Netty channels directly. It creates channels of the Netty transport that Vert.x
+ * Adapts a Vert.x context for code that uses Netty channels directly. It creates channels of the Netty transport that Vert.x
  * has chosen (NIO or native), and passes their events to the context. Thread-safe.
  */
 public final class VertxContextAdapter {

@@ -44,7 +44,7 @@ class StartupKeyMergePlanTest {
                 map(before),
                 List.of());
 
-        StartupKeyMergePlan plan = restore(memory, map(now));
+        StartupKeyMergePlan plan = merge(memory, map(now));
 
         assertThat(plan.initial().containsKey("k") && plan.restored().stream().anyMatch(key -> true))
                 .as("both")
@@ -69,7 +69,7 @@ class StartupKeyMergePlanTest {
         MemberMemory memory = new MemberMemory(
                 Optional.empty(), Optional.empty(), List.of(over, young, clockSetBack), Map.of(), List.of());
 
-        StartupKeyMergePlan plan = restore(memory, Map.of());
+        StartupKeyMergePlan plan = merge(memory, Map.of());
 
         assertThat(plan.restored()).containsExactly(young, clockSetBack);
         assertThat(plan.records())
@@ -79,7 +79,7 @@ class StartupKeyMergePlanTest {
                         new MemberRecord.KeySet(new MemberMemory.Key("future", "v", Optional.of(NOW))));
     }
 
-    private static StartupKeyMergePlan restore(MemberMemory memory, Map<String, String> configured) {
+    private static StartupKeyMergePlan merge(MemberMemory memory, Map<String, String> configured) {
         return StartupKeyMergePlan.of(memory, SELF, "c", configured, GRACE, NOW);
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mirrors the maps into gossip keys while some member can read them in no other way.
+ * Coordinates the gossip fallback, which copies the maps into gossip keys while some member can read them in no other way.
  *
  * <p>Such a member runs release 0.2, or it and this member both report that TCP does not connect them. Requiring its
  * report shows that it is alive, so a crash or a full partition does not copy the store into gossip. While the fallback
