@@ -5,7 +5,10 @@ import io.gossip.core.identity.GossipAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A bounded set of recently seen addresses, used to act once per address instead of once per datagram. */
+/**
+ * Recognizes a bounded number of recently seen addresses, so that the caller acts once per address instead of once per
+ * datagram.
+ */
 final class AddressDeduplicator {
     private final Map<GossipAddress, Boolean> addresses = new LinkedHashMap<>();
     private final int capacity;

@@ -31,7 +31,7 @@ final class CallScopedClusterAccess implements ClusterAccess {
     private final GossipRoundRunner rounds;
     private final ProtocolVersionNegotiator versions;
     private final EffectBuffer effects;
-    private final EngineStatsSnapshotFactory report;
+    private final EngineStatsSnapshotFactory statsFactory;
     private final long nowNanos;
     private final boolean closed;
     private boolean wroteKeys;
@@ -42,7 +42,7 @@ final class CallScopedClusterAccess implements ClusterAccess {
             GossipRoundRunner rounds,
             ProtocolVersionNegotiator versions,
             EffectBuffer effects,
-            EngineStatsSnapshotFactory report,
+            EngineStatsSnapshotFactory statsFactory,
             long nowNanos,
             boolean closed) {
         this.members = members;
@@ -50,7 +50,7 @@ final class CallScopedClusterAccess implements ClusterAccess {
         this.rounds = rounds;
         this.versions = versions;
         this.effects = effects;
-        this.report = report;
+        this.statsFactory = statsFactory;
         this.nowNanos = nowNanos;
         this.closed = closed;
     }
@@ -228,7 +228,7 @@ final class CallScopedClusterAccess implements ClusterAccess {
 
     @Override
     public EngineStats stats() {
-        return report.stats();
+        return statsFactory.stats();
     }
 
     @Override

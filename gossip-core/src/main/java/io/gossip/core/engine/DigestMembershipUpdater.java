@@ -18,7 +18,9 @@ import io.gossip.core.reconcile.Digest;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Extracts the heartbeats from a received digest, and admits the unknown members that it lists. */
+/**
+ * Updates the membership from a received digest: records its heartbeats, and admits the unknown members that it lists.
+ */
 final class DigestMembershipUpdater {
     private final MemberLifecycleRegistry members;
     private final MemberAdmissionPolicy admission;

@@ -7,7 +7,9 @@ import io.gossip.core.internal.memberliveness.MemberLivenessEvaluator;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 
-/** Collects the engine's counters and gauges. This takes one pass over the members, so it is done on demand. */
+/**
+ * Creates snapshots of the engine's counters and gauges. This takes one pass over the members, so it is done on demand.
+ */
 final class EngineStatsSnapshotFactory {
     private final MemberLifecycleRegistry members;
     private final MemberAdmissionPolicy admission;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Handles the messages of the three-way handshake (SYN, SYN-ACK, ACK), and sends the responses. */
 final class GossipHandshakeHandler {
     private final MemberLifecycleRegistry members;
-    private final DigestMembershipUpdater digests;
+    private final DigestMembershipUpdater membershipUpdater;
     private final ReceivedDeltaApplier deltas;
     private final OutgoingMessageEncoder outgoing;
     private final EffectBuffer effects;
@@ -36,7 +36,7 @@ final class GossipHandshakeHandler {
 
     GossipHandshakeHandler(
             MemberLifecycleRegistry members,
-            DigestMembershipUpdater digests,
+            DigestMembershipUpdater membershipUpdater,
             ReceivedDeltaApplier deltas,
             OutgoingMessageEncoder outgoing,
             EffectBuffer effects,
@@ -45,7 +45,7 @@ final class GossipHandshakeHandler {
             ProtocolVersionNegotiator versions,
             CatchUpDriver catchUp) {
         this.members = members;
-        this.digests = digests;
+        this.membershipUpdater = membershipUpdater;
         this.deltas = deltas;
         this.outgoing = outgoing;
         this.effects = effects;
@@ -108,7 +108,7 @@ final class GossipHandshakeHandler {
         }
         charge(response.length, requestBytes, maxBytes, source, nowNanos);
         reply(response, DatagramType.SYN_ACK, source, nowNanos);
-        if (!digests.cameFromLiveMember()) {
+        if (!membershipUpdater.cameFromLiveMember()) {
             sendSynInReturn(version, source, nowNanos);
         }
     }
@@ -147,7 +147,7 @@ final class GossipHandshakeHandler {
             compactSynAck(synAck, requestBytes, source, nowNanos);
             return;
         }
-        digests.process(synAck.digest(), null, source, nowNanos);
+        membershipUpdater.process(synAck.digest(), null, source, nowNanos);
         CatchUpDriver.Response response = process(synAck.delta(), version, requestBytes, source, nowNanos);
         int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
         ack(outgoing.ack(version, synAck.digest(), source, maxBytes), requestBytes, maxBytes, source, nowNanos);
@@ -157,7 +157,7 @@ final class GossipHandshakeHandler {
     private void compactSynAck(Message.SynAck synAck, int requestBytes, GossipAddress source, long nowNanos) {
         ResolvedCompactDigest resolved = outgoing.read(synAck.digest());
         Digest shown = resolved.fullEntries();
-        digests.process(shown, resolved, source, nowNanos);
+        membershipUpdater.process(shown, resolved, source, nowNanos);
         CatchUpDriver.Response response = process(synAck.delta(), ProtocolVersion.V2, requestBytes, source, nowNanos);
         if (response.hadNewEntries() || !resolved.needsNoReply()) {
             int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
@@ -186,7 +186,7 @@ final class GossipHandshakeHandler {
     private @Nullable ResolvedCompactDigest process(
             Digest digest, ProtocolVersion version, GossipAddress source, long nowNanos) {
         ResolvedCompactDigest resolved = version == ProtocolVersion.V2 ? outgoing.read(digest) : null;
-        digests.process(resolved == null ? digest : resolved.fullEntries(), resolved, source, nowNanos);
+        membershipUpdater.process(resolved == null ? digest : resolved.fullEntries(), resolved, source, nowNanos);
         return resolved;
     }
 

@@ -69,7 +69,7 @@ public final class Gossiper {
     private final ControlKeyReadAheadRequester readAhead;
     private final GossipHandshakeHandler exchange;
     private final GossipRoundRunner rounds;
-    private final EngineStatsSnapshotFactory report;
+    private final EngineStatsSnapshotFactory statsFactory;
     private long identitiesVersion = -1;
     private long identitiesAtNanos;
 
@@ -139,7 +139,7 @@ public final class Gossiper {
                 versions,
                 catchUp,
                 random);
-        this.report = new EngineStatsSnapshotFactory(members, admission, liveness, counters);
+        this.statsFactory = new EngineStatsSnapshotFactory(members, admission, liveness, counters);
         this.signature = new LocalStateSigner(members, effects, identityKey, localState::written);
         initialKeyValues.forEach((key, value) -> localState.restore(key, value, false, nowNanos));
         announceVersions(nowNanos);
@@ -264,7 +264,8 @@ public final class Gossiper {
     }
 
     private CallScopedClusterAccess access(long nowNanos, boolean closed) {
-        return new CallScopedClusterAccess(members, localState, rounds, versions, effects, report, nowNanos, closed);
+        return new CallScopedClusterAccess(
+                members, localState, rounds, versions, effects, statsFactory, nowNanos, closed);
     }
 
     private void reconfigure(GossipConfig wanted, long nowNanos) {

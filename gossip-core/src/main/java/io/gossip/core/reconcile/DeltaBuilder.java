@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
 public final class DeltaBuilder {
     private final StaleNodeQueue staleNodes = new StaleNodeQueue();
     private final List<NodeDelta> nodeDeltas = new ArrayList<>();
-    private final List<OverBudgetDeltaEntry> oversized = new ArrayList<>();
+    private final List<OverBudgetDeltaEntry> overBudget = new ArrayList<>();
     private boolean wasCut;
 
     /** Creates a builder. One per node is enough. */
@@ -95,8 +95,8 @@ public final class DeltaBuilder {
     }
 
     /** {@return the entries that the last delta left out because each exceeds the whole budget; valid until the next delta} */
-    public List<OverBudgetDeltaEntry> oversized() {
-        return oversized;
+    public List<OverBudgetDeltaEntry> overBudget() {
+        return overBudget;
     }
 
     private void collect(NodeStates nodes, Digest peer, DeltaPolicy policy, RandomGenerator random) {
@@ -133,7 +133,7 @@ public final class DeltaBuilder {
 
     private void begin() {
         nodeDeltas.clear();
-        oversized.clear();
+        overBudget.clear();
         wasCut = false;
     }
 
@@ -144,9 +144,9 @@ public final class DeltaBuilder {
         if (nodeDelta != null) {
             nodeDeltas.add(nodeDelta);
         }
-        OverBudgetDeltaEntry entry = nodeBuilder.oversized();
+        OverBudgetDeltaEntry entry = nodeBuilder.overBudget();
         if (entry != null) {
-            oversized.add(entry);
+            overBudget.add(entry);
         }
         wasCut |= nodeBuilder.isTruncated();
         return !nodeBuilder.isBudgetExhausted();

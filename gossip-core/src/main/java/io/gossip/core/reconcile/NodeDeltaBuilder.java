@@ -23,7 +23,7 @@ final class NodeDeltaBuilder implements EntryVisitor {
     private boolean isBudgetExhausted;
     private boolean isTruncated;
     private long maxVersion;
-    private @Nullable OverBudgetDeltaEntry oversized;
+    private @Nullable OverBudgetDeltaEntry overBudget;
 
     NodeDeltaBuilder(NodeState node, long fromVersion, ByteBudget budget, DeltaPolicy policy) {
         this.node = node;
@@ -56,8 +56,8 @@ final class NodeDeltaBuilder implements EntryVisitor {
 
     /** {@return the first entry, if it is too large for the whole budget} */
     @Nullable
-    OverBudgetDeltaEntry oversized() {
-        return oversized;
+    OverBudgetDeltaEntry overBudget() {
+        return overBudget;
     }
 
     @Override
@@ -78,7 +78,8 @@ final class NodeDeltaBuilder implements EntryVisitor {
             // it.
             isBudgetExhausted = budget.fitsAlone(head.identity(), keyBytes, valueBytes);
             if (!isBudgetExhausted && mutations.isEmpty()) {
-                oversized = new OverBudgetDeltaEntry(node, head.fromVersionExcluded(), mutation, keyBytes + valueBytes);
+                overBudget =
+                        new OverBudgetDeltaEntry(node, head.fromVersionExcluded(), mutation, keyBytes + valueBytes);
             }
             return false;
         }

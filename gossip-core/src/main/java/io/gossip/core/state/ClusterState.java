@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterState {
     private static final int DEFAULT_CACHE_SLOTS = 512;
 
-    private final NodeStateBackingStorage tables;
+    private final NodeStateBackingStorage storage;
     private final List<NodeState> sorted = new ArrayList<>();
     private final BitSet slots = new BitSet();
     private final TombstoneAndTtlGcQueue deferredOwnEntries = new TombstoneAndTtlGcQueue();
@@ -38,7 +38,7 @@ public final class ClusterState {
      * @param shared the cache that deduplicates identities and entries; several nodes may use the same one
      */
     public ClusterState(SharedInstances shared) {
-        this.tables = NodeStateBackingStorage.with(shared);
+        this.storage = NodeStateBackingStorage.with(shared);
     }
 
     /**
@@ -83,8 +83,8 @@ public final class ClusterState {
             throw new IllegalStateException("a node state for " + identity
                     + " already exists; get it with find(), or remove() it before create()");
         }
-        NodeIdentity shared = tables.instances().identity(identity);
-        NodeState node = new NodeState(shared, slots.nextClearBit(0), tables);
+        NodeIdentity shared = storage.instances().identity(identity);
+        NodeState node = new NodeState(shared, slots.nextClearBit(0), storage);
         slots.set(node.slot());
         sorted.add(at, node);
         membershipChanged();
@@ -97,7 +97,7 @@ public final class ClusterState {
         if (isAt(at, identity)) {
             NodeState removed = sorted.remove(at);
             slots.clear(removed.slot());
-            removed.detachFrom(tables);
+            removed.detachFrom(storage);
             membershipChanged();
         }
     }
@@ -134,12 +134,12 @@ public final class ClusterState {
      */
     public void heartbeat(int slot, long value) {
         assert slots.get(slot) : "no node state has slot " + slot;
-        tables.numbers().heartbeat(slot, value);
+        storage.numbers().heartbeat(slot, value);
     }
 
     /** {@return the unsigned heartbeat of the node state in a slot} The node state itself is not loaded from memory. */
     public long heartbeat(int slot) {
-        return tables.numbers().heartbeat(slot);
+        return storage.numbers().heartbeat(slot);
     }
 
     /**
@@ -155,12 +155,12 @@ public final class ClusterState {
 
     /** {@return the number of entries of all node states, tombstones included} */
     public long entryCount() {
-        return tables.size().entries();
+        return storage.size().entries();
     }
 
     /** {@return the UTF-8 length of the keys and values of all node states, including tombstones, in bytes} */
     public long stateBytes() {
-        return tables.size().bytes();
+        return storage.size().bytes();
     }
 
     /** {@return the {@link EntryFootprint} of all entries, in bytes} */
@@ -170,7 +170,7 @@ public final class ClusterState {
 
     /** {@return the {@link EntryFootprint} of all control keys, in bytes} */
     public long controlFootprint() {
-        return tables.size().controlFootprint();
+        return storage.size().controlFootprint();
     }
 
     /** {@return a number that grows whenever a node state is created or removed} */
@@ -196,7 +196,7 @@ public final class ClusterState {
         if (isOwnStateDue) {
             drain(deferredOwnEntries, graceNanos, nowNanos, dropped, null);
         }
-        drain(tables.expiry(), graceNanos, nowNanos, dropped, isOwnStateDue ? null : own);
+        drain(storage.expiry(), graceNanos, nowNanos, dropped, isOwnStateDue ? null : own);
         if (dropped.containsKey(own)) {
             ownCollected = true;
             ownCollectedAtNanos = nowNanos;
@@ -237,6 +237,6 @@ public final class ClusterState {
 
     /** {@return a number that grows whenever the max version of a node state changes} */
     public long maxVersionChanges() {
-        return tables.numbers().maxVersionChanges();
+        return storage.numbers().maxVersionChanges();
     }
 }

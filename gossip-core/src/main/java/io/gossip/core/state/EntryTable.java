@@ -14,16 +14,16 @@ final class EntryTable {
     private final NodeState owner;
     private final SortedKeyIndex byKey = new SortedKeyIndex();
     private final VersionIndex byVersion = new VersionIndex();
-    private NodeStateBackingStorage tables;
+    private NodeStateBackingStorage storage;
     private int visible;
     private long bytes;
     private long controlFootprint;
     private long busAddressFootprint;
     private @Nullable List<KeyMutation> sortedMutations;
 
-    EntryTable(NodeState owner, NodeStateBackingStorage tables) {
+    EntryTable(NodeState owner, NodeStateBackingStorage storage) {
         this.owner = owner;
-        this.tables = tables;
+        this.storage = storage;
     }
 
     @Nullable
@@ -33,14 +33,14 @@ final class EntryTable {
 
     /** Stores a mutation in place of {@code found}, the current entry of its key, and returns the retained instance. */
     KeyMutation put(@Nullable StoredEntry found, KeyMutation mutation, long nowNanos) {
-        StoredEntry entry = found == null ? added(tables.instances().mutation(mutation)) : replaced(found, mutation);
+        StoredEntry entry = found == null ? added(storage.instances().mutation(mutation)) : replaced(found, mutation);
         byVersion.insert(entry);
         count(0, entry.valueBytes);
         countControl(entry, 1);
         visible += entry.isVisible() ? 1 : 0;
         if (mutation.status() != EntryStatus.SET) {
             entry.ticket = new TombstoneAndTtlGcQueue.Ticket(owner, entry, nowNanos);
-            tables.expiry().add(entry.ticket);
+            storage.expiry().add(entry.ticket);
         }
         sortedMutations = null;
         return entry.mutation;
@@ -58,7 +58,7 @@ final class EntryTable {
         // Reuses the key instance that the index holds. Otherwise each overwritten key would be in memory twice.
         entry.mutation = byKey.holdsKeys()
                 ? new KeyMutation(entry.mutation.key(), mutation.value(), mutation.version(), mutation.status())
-                : tables.instances().mutation(mutation);
+                : storage.instances().mutation(mutation);
         entry.valueBytes = Utf8.length(mutation.value());
         return entry;
     }
@@ -94,12 +94,12 @@ final class EntryTable {
 
     private void count(int addedEntries, long addedBytes) {
         bytes += addedBytes;
-        tables.size().add(addedEntries, addedBytes);
+        storage.size().add(addedEntries, addedBytes);
     }
 
     private void countControl(long addedBytes) {
         controlFootprint += addedBytes;
-        tables.size().addControl(addedBytes);
+        storage.size().addControl(addedBytes);
     }
 
     private void countControl(StoredEntry entry, int sign) {
@@ -113,13 +113,13 @@ final class EntryTable {
     /**
      * Removes the entries from the expiry queue, and moves their size counts and all later writes to {@code others}.
      */
-    void moveTo(NodeStateBackingStorage others) {
+    void moveTo(NodeStateBackingStorage target) {
         cancelExpiry();
-        tables.size().add(-size(), -bytes);
-        others.size().add(size(), bytes);
-        tables.size().addControl(-controlFootprint);
-        others.size().addControl(controlFootprint);
-        tables = others;
+        storage.size().add(-size(), -bytes);
+        target.size().add(size(), bytes);
+        storage.size().addControl(-controlFootprint);
+        target.size().addControl(controlFootprint);
+        storage = target;
     }
 
     private void cancelExpiry() {
@@ -158,7 +158,7 @@ final class EntryTable {
     }
 
     TombstoneAndTtlGcQueue expiry() {
-        return tables.expiry();
+        return storage.expiry();
     }
 
     int visible() {

@@ -38,11 +38,11 @@ public final class NodeState {
         this(identity, 0, NodeStateBackingStorage.ofOne());
     }
 
-    NodeState(NodeIdentity identity, int slot, NodeStateBackingStorage tables) {
+    NodeState(NodeIdentity identity, int slot, NodeStateBackingStorage storage) {
         this.identity = identity;
         this.slot = slot;
-        this.entries = new EntryTable(this, tables);
-        this.numbers = tables.numbers();
+        this.entries = new EntryTable(this, storage);
+        this.numbers = storage.numbers();
         this.row = slot;
         numbers.initRow(row);
     }
@@ -403,9 +403,9 @@ public final class NodeState {
         return new KeyChange(old.key(), old.value(), old.version(), KeyChange.Kind.EXPIRED);
     }
 
-    /** Detaches this state from the tables of its cluster state, so that its slot can be reused. */
-    void detachFrom(NodeStateBackingStorage tables) {
-        NodeStateBackingStorage own = tables.detach(slot);
+    /** Detaches this state from the storage of its cluster state, so that its slot can be reused. */
+    void detachFrom(NodeStateBackingStorage storage) {
+        NodeStateBackingStorage own = storage.detach(slot);
         entries.moveTo(own);
         numbers = own.numbers();
         row = 0;

@@ -2,7 +2,7 @@
 package io.gossip.core.state;
 
 /**
- * The tables that all node states of one cluster state share. A standalone node state has its own.
+ * The storage behind all node states of one cluster state. A standalone node state has its own.
  *
  * @param numbers their heartbeats and versions
  * @param size their total size
@@ -25,7 +25,7 @@ record NodeStateBackingStorage(
         return with(new SharedInstances(STANDALONE_CACHE_SLOTS));
     }
 
-    /** Returns private tables for a node state that is being removed, with a copy of its numbers in row 0. */
+    /** Returns private storage for a node state that is being removed, with a copy of its numbers in row 0. */
     NodeStateBackingStorage detach(int row) {
         return new NodeStateBackingStorage(
                 numbers.copyRow(row), new ClusterStateSizeCounter(), new TombstoneAndTtlGcQueue(), instances);

@@ -126,9 +126,9 @@ class GarbageCollectionTest {
 
     @Test
     void repeatedlyDeletedKeyIsQueuedOnlyOnce() {
-        NodeStateBackingStorage tables = NodeStateBackingStorage.ofOne();
-        TombstoneAndTtlGcQueue queue = tables.expiry();
-        NodeState node = new NodeState(identity("node"), 0, tables);
+        NodeStateBackingStorage storage = NodeStateBackingStorage.ofOne();
+        TombstoneAndTtlGcQueue queue = storage.expiry();
+        NodeState node = new NodeState(identity("node"), 0, storage);
         for (int i = 0; i < 1_000; i++) {
             node.set("k", "on", i);
             node.delete("k", i);

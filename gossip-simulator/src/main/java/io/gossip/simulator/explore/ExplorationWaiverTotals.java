@@ -4,7 +4,7 @@ package io.gossip.simulator.explore;
 import io.gossip.simulator.run.RunResult;
 
 /**
- * The extent to which the scenarios of an exploration waived invariants.
+ * The totals of invariant waivers over all scenarios of an exploration.
  *
  * @param scenarios the number of scenarios in which at least one waiver took effect
  * @param wholeRunScenarios the number of scenarios that waived an invariant for all members and the whole run
@@ -23,9 +23,9 @@ public record ExplorationWaiverTotals(
 
     ExplorationWaiverTotals plus(RunResult result) {
         return new ExplorationWaiverTotals(
-                scenarios + (result.waiverUsage().waivers() > 0 ? 1 : 0),
+                scenarios + (result.waiverTotals().waivers() > 0 ? 1 : 0),
                 wholeRunScenarios + (result.scenario().excused().isEmpty() ? 0 : 1),
-                waivedMemberSeconds + result.waiverUsage().memberSeconds(),
+                waivedMemberSeconds + result.waiverTotals().memberSeconds(),
                 memberSeconds + result.scenario().members() * result.virtualSeconds());
     }
 }

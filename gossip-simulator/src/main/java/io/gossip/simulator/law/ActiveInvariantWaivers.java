@@ -77,7 +77,7 @@ final class ActiveInvariantWaivers {
         return wholeRun.contains(invariant) || (subject != null && open.contains(new Scope(invariant, subject)));
     }
 
-    RunWaiverTotals usage() {
+    RunWaiverTotals totals() {
         return new RunWaiverTotals(
                 opened + wholeRun.size(), wholeRun.isEmpty() ? memberSeconds : members * (nowNanos / 1e9));
     }

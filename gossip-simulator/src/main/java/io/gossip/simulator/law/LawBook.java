@@ -83,7 +83,7 @@ public final class LawBook {
     private final ActiveInvariantWaivers waivers;
     private final ProtocolLimitWaiverTracker waiverTracker;
     private final ViolationLog log;
-    private final ReplicaContentChecker copies;
+    private final ReplicaContentChecker replicaChecker;
     private final WriteHistoryTable histories = new WriteHistoryTable();
     private final EagerPushLimitChecker pushes;
     private final CrashedMemberRevivalChecker confirmedCrashes;
@@ -126,8 +126,8 @@ public final class LawBook {
             Set<String> waivedWhereAffected) {
         this.waivers = new ActiveInvariantWaivers(members, waived, waivedWhereAffected);
         this.log = new ViolationLog(waivers);
-        this.copies = new ReplicaContentChecker(log, histories);
-        this.waiverTracker = new ProtocolLimitWaiverTracker(waivers, histories, copies);
+        this.replicaChecker = new ReplicaContentChecker(log, histories);
+        this.waiverTracker = new ProtocolLimitWaiverTracker(waivers, histories, replicaChecker);
         this.pushes = new EagerPushLimitChecker(log, members);
         this.confirmedCrashes = new CrashedMemberRevivalChecker(log, histories);
         this.receipts = new WriteReceiptChecker(log, waivers, histories);
@@ -322,8 +322,8 @@ public final class LawBook {
     }
 
     /** {@return the extent to which invariants have been waived so far} */
-    public RunWaiverTotals waiverUsage() {
-        return waivers.usage();
+    public RunWaiverTotals waiverTotals() {
+        return waivers.totals();
     }
 
     /**
@@ -340,7 +340,7 @@ public final class LawBook {
                 histories.changed(keys);
             } else {
                 waiverTracker.copyChanged(keys);
-                copies.checkChange(self, keys);
+                replicaChecker.checkChange(self, keys);
             }
         }
         receipts.changed(self, event);
@@ -363,7 +363,7 @@ public final class LawBook {
             replay.compare(snapshot);
         }
         for (MemberSnapshot member : snapshot.members()) {
-            copies.checkCopy(snapshot.self(), member.node());
+            replicaChecker.checkCopy(snapshot.self(), member.node());
         }
         EagerPushLimitChecker.checkHeartbeat(log, snapshot, stats);
         int listed = stats.members().live()

@@ -43,7 +43,7 @@ final class ProtocolLimitWaiverTracker {
 
     private final ActiveInvariantWaivers waivers;
     private final WriteHistoryTable histories;
-    private final ReplicaContentChecker copies;
+    private final ReplicaContentChecker replicaChecker;
     /** The identities whose copies may be wrong, each with the time at which its waivers end if the copies stay intact. */
     private final Map<NodeIdentity, Long> closeAtNanos = new HashMap<>();
 
@@ -55,10 +55,10 @@ final class ProtocolLimitWaiverTracker {
     private @Nullable GossipAddress forgedSource;
 
     ProtocolLimitWaiverTracker(
-            ActiveInvariantWaivers waivers, WriteHistoryTable histories, ReplicaContentChecker copies) {
+            ActiveInvariantWaivers waivers, WriteHistoryTable histories, ReplicaContentChecker replicaChecker) {
         this.waivers = waivers;
         this.histories = histories;
-        this.copies = copies;
+        this.replicaChecker = replicaChecker;
     }
 
     void now(long nanos) {
@@ -117,7 +117,7 @@ final class ProtocolLimitWaiverTracker {
         boolean isSpoofed = forgedSource != null && waivers.isMemberAddress(forgedSource);
         if (isInvented || isSpoofed) {
             KEY_INVARIANTS.forEach(invariant -> openUntilIntact(invariant, owner));
-        } else if (closeAtNanos.containsKey(owner) && !copies.isIntact(keys)) {
+        } else if (closeAtNanos.containsKey(owner) && !replicaChecker.isIntact(keys)) {
             closeAtNanos.put(owner, NEVER);
         }
     }
@@ -133,7 +133,7 @@ final class ProtocolLimitWaiverTracker {
     void review(Function<NodeIdentity, List<NodeSnapshot>> copiesOf, long drainedAtNanos) {
         for (NodeIdentity owner : List.copyOf(closeAtNanos.keySet())) {
             long closeAt = NEVER;
-            if (drainedAtNanos != NEVER && copiesOf.apply(owner).stream().allMatch(copies::isIntact)) {
+            if (drainedAtNanos != NEVER && copiesOf.apply(owner).stream().allMatch(replicaChecker::isIntact)) {
                 closeAt = Math.min(drainedAtNanos, closeAtNanos.getOrDefault(owner, NEVER));
             }
             if (closeAt < nowNanos) {

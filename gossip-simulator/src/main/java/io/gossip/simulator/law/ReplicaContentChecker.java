@@ -11,7 +11,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Compares copies of a member's state with its write history, for {@code own-state} and {@code nothing-overlooked}. */
+/**
+ * Checks the content of replicas against their owner's write history, for {@code own-state} and {@code
+ * nothing-overlooked}.
+ */
 final class ReplicaContentChecker {
     private final ViolationLog log;
     private final WriteHistoryTable histories;

@@ -2,7 +2,7 @@
 package io.gossip.simulator.law;
 
 /**
- * The extent to which a run waived invariants.
+ * The totals of one run's invariant waivers: how many took effect, and for how long.
  *
  * @param waivers the number of waivers that took effect, including those for the whole run
  * @param memberSeconds the virtual time during which at least one invariant was waived for a member or for one of its earlier

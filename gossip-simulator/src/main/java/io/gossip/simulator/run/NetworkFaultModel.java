@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which datagrams arrive, when, and how often. */
+/** Models partitions, loss, duplication and delay, and so decides which datagrams arrive, when, and how often. */
 final class NetworkFaultModel {
     private record Link(BitSet from, BitSet to, double loss) {}
 

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/** The pairs of members in which the first must never declare the second dead while it is running. */
+/** A scenario's expectations that certain members never declare certain others dead while those are running. */
 final class NoFalseDeathExpectations {
     private record Rule(BitSet who, BitSet whom) {}
 

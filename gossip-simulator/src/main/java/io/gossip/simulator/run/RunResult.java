@@ -23,7 +23,7 @@ import java.util.OptionalDouble;
  * @param accusations the first 100,000 declarations of death, in chronological order
  * @param spreads the propagation of the first writes
  * @param series the measurements over time
- * @param waiverUsage the extent to which invariants were waived
+ * @param waiverTotals the extent to which invariants were waived
  */
 public record RunResult(
         Scenario scenario,
@@ -38,7 +38,7 @@ public record RunResult(
         List<Accusation> accusations,
         List<Spread> spreads,
         Series series,
-        RunWaiverTotals waiverUsage) {
+        RunWaiverTotals waiverTotals) {
     public RunResult {
         violations = List.copyOf(violations);
         detectionSeconds = List.copyOf(detectionSeconds);

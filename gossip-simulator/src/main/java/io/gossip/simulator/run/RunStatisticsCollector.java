@@ -61,7 +61,7 @@ final class RunStatisticsCollector {
     long fingerprint = 0xcbf29ce484222325L;
 
     private final boolean falseDeathsForbidden;
-    private final NoFalseDeathExpectations falseDeathRules;
+    private final NoFalseDeathExpectations noFalseDeathExpectations;
     private final Map<NodeIdentity, Long> stoppedAt = new HashMap<>();
     private final List<TrackedWrite> writes = new ArrayList<>();
     private final CRC32C crc = new CRC32C();
@@ -74,7 +74,7 @@ final class RunStatisticsCollector {
         datagramsPerBucket = new long[buckets];
         liveSeenPerBucket = new double[buckets];
         runningPerBucket = new int[buckets];
-        falseDeathRules = new NoFalseDeathExpectations(scenario);
+        noFalseDeathExpectations = new NoFalseDeathExpectations(scenario);
         falseDeathsForbidden = scenario.expectations().stream().anyMatch(Expectation.NoFalseDeaths.class::isInstance);
     }
 
@@ -150,7 +150,7 @@ final class RunStatisticsCollector {
             }
         } else if (isFalsePositive) {
             falseDeaths++;
-            if (falseDeathsForbidden || falseDeathRules.forbids(observer.number, accused.number)) {
+            if (falseDeathsForbidden || noFalseDeathExpectations.forbids(observer.number, accused.number)) {
                 cluster.invariants.broken(
                         LawBook.NO_FALSE_DEATHS,
                         observer.identity() + " declares the running member " + dead + " dead");

@@ -160,7 +160,7 @@ public final class Simulation {
                 statistics.accusations,
                 statistics.spreads(),
                 series(statistics),
-                invariants.waiverUsage());
+                invariants.waiverTotals());
     }
 
     private RunResult.Totals totals(RunStatisticsCollector statistics) {

@@ -26,7 +26,10 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Builds one datagram from a modelled member to an engine: a SYN, a push, or the response to a digest. */
+/**
+ * One step of a modelled member's exchange with an engine: builds a SYN or a push, or processes a digest and builds the
+ * response.
+ */
 final class ModelledPeerExchange {
     static final int DATAGRAM_BYTES = 65_507;
 

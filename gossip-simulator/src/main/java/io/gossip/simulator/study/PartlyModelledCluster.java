@@ -197,7 +197,7 @@ final class PartlyModelledCluster {
         for (int i = 0; i < settings.fanout(); i++) {
             int peer = anyKnownTo(member);
             if (model.isEngine(peer)) {
-                send(member, peer, datagramBuilder(member, peer).question(settings.clusterId()));
+                send(member, peer, newExchange(member, peer).question(settings.clusterId()));
             } else if (!crashed.get(peer)) {
                 model.exchangeHeartbeats(member, question, peer);
                 exchangeKeys(member, peer);
@@ -221,7 +221,7 @@ final class PartlyModelledCluster {
         }
     }
 
-    private ModelledPeerExchange datagramBuilder(int member, int engine) {
+    private ModelledPeerExchange newExchange(int member, int engine) {
         return new ModelledPeerExchange(model, buckets, writer, member, engine);
     }
 
@@ -238,7 +238,7 @@ final class PartlyModelledCluster {
 
     private void answer(int member, int engine, Digest digest, boolean isSyn) {
         model.beat(member);
-        byte[] answer = datagramBuilder(member, engine).answer(digest, isSyn, random);
+        byte[] answer = newExchange(member, engine).answer(digest, isSyn, random);
         if (answer != null) {
             send(member, engine, answer);
         }
@@ -264,7 +264,7 @@ final class PartlyModelledCluster {
             if (!model.isEngine(peer)) {
                 later(LATENCY_NANOS, () -> learn(peer, owner, model.firstVersion(), toVersion));
             } else if (peer != owner) {
-                send(member, peer, datagramBuilder(member, peer).push(owner));
+                send(member, peer, newExchange(member, peer).push(owner));
             }
         }
     }

@@ -40,12 +40,12 @@ class ExplorerTest {
 
     @Test
     void addsUpTheWaiversOfSeveralRuns() {
-        ExplorationWaiverTotals share = ExplorationWaiverTotals.NONE
+        ExplorationWaiverTotals totals = ExplorationWaiverTotals.NONE
                 .plus(Simulation.run(Scenario.parse("scenario unused\nduration 3s\nexcuse own-state where-affected")))
                 .plus(Simulation.run(Scenario.parse("scenario whole\nduration 1s\nexcuse own-state")));
 
-        assertThat(share).isEqualTo(new ExplorationWaiverTotals(1, 1, 3, 12));
-        assertThat(share.memberTimeFraction()).isEqualTo(0.25);
+        assertThat(totals).isEqualTo(new ExplorationWaiverTotals(1, 1, 3, 12));
+        assertThat(totals.memberTimeFraction()).isEqualTo(0.25);
     }
 
     private static void explore(long first, long count) {

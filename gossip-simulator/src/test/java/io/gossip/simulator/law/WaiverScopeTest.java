@@ -93,7 +93,7 @@ class WaiverScopeTest {
         fixture.observe(update(OWNER, 1, FORGED));
 
         assertThat(fixture.violated()).containsExactly(LawBook.OWN_STATE);
-        assertThat(invariants.waiverUsage().memberSeconds()).isEqualTo(3);
+        assertThat(invariants.waiverTotals().memberSeconds()).isEqualTo(3);
     }
 
     @Test
@@ -209,7 +209,7 @@ class WaiverScopeTest {
         waived.observe(update(OWNER, 1, FORGED), update(BYSTANDER, 1, FORGED));
 
         assertThat(waived.violated()).isEmpty();
-        assertThat(waived.invariants.waiverUsage()).isEqualTo(new RunWaiverTotals(1, 30));
+        assertThat(waived.invariants.waiverTotals()).isEqualTo(new RunWaiverTotals(1, 30));
     }
 
     @Test
@@ -222,7 +222,7 @@ class WaiverScopeTest {
 
         RunResult result = Simulation.run(waived);
         assertThat(result.violations()).isEmpty();
-        assertThat(result.waiverUsage().waivers()).isEqualTo(1);
+        assertThat(result.waiverTotals().waivers()).isEqualTo(1);
     }
 
     @Test
@@ -233,6 +233,6 @@ class WaiverScopeTest {
         RunResult result = Simulation.run(
                 Scenario.parse(text + "excuse own-state where-affected\nexcuse nothing-overlooked where-affected"));
         assertThat(result.violations()).isEmpty();
-        assertThat(result.waiverUsage().memberSeconds()).isStrictlyBetween(0.0, 300.0);
+        assertThat(result.waiverTotals().memberSeconds()).isStrictlyBetween(0.0, 300.0);
     }
 }

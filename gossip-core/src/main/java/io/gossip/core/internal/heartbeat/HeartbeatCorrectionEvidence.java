@@ -3,7 +3,10 @@ package io.gossip.core.internal.heartbeat;
 
 import static io.gossip.core.internal.heartbeat.HeartbeatValidator.isAbove;
 
-/** A rising sequence of heartbeats that contradicts the accepted one, and its weight as evidence. */
+/**
+ * Evidence that a member's accepted heartbeat needs correction: a rising sequence that contradicts it, and the weight
+ * of that sequence.
+ */
 final class HeartbeatCorrectionEvidence {
     private static final int MAX_MISSES = 8;
 

@@ -5,7 +5,7 @@ import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
 import java.util.Arrays;
 
 /**
- * Limits how fast the relayed heartbeat of each member follows the accepted one.
+ * Limits how fast the heartbeat that this node gossips for each member follows the accepted one.
  *
  * <p>A chitchat peer accepts the greatest heartbeat and never lowers it. A forged value that this node accepts briefly,
  * until a direct heartbeat refutes it, would silence the member there until its real heartbeat has caught up. Direct

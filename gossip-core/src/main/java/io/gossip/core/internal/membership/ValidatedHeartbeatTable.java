@@ -19,7 +19,7 @@ public final class ValidatedHeartbeatTable {
 
     private final ClusterState cluster;
     private final HeartbeatValidator accepted;
-    private final OutgoingHeartbeatRiseLimiter relayLimiter = new OutgoingHeartbeatRiseLimiter();
+    private final OutgoingHeartbeatRiseLimiter riseLimiter = new OutgoingHeartbeatRiseLimiter();
     private boolean isAuthenticated;
 
     /** The heartbeat rate to assume for a member whose own rate is not known yet. */
@@ -59,7 +59,7 @@ public final class ValidatedHeartbeatTable {
     }
 
     private void restartRelay(int slot, long heartbeat) {
-        relayLimiter.start(slot);
+        riseLimiter.start(slot);
         cluster.heartbeat(slot, heartbeat);
     }
 
@@ -93,7 +93,7 @@ public final class ValidatedHeartbeatTable {
         } else if (verdict.startsNewSequence()) {
             restartRelay(slot, accepted.accepted(slot));
         } else if (isDirect) {
-            cluster.heartbeat(slot, relayLimiter.afterDirect(slot, cluster.heartbeat(slot), heartbeat, nowNanos));
+            cluster.heartbeat(slot, riseLimiter.afterDirect(slot, cluster.heartbeat(slot), heartbeat, nowNanos));
         } else if (verdict.isSignOfLife()) {
             relay(slot, accepted.accepted(slot), nowNanos);
         }
@@ -111,6 +111,6 @@ public final class ValidatedHeartbeatTable {
      */
     public void relay(int slot, long heartbeat, long nowNanos) {
         cluster.heartbeat(
-                slot, relayLimiter.afterRelayed(slot, cluster.heartbeat(slot), heartbeat, usualPerSecond, nowNanos));
+                slot, riseLimiter.afterRelayed(slot, cluster.heartbeat(slot), heartbeat, usualPerSecond, nowNanos));
     }
 }

@@ -244,9 +244,9 @@ public final class OutgoingMessageEncoder {
             Map<NodeState, Long> from = Map.of(members.self, ownFromVersion);
             Delta own = deltas.build(from, budget, policy.towards(target, false));
             if (own.isEmpty() && deltas.wasCut() && limitBytes < maxBytes) { // send the next entry whole
-                int entryBytes = deltas.oversized().isEmpty()
+                int entryBytes = deltas.overBudget().isEmpty()
                         ? limitBytes
-                        : deltaBytes(deltas.oversized().get(0));
+                        : deltaBytes(deltas.overBudget().get(0));
                 budget = beginReceipt(member, limitBytes + entryBytes);
                 own = deltas.build(from, budget, policy.towards(target, false));
             }
@@ -343,7 +343,7 @@ public final class OutgoingMessageEncoder {
 
     /** Ends the delta of a response, or replaces it with an entry that exceeds the peer's size limit. */
     private void endDelta(Delta limited, GossipAddress target, int maxBytes) {
-        OverBudgetDeltaEntry entry = deltas.oversized().isEmpty() ? null : chooseOversized(limited, target, maxBytes);
+        OverBudgetDeltaEntry entry = deltas.overBudget().isEmpty() ? null : chooseOverBudget(limited, target, maxBytes);
         Delta delta = entry == null
                 ? limited
                 : deltas.build(
@@ -356,8 +356,8 @@ public final class OutgoingMessageEncoder {
         paths.sent(target, delta, writer.length(), deltas.wasCut(), entry != null);
     }
 
-    private @Nullable OverBudgetDeltaEntry chooseOversized(Delta limited, GossipAddress target, int maxBytes) {
-        List<OverBudgetDeltaEntry> sendable = deltas.oversized().stream()
+    private @Nullable OverBudgetDeltaEntry chooseOverBudget(Delta limited, GossipAddress target, int maxBytes) {
+        List<OverBudgetDeltaEntry> sendable = deltas.overBudget().stream()
                 .filter(entry -> writer.length() + deltaBytes(entry) <= maxBytes)
                 .toList();
         return paths.tryWhole(target, sendable, !limited.isEmpty());

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class PeerPathMtuState {
     private static final int TRIES_BEFORE_WARNING = 8;
     private static final int ROUNDS_BEFORE_WARNING = 10;
-    private static final int MAX_OVERSIZED = 16;
+    private static final int MAX_OVER_BUDGET = 16;
     private static final int MAX_IN_FLIGHT = 8;
 
     /** The largest node delta of a datagram, whose arrival stands for that of the datagram. Versions are unsigned. */
@@ -35,10 +35,10 @@ final class PeerPathMtuState {
             long to,
             int bytes,
             boolean wasFull,
-            boolean wasOversized,
+            boolean wasOverBudget,
             PathMtuSearch searchBefore) {}
 
-    /** The attempts to send one oversized entry. */
+    /** The attempts to send one over-budget entry. */
     private static final class Tries {
         final long version;
         final long firstRound;
@@ -55,12 +55,12 @@ final class PeerPathMtuState {
     /** The oldest first; at most {@link #MAX_IN_FLIGHT}. */
     private final List<InFlight> inFlight = new ArrayList<>();
 
-    /** By owner, the least recently tried first; at most {@link #MAX_OVERSIZED}. */
+    /** By owner, the least recently tried first; at most {@link #MAX_OVER_BUDGET}. */
     private final Map<NodeIdentity, Tries> tries = new LinkedHashMap<>();
 
     private PathMtuSearch size;
     private boolean isLastJudged;
-    private boolean lastWasOversized;
+    private boolean lastWasOverBudget;
     private long usedNanos;
     private long usedRound;
     private int deltasInRound;
@@ -81,7 +81,7 @@ final class PeerPathMtuState {
         return round == usedRound ? deltasInRound : 0;
     }
 
-    void sent(Delta delta, int bytes, boolean wasFull, boolean wasOversized, long round, long nowNanos) {
+    void sent(Delta delta, int bytes, boolean wasFull, boolean wasOverBudget, long round, long nowNanos) {
         NodeDelta largest = delta.nodeDeltas().get(0);
         for (NodeDelta other : delta.nodeDeltas()) {
             largest = other.mutations().size() > largest.mutations().size() ? other : largest;
@@ -96,10 +96,10 @@ final class PeerPathMtuState {
                 largest.maxVersion(),
                 bytes,
                 wasFull,
-                wasOversized,
+                wasOverBudget,
                 new PathMtuSearch(size)));
         isLastJudged = false;
-        lastWasOversized = wasOversized;
+        lastWasOverBudget = wasOverBudget;
         deltasInRound = deltasIn(round) + 1;
         usedRound = round;
         usedNanos = nowNanos;
@@ -124,7 +124,7 @@ final class PeerPathMtuState {
             long next = DeltaBuilder.fromVersion(sent.lastGcVersion(), known);
             if (next == sent.to()) {
                 size = sent.searchBefore();
-                size.delivered(sent.bytes(), sent.wasFull() || sent.wasOversized());
+                size.delivered(sent.bytes(), sent.wasFull() || sent.wasOverBudget());
                 tries.remove(sent.owner());
                 inFlight.subList(0, i + 1).clear();
                 break;
@@ -137,18 +137,18 @@ final class PeerPathMtuState {
                 inFlight.remove(i);
             }
         }
-        if (lost != null && !lost.wasOversized()) {
+        if (lost != null && !lost.wasOverBudget()) {
             size.lost(lost.bytes(), lost.wasFull(), peerRetries.getAsBoolean());
         }
     }
 
     /**
-     * Chooses the oversized entry that is to replace a delta, if any. Such entries may never arrive, so they take turns with other
+     * Chooses the over-budget entry that is to replace a delta, if any. Such entries may never arrive, so they take turns with other
      * data and with each other.
      */
     @Nullable
     OverBudgetDeltaEntry choose(List<OverBudgetDeltaEntry> candidates, boolean hasOtherData, long round) {
-        if (hasOtherData && lastWasOversized) {
+        if (hasOtherData && lastWasOverBudget) {
             return null;
         }
         OverBudgetDeltaEntry chosen = null;
@@ -171,7 +171,7 @@ final class PeerPathMtuState {
         Tries current = earlier != null ? earlier : new Tries(entry.mutation().version(), round);
         tries.remove(entry.node().identity());
         tries.put(entry.node().identity(), current);
-        if (tries.size() > MAX_OVERSIZED) {
+        if (tries.size() > MAX_OVER_BUDGET) {
             tries.remove(tries.keySet().iterator().next());
         }
         boolean isStuck = !current.isReported

@@ -120,7 +120,7 @@ final class PeerPathMtuTable {
     }
 
     /** Records a delta that responds to a digest. */
-    void sent(GossipAddress peer, Delta delta, int bytes, boolean wasFull, boolean wasOversized) {
+    void sent(GossipAddress peer, Delta delta, int bytes, boolean wasFull, boolean wasOverBudget) {
         int maxBytes = members.config().maxDatagramBytes();
         if (delta.isEmpty() || !members.config().adaptive() || maxBytes <= OutgoingMessageEncoder.UNFRAGMENTED_BYTES) {
             return;
@@ -130,7 +130,7 @@ final class PeerPathMtuTable {
             return;
         }
         path = path == null ? new PeerPathMtuState(maxBytes) : path;
-        path.sent(delta, bytes, wasFull, wasOversized, counters.rounds, effects.nowNanos());
+        path.sent(delta, bytes, wasFull, wasOverBudget, counters.rounds, effects.nowNanos());
         paths.put(peer, path);
         if (paths.size() > MAX_PATHS) {
             paths.remove(paths.keySet().iterator().next());
