@@ -22,6 +22,7 @@ class ArchitectureTest {
     /** All packages of the module. Each may depend only on those before it, so there are no cycles. */
     private static final List<String> LAYERS = List.of(
             "identity",
+            "internal.controlkeys",
             "state",
             "event",
             "reconcile",

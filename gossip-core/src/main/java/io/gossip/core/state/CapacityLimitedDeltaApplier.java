@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.state;
 
+import io.gossip.core.internal.controlkeys.ControlKeyClassifier;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +85,7 @@ final class CapacityLimitedDeltaApplier {
             boolean isUnseen = isAbove(mutation.version(), scannedVersion);
             if (node.supersedes(mutation, held) && (complete || isUnseen)) {
                 long growth = EntryFootprint.of(mutation) - (held == null ? 0 : held.footprint());
-                boolean mayGrow = complete || EntryFootprint.isControlKey(mutation.key());
+                boolean mayGrow = complete || ControlKeyClassifier.isControlKey(mutation.key());
                 boolean fits = growth <= 0 || (mayGrow && capacity.admits(mutation.key(), growth));
                 if (fits && (held != null || mayAddKeyOf(delta, capacity))) {
                     changes.add(node.store(held, mutation, nowNanos));
@@ -122,7 +123,7 @@ final class CapacityLimitedDeltaApplier {
     }
 
     private void skip(KeyMutation mutation, @Nullable StoredEntry held, List<KeyChange> changes) {
-        if (mutation.status() != EntryStatus.TOMBSTONE && EntryFootprint.isControlKey(mutation.key())) {
+        if (mutation.status() != EntryStatus.TOMBSTONE && ControlKeyClassifier.isControlKey(mutation.key())) {
             lacksControlKeys = true;
         }
         if (mutation.status() != EntryStatus.SET) {

@@ -2,6 +2,7 @@
 package io.gossip.core.state;
 
 import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.controlkeys.ControlKeyClassifier;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -104,9 +105,9 @@ final class EntryTable {
 
     private void countControl(StoredEntry entry, int sign) {
         String key = entry.mutation.key();
-        if (EntryFootprint.isControlKey(key)) {
+        if (ControlKeyClassifier.isControlKey(key)) {
             countControl(sign * entry.footprint());
-            busAddressFootprint += EntryFootprint.isBusAddress(key) ? sign * entry.footprint() : 0;
+            busAddressFootprint += ControlKeyClassifier.isBusAddress(key) ? sign * entry.footprint() : 0;
         }
     }
 

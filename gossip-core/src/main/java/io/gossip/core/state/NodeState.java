@@ -2,6 +2,7 @@
 package io.gossip.core.state;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.controlkeys.ControlKeyClassifier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -250,7 +251,7 @@ public final class NodeState {
                 Long earlier = replaced.put(mutation.key(), bytes);
                 long change = bytes - (earlier != null ? earlier : held == null ? 0 : held.footprint());
                 growth += change;
-                controlGrowth += EntryFootprint.isControlKey(mutation.key()) ? change : 0;
+                controlGrowth += ControlKeyClassifier.isControlKey(mutation.key()) ? change : 0;
             }
         }
         return growth - Math.min(0, controlGrowth);

@@ -5,6 +5,7 @@ import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.internal.controlkeys.ControlKeyClassifier;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
@@ -81,7 +82,7 @@ public final class StateSizeLimiter {
         if (makeCapacity(growth, null, nowNanos)) {
             return null;
         }
-        boolean isControl = EntryFootprint.isControlKey(key);
+        boolean isControl = ControlKeyClassifier.isControlKey(key);
         if (isControl && fitsReserve(members.self, key, growth)) {
             return null;
         }
@@ -135,7 +136,7 @@ public final class StateSizeLimiter {
         return new ReplicaGrowthLimit() {
             @Override
             public boolean admits(String key, long growthBytes) {
-                return EntryFootprint.isControlKey(key)
+                return ControlKeyClassifier.isControlKey(key)
                         ? fitsReserve(member.node, key, growthBytes) || makeCapacity(growthBytes, member, nowNanos)
                         : fits(growthBytes);
             }
@@ -161,7 +162,7 @@ public final class StateSizeLimiter {
         long used = Math.min(members.cluster.controlFootprint(), members.cluster.footprint() - limit());
         long total = Math.max(MIN_TOTAL_RESERVE_BYTES, limit() / 4);
         long addresses = node.busAddressFootprint();
-        return EntryFootprint.isBusAddress(key)
+        return ControlKeyClassifier.isBusAddress(key)
                 ? addresses + growth <= CONTROL_BYTES_PER_MEMBER - FIXED_CONTROL_BYTES
                         && used + growth <= total - total / 8
                 : node.controlFootprint() - addresses + growth <= FIXED_CONTROL_BYTES && used + growth <= total;
