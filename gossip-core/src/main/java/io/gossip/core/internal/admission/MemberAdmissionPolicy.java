@@ -13,7 +13,7 @@ import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.SourceAddressTrustTracker;
 import io.gossip.core.internal.membership.TrackedMember;
-import io.gossip.core.internal.membership.UnverifiedMemberLimiter;
+import io.gossip.core.internal.membership.UnverifiedMemberSet;
 import io.gossip.core.reconcile.Digest;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ public final class MemberAdmissionPolicy {
     private static final int EVICTIONS_PER_SECOND = 20;
 
     private final MemberLifecycleRegistry members;
-    private final UnverifiedMemberLimiter unverified;
+    private final UnverifiedMemberSet unverified;
     private final DeadNodeMemory deadNodes;
     private final HearsayTable candidates;
     private final EffectBuffer effects;

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DigestSenderIdentifier {
     private final MemberIndex index;
-    private final UnverifiedMemberLimiter unverified;
+    private final UnverifiedMemberSet unverified;
 
-    DigestSenderIdentifier(MemberIndex index, UnverifiedMemberLimiter unverified) {
+    DigestSenderIdentifier(MemberIndex index, UnverifiedMemberSet unverified) {
         this.index = index;
         this.unverified = unverified;
     }

@@ -33,7 +33,7 @@ public final class MemberLifecycleRegistry {
     public final ClusterState cluster;
     public final NodeState self;
     public final SourceAddressTrustTracker trust = new SourceAddressTrustTracker(this::config);
-    public final UnverifiedMemberLimiter unverified;
+    public final UnverifiedMemberSet unverified;
     public final DeadNodeMemory deadNodes;
     public final MemberIndex index;
     public final PhiAccrualDetector detector;
@@ -46,6 +46,7 @@ public final class MemberLifecycleRegistry {
     private GossipConfig config;
     private final EffectBuffer effects;
     private final SameNodeIdFinder nodeIds;
+    private final UnverifiedMemberRelayLimiter relayLimiter = new UnverifiedMemberRelayLimiter(this::config);
     private long digestVersion;
     private long livenessVersion;
     private long listingVersion;
@@ -61,7 +62,7 @@ public final class MemberLifecycleRegistry {
         this.nodeIds = new SameNodeIdFinder(cluster, index);
         this.detector = new PhiAccrualDetector(config.detector());
         this.heartbeats = new ValidatedHeartbeatTable(cluster, config);
-        this.unverified = new UnverifiedMemberLimiter(this::config);
+        this.unverified = new UnverifiedMemberSet(this::config);
         this.sender = new DigestSenderIdentifier(index, unverified);
         this.deadNodes = new DeadNodeMemory(config.deadNodeMemory());
         this.hearing = config.detector().rule().hearing(config.gossipInterval().toNanos(), config.fanout());
@@ -202,7 +203,7 @@ public final class MemberLifecycleRegistry {
                 trust.becameKnown(addressOf(member));
             }
             trust.becameLive(addressOf(member));
-        } else if (!member.isRelayable() && unverified.tryTakeRelayPermit(nowNanos)) {
+        } else if (!member.isRelayable() && relayLimiter.tryTakePermit(nowNanos)) {
             member.allowRelaying();
             digestVersion++;
         }

@@ -300,7 +300,7 @@ public final class TrackedMember {
         directHeartbeats++;
     }
 
-    /** Returns the position in {@link UnverifiedMemberLimiter}, or -1. */
+    /** Returns the position in {@link UnverifiedMemberSet}, or -1. */
     int unverifiedPosition() {
         return unverifiedPosition;
     }
