@@ -4,8 +4,8 @@ package io.gossip.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
 import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessageCodec;
 import io.gossip.consistent.internal.node.GossipRaftMemberEnvironment;
 import io.gossip.consistent.internal.simulation.TestSettings;
 import io.gossip.core.identity.GossipAddress;
@@ -249,7 +249,8 @@ class ConsistentDataIT {
 
         GroupStatus status = await(node.withState(access -> {
             reader.received(
-                    unsigned, RaftGroupMessageCodec.write(new RaftMemberProtocolMessage.GroupExists("9-other")));
+                    unsigned,
+                    RaftMemberProtocolMessageCodec.write(new RaftMemberProtocolMessage.GroupExists("9-other")));
             return reader.status(0);
         }));
 

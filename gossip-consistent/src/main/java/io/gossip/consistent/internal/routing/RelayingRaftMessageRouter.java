@@ -2,8 +2,8 @@
 package io.gossip.consistent.internal.routing;
 
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
-import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
 import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessageCodec;
 import java.util.function.BiConsumer;
 
 /**
@@ -30,20 +30,23 @@ public final class RelayingRaftMessageRouter {
         if (route.member().equals(self)) {
             receiver.accept(RaftMessageRoute.direct(self), message);
         } else if (relay == null) {
-            environment.send(route.member(), RaftGroupMessageCodec.write(message));
+            environment.send(route.member(), RaftMemberProtocolMessageCodec.write(message));
         } else {
             environment.send(
-                    relay, RaftGroupMessageCodec.write(new RaftMemberProtocolMessage.Forward(route.member(), message)));
+                    relay,
+                    RaftMemberProtocolMessageCodec.write(
+                            new RaftMemberProtocolMessage.Forward(route.member(), message)));
         }
     }
 
     /** Decodes a message from another member, and delivers or forwards it. Malformed messages are dropped. */
     public void received(String from, byte[] bytes) {
-        RaftMemberProtocolMessage message = RaftGroupMessageCodec.read(bytes);
+        RaftMemberProtocolMessage message = RaftMemberProtocolMessageCodec.read(bytes);
         if (message instanceof RaftMemberProtocolMessage.Forward forward) {
             environment.send(
                     forward.target(),
-                    RaftGroupMessageCodec.write(new RaftMemberProtocolMessage.Forwarded(from, forward.message())));
+                    RaftMemberProtocolMessageCodec.write(
+                            new RaftMemberProtocolMessage.Forwarded(from, forward.message())));
         } else if (message instanceof RaftMemberProtocolMessage.Forwarded forwarded) {
             receiver.accept(new RaftMessageRoute(forwarded.origin(), from), forwarded.message());
         } else if (message != null) {

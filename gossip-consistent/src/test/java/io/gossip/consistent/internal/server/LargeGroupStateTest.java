@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
-import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
 import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessageCodec;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
@@ -91,7 +91,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
             await(put(machines.get(0), "hot", LARGE));
         }
         long[] sent = {0};
-        world.beforeSend((sender, message) -> sent[0] += RaftGroupMessageCodec.write(message).length);
+        world.beforeSend((sender, message) -> sent[0] += RaftMemberProtocolMessageCodec.write(message).length);
 
         world.start("new");
         awaitVoters(3);
@@ -157,8 +157,8 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         Machine client = follower();
         fill(client, 30, LARGE);
         int[] largest = {0};
-        world.beforeSend(
-                (sender, message) -> largest[0] = Math.max(largest[0], RaftGroupMessageCodec.write(message).length));
+        world.beforeSend((sender, message) ->
+                largest[0] = Math.max(largest[0], RaftMemberProtocolMessageCodec.write(message).length));
 
         CompletableFuture<Map<String, String>> entries = client.member.entries("map", false);
         put(client, "later", "value").thenRun(() -> put(client, "key 29", null));

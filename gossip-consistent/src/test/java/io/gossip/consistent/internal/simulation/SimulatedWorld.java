@@ -5,8 +5,8 @@ import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.RaftGroupMember;
-import io.gossip.consistent.internal.message.RaftGroupMessageCodec;
 import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
+import io.gossip.consistent.internal.message.RaftMemberProtocolMessageCodec;
 import io.gossip.transport.internal.timer.TimerHandle;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -133,7 +133,7 @@ public final class SimulatedWorld {
         @Override
         public void send(String target, byte[] message) {
             if (sendObserver != null) {
-                sendObserver.accept(this, Objects.requireNonNull(RaftGroupMessageCodec.read(message)));
+                sendObserver.accept(this, Objects.requireNonNull(RaftMemberProtocolMessageCodec.read(message)));
             }
             Machine receiver = machines.get(target);
             if (receiver == null || !reaches(receiver) || isMuted) {

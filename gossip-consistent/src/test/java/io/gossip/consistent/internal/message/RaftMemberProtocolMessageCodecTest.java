@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class RaftGroupMessageCodecTest {
+class RaftMemberProtocolMessageCodecTest {
     private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
     private static final VoterEndpoint VOTER = new VoterEndpoint("1/ä", 77);
     private static final List<RaftEndpoint> VOTERS = List.of(VOTER, new VoterEndpoint("b", 0));
@@ -129,26 +129,27 @@ class RaftGroupMessageCodecTest {
     @ParameterizedTest
     @MethodSource("messages")
     void decodesEachEncodedMessage(RaftMemberProtocolMessage message) {
-        byte[] bytes = RaftGroupMessageCodec.write(message);
+        byte[] bytes = RaftMemberProtocolMessageCodec.write(message);
 
         // MicroRaft's messages have no equals, but toString shows all their fields.
-        assertThat(RaftGroupMessageCodec.read(bytes)).hasToString(message.toString());
+        assertThat(RaftMemberProtocolMessageCodec.read(bytes)).hasToString(message.toString());
     }
 
     @ParameterizedTest
     @MethodSource("messages")
     void rejectsTruncatedInputAndSurvivesCorruption(RaftMemberProtocolMessage message) {
-        byte[] bytes = RaftGroupMessageCodec.write(message);
+        byte[] bytes = RaftMemberProtocolMessageCodec.write(message);
         SplittableRandom random = new SplittableRandom(1);
 
         for (int length = 0; length < bytes.length; length++) {
-            assertThat(RaftGroupMessageCodec.read(Arrays.copyOf(bytes, length))).isNull();
+            assertThat(RaftMemberProtocolMessageCodec.read(Arrays.copyOf(bytes, length)))
+                    .isNull();
         }
         for (int i = 0; i < 2_000; i++) {
             byte[] damaged = bytes.clone();
             damaged[random.nextInt(bytes.length)] = (byte) random.nextInt();
             damaged[random.nextInt(bytes.length)] = (byte) random.nextInt();
-            RaftGroupMessageCodec.read(damaged); // may be another message, but must not throw
+            RaftMemberProtocolMessageCodec.read(damaged); // may be another message, but must not throw
         }
     }
 

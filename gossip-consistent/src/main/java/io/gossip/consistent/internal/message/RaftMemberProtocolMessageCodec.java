@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
  * with 0.2.0.
  */
 @SuppressWarnings("EnumOrdinal") // the ordinals are the codes on the wire
-public final class RaftGroupMessageCodec {
+public final class RaftMemberProtocolMessageCodec {
     private static final RaftMemberProtocolMessage.Outcome[] OUTCOMES = RaftMemberProtocolMessage.Outcome.values();
 
-    private RaftGroupMessageCodec() {}
+    private RaftMemberProtocolMessageCodec() {}
 
     /** {@return the encoded message} */
     public static byte[] write(RaftMemberProtocolMessage message) {
