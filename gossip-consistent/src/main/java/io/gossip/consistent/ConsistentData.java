@@ -200,13 +200,13 @@ public final class ConsistentData implements GroupPart {
     Future<Void> addSingleton(
             String name, SingletonStopTimeouts limits, BiFunction<Long, Executor, SingletonInstance> launcher) {
         return operations.run(() -> {
-            singletons.scheduler().add(name, limits, token -> launcher.apply(token, singletons::execute));
+            singletons.coordinator().add(name, limits, token -> launcher.apply(token, singletons::execute));
             return CompletableFuture.completedFuture(null);
         });
     }
 
     Future<Void> removeSingleton(String name) {
-        return operations.run(() -> singletons.scheduler().remove(name));
+        return operations.run(() -> singletons.coordinator().remove(name));
     }
 
     @SuppressWarnings(

@@ -21,9 +21,9 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One deployment of a singleton's verticle.
+ * Deploys and undeploys one instance of a singleton's verticle.
  *
- * <p>It is deployed from the node's context, so it is not a child of the {@link ClusterSingleton}. Vert.x undeploys children first
+ * <p>The verticle is deployed from the node's context, so it is not a child of the {@link ClusterSingleton}. Vert.x undeploys children first
  * and without a time limit, and a {@code stop()} that hangs would keep the lock for ever. The verticle is wrapped in order to see
  * its end also when Vert.x undeploys it, and to end the deployment without it.
  */
@@ -52,7 +52,7 @@ final class SingletonVerticleDeployer implements SingletonInstance {
     private final AtomicBoolean isStopCalled = new AtomicBoolean();
     private volatile @Nullable VerticleTreeUndeployer tree;
 
-    /** Creates an undeployed instance. {@code node} runs tasks on the node's context. */
+    /** Creates a deployer without deploying. {@code node} runs tasks on the node's context. */
     SingletonVerticleDeployer(
             String name, long token, LongFunction<? extends Deployable> factory, Vertx vertx, Executor node) {
         this.name = name;

@@ -28,8 +28,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The endpoint behind a {@link MessageProxy}. It forwards frames between its connections and stores none of them,
- * because senders retransmit what is lost.
+ * Forwards frames between the connections of a {@link MessageProxy}. It stores none of them, because senders retransmit
+ * what is lost.
  */
 final class ProxyFrameForwarder extends AbstractMessagingEndpoint {
     private static final Logger LOG = VertxAwareLoggerFactory.of(ProxyFrameForwarder.class);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Converts records to and from JSON. The name of the first field identifies the type of a record. */
+/** Converts a {@link MemberRecord} to and from JSON. The name of the first field identifies the type of a record. */
 final class MemberRecordJsonCodec {
     private MemberRecordJsonCodec() {}
 

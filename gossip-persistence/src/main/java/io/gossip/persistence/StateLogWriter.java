@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open log file, with detection of external changes.
+ * Appends to and rewrites the state log, and detects external changes to its file.
  *
  * <p>An operator may edit, move or delete the file, or restore a backup, while a member uses it. Appended records would
  * then go to a file that is never read, or into the middle of other text. This class therefore checks before and after

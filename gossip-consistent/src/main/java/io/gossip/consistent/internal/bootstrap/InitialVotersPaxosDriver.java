@@ -13,8 +13,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when this member proposes or accepts the initial voters of a group, which {@link InitialVotersPaxos} then agrees on.
- * Not thread-safe.
+ * Drives {@link InitialVotersPaxos}: decides when this member proposes or accepts the initial voters of a group. Not
+ * thread-safe.
  */
 public final class InitialVotersPaxosDriver {
     private static final int TICKS_BETWEEN_ATTEMPTS = 4;

@@ -2,7 +2,7 @@
 package io.gossip.consistent.internal.group;
 
 /**
- * The facts about a member that gossip provides.
+ * The attributes of a Raft member, as this node observes them through gossip.
  *
  * @param zone its zone, or empty if it has none
  * @param host the host of its gossip address

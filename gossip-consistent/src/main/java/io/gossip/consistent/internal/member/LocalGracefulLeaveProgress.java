@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The progress of a member's graceful leave. The member waits for the group to release it, because a voter that stopped
- * before its replacement had the state could cost the group its quorum.
+ * The progress of the local member's graceful leave. The member waits for the group to release it, because a voter that
+ * stopped before its replacement had the state could cost the group its quorum.
  */
 final class LocalGracefulLeaveProgress {
     /** Below the 30 s that Kubernetes and Docker Swarm grant a process that stops. */

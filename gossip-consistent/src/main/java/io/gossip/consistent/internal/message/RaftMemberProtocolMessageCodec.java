@@ -5,8 +5,8 @@ import io.gossip.consistent.internal.state.StateMachineResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes group messages. Each is a type code followed by its fields in order. The format is compatible
- * with 0.2.0.
+ * Encodes and decodes {@link RaftMemberProtocolMessage}s. Each is a type code followed by its fields in order. The
+ * format is compatible with 0.2.0.
  */
 @SuppressWarnings("EnumOrdinal") // the ordinals are the codes on the wire
 public final class RaftMemberProtocolMessageCodec {

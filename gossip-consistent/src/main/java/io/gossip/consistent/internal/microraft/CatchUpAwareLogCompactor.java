@@ -22,7 +22,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Takes snapshots and truncates the log, by bytes as well as by count, and lets a learner catch up under load.
+ * Takes snapshots and truncates the log, by bytes as well as by count, and throttles writes while it postpones a
+ * snapshot for a member that is catching up.
  *
  * <p><b>Upstream behaviour:</b> a snapshot is taken at every multiple of a number of entries, and a tenth of that
  * number stays in the log, however large the entries are. Each snapshot restarts a running transfer. A learner receives
@@ -33,6 +34,9 @@ import java.util.Set;
  * shrinks geometrically, and the log grows by at most a third of the state. A voter that has fallen behind the log is
  * treated alike. MicroRaft's own snapshots would move the start of the log back over entries that are gone, so each of
  * them is preempted by one at the same index.
+ *
+ * <p>Postponing and throttling are one mechanism. The throttle applies only during a postponement, which it keeps
+ * short, and both depend on who was sent the current snapshot and on where the log would be truncated.
  *
  * <p><b>Threads:</b> not thread-safe.
  */

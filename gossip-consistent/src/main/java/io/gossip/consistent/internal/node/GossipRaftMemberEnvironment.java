@@ -33,8 +33,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a {@link RaftGroupMember} on a gossip node. Membership comes from gossip, and messages travel over the TCP peer
- * channel. Confined to the node's context.
+ * The environment in which a {@link RaftGroupMember} runs on a gossip node. Membership comes from gossip, and messages
+ * travel over the TCP peer channel. Confined to the node's context.
  */
 public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment {
     /** Named after the public class, which is the logger that operators configure. */

@@ -14,19 +14,19 @@ import java.util.concurrent.RejectedExecutionException;
 public final class SingletonGossipAdapter {
     private final GossipNode node;
     private final GossipRaftMemberEnvironment environment;
-    private final SingletonPlacementCoordinator scheduler;
+    private final SingletonPlacementCoordinator coordinator;
     private boolean isObserving;
     private boolean isRefreshDue;
 
     public SingletonGossipAdapter(GossipNode node, GossipRaftMemberEnvironment environment) {
         this.node = node;
         this.environment = environment;
-        this.scheduler =
+        this.coordinator =
                 new SingletonPlacementCoordinator(node.self(), environment.member(), environment, this::announce);
     }
 
-    /** {@return the scheduler, which follows gossip from the first call on} */
-    public SingletonPlacementCoordinator scheduler() {
+    /** {@return the coordinator, which follows gossip from the first call on} */
+    public SingletonPlacementCoordinator coordinator() {
         if (!isObserving) {
             isObserving = true;
             node.observe(first -> refresh(), changes -> {
@@ -35,11 +35,11 @@ public final class SingletonGossipAdapter {
                 }
             });
         }
-        return scheduler;
+        return coordinator;
     }
 
     public CompletableFuture<Void> close() {
-        return scheduler.close();
+        return coordinator.close();
     }
 
     /** Runs a task on the node's context, unless that has ended. */
@@ -57,7 +57,7 @@ public final class SingletonGossipAdapter {
             isRefreshDue = true;
             environment.setTimer(50, () -> {
                 isRefreshDue = false;
-                node.withState(SingletonCandidateAnnouncement::readAll).onSuccess(scheduler::update);
+                node.withState(SingletonCandidateAnnouncement::readAll).onSuccess(coordinator::update);
             });
         }
     }

@@ -93,8 +93,8 @@ public final class QuorumRecoveryPolicy {
         if (member == null || peers.live().containsKey(member)) {
             return false;
         }
-        ObservedRaftMemberAttributes info = environment.describe(member);
-        return info.wasRestarted() && info.supportsRaftV2();
+        ObservedRaftMemberAttributes attributes = environment.describe(member);
+        return attributes.wasRestarted() && attributes.supportsRaftV2();
     }
 
     private boolean isMyTurn(String group, @Nullable RaftReplicaServer node, PeerRaftRoleTable peers) {

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the members' requests on the leader, and ends the sessions whose leases have expired. Not thread-safe.
+ * Handles client requests on the leader, and ends the sessions whose leases have expired. Not thread-safe.
  *
  * <p>Every limit is checked here, before a request enters the log. Replicas therefore apply the log as 0.2.0 does, and
  * a group may mix both versions during an upgrade or a rollback, without a step that enables features. Clients that run

@@ -16,7 +16,8 @@ import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 
 /**
- * The singletons that one member has deployed. Confined to the thread of its environment.
+ * Coordinates this member's part in placing singletons: holds its candidacies, follows the plan, and hands singletons
+ * over to rebalance. Confined to the thread of its environment.
  *
  * <p>The lock alone decides who runs a singleton. Gossip only influences the order of its queue and when to rebalance, so a stale view
  * can cost a move, but neither exclusion nor failover time.
@@ -42,7 +43,7 @@ public final class SingletonPlacementCoordinator {
     private boolean isTicking;
     private boolean isClosed;
 
-    /** Creates a scheduler. {@code announcer} sets or deletes this member's gossip key for the named singleton. */
+    /** Creates a coordinator. {@code announcer} sets or deletes this member's gossip key for the named singleton. */
     public SingletonPlacementCoordinator(
             NodeIdentity self,
             RaftGroupMember member,
@@ -57,7 +58,7 @@ public final class SingletonPlacementCoordinator {
     /**
      * Makes this member a candidate for a singleton. {@code launcher} starts an instance with a fencing token.
      *
-     * @throws IllegalStateException if it already is one, or the scheduler is closed
+     * @throws IllegalStateException if it already is one, or the coordinator is closed
      */
     public void add(String name, SingletonStopTimeouts limits, LongFunction<SingletonInstance> launcher) {
         if (isClosed) {

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The preferred next holder of each singleton. Members with the same view compute the same plan. Immutable.
+ * The placement of each singleton when it next becomes free: its preferred next holder. Members with the same view
+ * compute the same plan. Immutable.
  *
  * <p>The singletons of one holder become free together, so each is assigned as if the ones before it had already moved. Ties go to
  * the newest member, which a rolling update has already replaced or will replace last.

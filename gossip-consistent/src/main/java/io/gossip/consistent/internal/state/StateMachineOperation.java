@@ -4,7 +4,8 @@ package io.gossip.consistent.internal.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read or a write of the replicated state.
+ * An operation on the replicated state machine: a read or a write. Requests carry it as their <i>command</i>, because
+ * MicroRaft uses "operation" for the whole content of a log entry.
  *
  * <p>The verbs and their effects are those of 0.2.0, so that replicas of both versions stay equal. Later additions are
  * hints in fields that 0.2.0 ignores for the verb, and only the leader acts on them.

@@ -22,12 +22,13 @@ public final class VoterSpreadScorer {
 
     /** {@return a cost that grows with the pairs of voters that can fail together} */
     int cost(List<String> voters) {
-        List<ObservedRaftMemberAttributes> infos = voters.stream().map(members).toList();
+        List<ObservedRaftMemberAttributes> attributes =
+                voters.stream().map(members).toList();
         int cost = 0;
-        for (int i = 0; i < infos.size(); i++) {
+        for (int i = 0; i < attributes.size(); i++) {
             for (int j = 0; j < i; j++) {
-                cost += infos.get(i).zone().equals(infos.get(j).zone()) ? ZONE_WEIGHT : 0;
-                cost += infos.get(i).host().equals(infos.get(j).host()) ? 1 : 0;
+                cost += attributes.get(i).zone().equals(attributes.get(j).zone()) ? ZONE_WEIGHT : 0;
+                cost += attributes.get(i).host().equals(attributes.get(j).host()) ? 1 : 0;
             }
         }
         return cost;

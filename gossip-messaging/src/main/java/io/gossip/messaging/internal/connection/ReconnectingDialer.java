@@ -13,7 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An outgoing connection to one address, which reconnects with backoff while it is enabled.
+ * Dials one address, and reconnects with backoff while it is enabled. The endpoints call a dialer and its current
+ * connection a <i>link</i>.
  *
  * <p>Each member opens its own connection for the messages that it sends. Two members that send to each other therefore
  * have two connections, and simultaneous connection attempts need no tie-break.
@@ -60,7 +61,7 @@ public final class ReconnectingDialer implements FrameConnection.Listener {
         void failed(ReconnectingDialer link, String reason);
     }
 
-    /** Creates a link that does not connect until it is enabled. */
+    /** Creates a dialer that does not connect until it is enabled. */
     public ReconnectingDialer(
             Vertx vertx,
             HostPort address,

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The values of an endpoint's counters. They may be read from any thread. */
+/** Holds the counters of one endpoint. They may be read from any thread. */
 public final class MessagingCounterRegistry {
     private final Map<MessagingCounter, LongAdder> sums = new EnumMap<>(MessagingCounter.class);
 

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unacknowledged messages for one peer, in sequence order. Each peer has its own limits, so a slow peer does not
- * affect the others.
+ * The messages for one peer, in sequence order, which are kept for retransmission until it acknowledges them. Each peer
+ * has its own limits, so a slow peer does not affect the others.
  *
  * <p>A send window limits the messages in flight. It grows by one with each acknowledgement, and is halved when
  * messages must be retransmitted.

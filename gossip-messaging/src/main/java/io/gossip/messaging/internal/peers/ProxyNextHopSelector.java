@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Decides to which peers a proxy forwards a frame.
+ * Selects the next hops of a frame: the peers to which a proxy forwards it.
  *
  * <p>The proxies of a cluster form a full mesh, so a frame from one proxy is never forwarded to another. This rules out
  * routing loops without any record of past messages, and retransmissions therefore pass. The hop limit only guards

@@ -19,7 +19,7 @@ class PeerRetransmissionQueueTest {
     private static final int MAX_MESSAGES = 100;
     private static final int MAX_BYTES = 64 << 10;
 
-    private final PeerRetransmissionQueue ledger = new PeerRetransmissionQueue(
+    private final PeerRetransmissionQueue queue = new PeerRetransmissionQueue(
             PEER, () -> new MessagingLimitsSnapshot(1_000, MAX_MESSAGES, MAX_BYTES, true, 1, 1, 1, 1, 1));
 
     @Test
@@ -29,43 +29,43 @@ class PeerRetransmissionQueueTest {
         for (int i = 1; i <= 10_000; i++) {
             MessageDeliveryTracker message = message(i, i % 3 == 0 ? 5_000 : 10);
             all.add(message);
-            dropped.addAll(ledger.evictFor(message.bytes()));
-            ledger.add(message);
+            dropped.addAll(queue.evictFor(message.bytes()));
+            queue.add(message);
 
-            assertThat(ledger.size()).isLessThanOrEqualTo(MAX_MESSAGES);
-            assertThat(ledger.bytes()).isLessThanOrEqualTo(MAX_BYTES);
+            assertThat(queue.size()).isLessThanOrEqualTo(MAX_MESSAGES);
+            assertThat(queue.bytes()).isLessThanOrEqualTo(MAX_BYTES);
         }
 
-        assertThat(dropped).isEqualTo(all.subList(0, 10_000 - ledger.size()));
-        assertThat(ledger.removeAll()).isEqualTo(all.subList(dropped.size(), all.size()));
+        assertThat(dropped).isEqualTo(all.subList(0, 10_000 - queue.size()));
+        assertThat(queue.removeAll()).isEqualTo(all.subList(dropped.size(), all.size()));
     }
 
     @Test
     void emptyQueueAcceptsOversizedMessage() {
         MessageDeliveryTracker large = message(1, 2 * MAX_BYTES);
 
-        assertThat(ledger.hasCapacityFor(large.bytes())).isTrue();
-        ledger.add(large);
-        assertThat(ledger.hasCapacityFor(1)).isFalse();
-        assertThat(ledger.evictFor(1)).containsExactly(large);
-        assertThat(ledger.bytes()).isZero();
+        assertThat(queue.hasCapacityFor(large.bytes())).isTrue();
+        queue.add(large);
+        assertThat(queue.hasCapacityFor(1)).isFalse();
+        assertThat(queue.evictFor(1)).containsExactly(large);
+        assertThat(queue.bytes()).isZero();
     }
 
     @Test
     void loweredLimitRemovesLargeMessagesAndRelinksPredecessors() {
         for (int i = 1; i <= 4; i++) {
-            ledger.add(message(i, i == 2 ? 5_000 : 10));
-            ledger.sent(i);
+            queue.add(message(i, i == 2 ? 5_000 : 10));
+            queue.sent(i);
         }
 
-        assertThat(ledger.setMaxPayloadBytes(1_000)).hasSize(1);
-        assertThat(ledger.setMaxPayloadBytes(1_000)).isEmpty();
+        assertThat(queue.setMaxPayloadBytes(1_000)).hasSize(1);
+        assertThat(queue.setMaxPayloadBytes(1_000)).isEmpty();
 
-        ledger.rewind();
-        assertThat(Objects.requireNonNull(ledger.next()).sequence()).isEqualTo(1);
-        assertThat(ledger.predecessorOf(3)).isEqualTo(1);
-        assertThat(ledger.accepts(message(5, 1_001))).isFalse();
-        assertThat(ledger.accepts(message(5, 1_000))).isTrue();
+        queue.rewind();
+        assertThat(Objects.requireNonNull(queue.next()).sequence()).isEqualTo(1);
+        assertThat(queue.predecessorOf(3)).isEqualTo(1);
+        assertThat(queue.accepts(message(5, 1_001))).isFalse();
+        assertThat(queue.accepts(message(5, 1_000))).isTrue();
     }
 
     private static MessageDeliveryTracker message(long sequence, int bytes) {
