@@ -5,6 +5,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberRegistry;
 import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
 import io.gossip.eventbus.internal.lifecycle.GossipStartupGateTransport;
 import io.gossip.eventbus.internal.lifecycle.HostlessServiceAddressUpdater;
@@ -334,7 +335,7 @@ public class GossipVerticle extends VerticleBase {
         // Publishing runs the application's interceptors, which must stay off the event loop of a cluster manager's
         // node.
         Executor publishing = NodeInternals.of(node).callbacks().executor();
-        member.setNotificationExecutor(publishing);
+        member.snapshots().setNotificationExecutor(publishing);
         ClusterChangePublisher publisher = new ClusterChangePublisher(
                 node.clusterId(), publicationSink(member, addresses, publishing, options.isJsonPublications()));
         return consumer.completion()
@@ -357,8 +358,12 @@ public class GossipVerticle extends VerticleBase {
                         snapshot -> {
                             publisher.publishInitialState(snapshot);
                             Instant now = Instant.now();
-                            member.reset(ClusterPicture.of(
-                                    publisher.sequence(), snapshot, options.getRequiredKeys(), identity -> now));
+                            member.snapshots()
+                                    .reset(ClusterPicture.of(
+                                            publisher.sequence(),
+                                            snapshot,
+                                            options.getRequiredKeys(),
+                                            identity -> now));
                         },
                         publisher::publish))
                 .compose(observing -> {
@@ -389,7 +394,7 @@ public class GossipVerticle extends VerticleBase {
     /** Returns the consumers of each publication. The snapshot is updated first, because subscribers may read it. */
     private Consumer<ClusterPublication> publicationSink(
             InProcessMemberHandle member, GossipAddresses addresses, Executor publishing, boolean asJson) {
-        Consumer<ClusterPublication> all = member::apply;
+        Consumer<ClusterPublication> all = member.snapshots()::apply;
         all = all.andThen(publication -> publishing.execute(() -> vertx.eventBus()
                 .publish(address(addresses, publication), publication, LocalDeliveryOptionsFactory.options())));
         return asJson ? all.andThen(new JsonRepublisher(vertx, addresses)) : all;
@@ -429,16 +434,16 @@ public class GossipVerticle extends VerticleBase {
     }
 
     private InProcessMemberHandle claim(GossipAddresses addresses) {
-        InProcessMemberHandle member = InProcessMemberHandle.claim(vertx, addresses);
+        InProcessMemberHandle member = InProcessMemberRegistry.claim(vertx, addresses);
         try {
             GossipCodecs.acquire(vertx);
         } catch (RuntimeException failure) {
-            member.release();
+            InProcessMemberRegistry.release(vertx, member);
             throw failure;
         }
         cleanup.push(() -> {
             GossipCodecs.release(vertx);
-            member.release();
+            InProcessMemberRegistry.release(vertx, member);
             return Future.succeededFuture();
         });
         return member;

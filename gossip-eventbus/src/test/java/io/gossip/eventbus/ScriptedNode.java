@@ -4,6 +4,7 @@ package io.gossip.eventbus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberRegistry;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import java.util.Random;
@@ -19,8 +20,8 @@ final class ScriptedNode implements AutoCloseable {
 
     ScriptedNode() {
         GossipCodecs.register(vertx);
-        member = InProcessMemberHandle.claim(vertx, GOSSIP);
-        member.reset(actual);
+        member = InProcessMemberRegistry.claim(vertx, GOSSIP);
+        member.snapshots().reset(actual);
     }
 
     @Override
@@ -36,9 +37,9 @@ final class ScriptedNode implements AutoCloseable {
         actual = actual.after(publication);
         if (missed) {
             missed = false;
-            member.reset(actual);
+            member.snapshots().reset(actual);
         } else {
-            member.apply(publication);
+            member.snapshots().apply(publication);
         }
     }
 
@@ -63,10 +64,10 @@ final class ScriptedNode implements AutoCloseable {
 
     /** Replaces the member with a new one at the same prefix. */
     void restart(ClusterPicture first) {
-        member.release();
-        member = InProcessMemberHandle.claim(vertx, GOSSIP);
+        InProcessMemberRegistry.release(vertx, member);
+        member = InProcessMemberRegistry.claim(vertx, GOSSIP);
         actual = first;
-        member.reset(first);
+        member.snapshots().reset(first);
     }
 
     void assertCatchesUp(ClusterView view) {

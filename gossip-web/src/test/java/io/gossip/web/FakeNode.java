@@ -27,6 +27,7 @@ import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
 import io.gossip.eventbus.WriteReply;
 import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberRegistry;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.vertx.core.Future;
@@ -112,16 +113,16 @@ public final class FakeNode {
     }
 
     public Future<Void> serve() {
-        InProcessMemberHandle member = InProcessMemberHandle.claim(vertx, addresses);
+        InProcessMemberHandle member = InProcessMemberRegistry.claim(vertx, addresses);
         member.setService((GossipService) Proxy.newProxyInstance(
                 FakeNode.class.getClassLoader(), new Class<?>[] {GossipService.class}, this::invoke));
-        member.reset(picture());
+        member.snapshots().reset(picture());
         serving = member;
         return Future.succeededFuture();
     }
 
     public Future<Void> stopServing() {
-        Objects.requireNonNull(serving).release();
+        InProcessMemberRegistry.release(vertx, Objects.requireNonNull(serving));
         return Future.succeededFuture();
     }
 
@@ -133,9 +134,9 @@ public final class FakeNode {
         InProcessMemberHandle member = Objects.requireNonNull(serving);
         if (skipped) {
             skipped = false;
-            member.reset(picture());
+            member.snapshots().reset(picture());
         } else {
-            member.apply(publication);
+            member.snapshots().apply(publication);
         }
     }
 

@@ -24,6 +24,7 @@ import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
 import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberRegistry;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.gossip.web.GossipWebOptions;
@@ -88,10 +89,10 @@ final class FakeLargeCluster implements AutoCloseable {
                 members.stream().mapToLong(member -> member.node().maxVersion()).toArray();
         Gossiper engine = new Gossiper(GossipConfig.builder(this.self, "large").build(), Map.of(), new Random(1), 0);
         stats = Objects.requireNonNull(engine.withState(ClusterAccess::stats, 0).value());
-        member = InProcessMemberHandle.claim(vertx, addresses);
+        member = InProcessMemberRegistry.claim(vertx, addresses);
         member.setService((GossipService) Proxy.newProxyInstance(
                 FakeLargeCluster.class.getClassLoader(), new Class<?>[] {GossipService.class}, this::invoke));
-        member.reset(picture());
+        member.snapshots().reset(picture());
         DashboardCluster.await(vertx.deployVerticle(web));
     }
 
@@ -113,8 +114,9 @@ final class FakeLargeCluster implements AutoCloseable {
                     key(index == 0 ? random.nextInt(500) : 0), "now " + version, version, KeyChange.Kind.SET);
             synchronized (this) {
                 sequence++;
-                member.apply(
-                        new KeysPublication(sequence, "large", identity(index), false, version, 0, List.of(change)));
+                member.snapshots()
+                        .apply(new KeysPublication(
+                                sequence, "large", identity(index), false, version, 0, List.of(change)));
             }
         });
     }

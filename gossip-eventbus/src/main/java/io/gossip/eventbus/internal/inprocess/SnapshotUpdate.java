@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A notification of a new snapshot, which is passed to readers by reference.
  *
- * @param member the source, compared by identity: a {@link InProcessMemberHandle} or the follower of an external member
+ * @param member the source, compared by identity: an {@link InProcessSnapshotPublisher}, or the synchronizer of
+ *     a view that follows an external member
  * @param picture the new snapshot
  * @param publication the publication that led to it, or null if it does not follow from the previous snapshot
  */

@@ -334,7 +334,7 @@ public final class LocalGossipService implements GossipService {
         if (local.hasLeft() || node.health().state() == TransportHealth.State.CLOSED) {
             return failed(leftError());
         }
-        if (local.currentUpdate().isEmpty()) {
+        if (local.snapshots().currentUpdate().isEmpty()) {
             return failed(ReplyExceptionFactory.unavailable(
                     "the node is starting; retry when its GossipVerticle has been deployed"));
         }
@@ -352,7 +352,7 @@ public final class LocalGossipService implements GossipService {
 
     /** Returns the shared snapshot, which matches the node's state between two protocol steps. */
     private ClusterPicture latest() {
-        return local.currentUpdate().map(SnapshotUpdate::picture).orElseThrow();
+        return local.snapshots().currentUpdate().map(SnapshotUpdate::picture).orElseThrow();
     }
 
     /** Finds a member by its node id, or the local member if the node id is null. */

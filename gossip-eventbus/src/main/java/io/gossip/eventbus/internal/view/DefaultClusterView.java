@@ -9,7 +9,8 @@ import io.gossip.eventbus.KeyEvent;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.Registration;
-import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberRegistry;
+import io.gossip.eventbus.internal.inprocess.InProcessSnapshotPublisher;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.eventbus.internal.vertx.ConsumerDiscardHandlerInstaller;
 import io.vertx.core.Context;
@@ -77,7 +78,7 @@ public final class DefaultClusterView implements ClusterView {
     }
 
     private void start() {
-        MessageConsumer<SnapshotUpdate> consumer = InProcessMemberHandle.follow(vertx, addresses, this::onUpdate);
+        MessageConsumer<SnapshotUpdate> consumer = InProcessSnapshotPublisher.follow(vertx, addresses, this::onUpdate);
         updates = consumer;
         consumer.endHandler(undeployed -> end());
         ConsumerDiscardHandlerInstaller.onDiscard(consumer, this::scheduleCatchUp);
@@ -103,7 +104,7 @@ public final class DefaultClusterView implements ClusterView {
     }
 
     private void catchUp() {
-        InProcessMemberHandle.latest(vertx, addresses).ifPresent(this::onUpdate);
+        InProcessMemberRegistry.latest(vertx, addresses).ifPresent(this::onUpdate);
     }
 
     private void onUpdate(SnapshotUpdate next) {

@@ -5,7 +5,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipService;
-import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberRegistry;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -49,7 +49,7 @@ final class EventBusClusterViewSynchronizer {
     }
 
     private boolean closeIfReplaced() {
-        if (!closed && InProcessMemberHandle.isClaimed(vertx, addresses)) {
+        if (!closed && InProcessMemberRegistry.isClaimed(vertx, addresses)) {
             close();
         }
         return closed;

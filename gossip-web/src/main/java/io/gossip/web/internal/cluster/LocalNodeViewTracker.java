@@ -8,7 +8,7 @@ import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.NodeStatus;
-import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
+import io.gossip.eventbus.internal.inprocess.InProcessMemberRegistry;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.Future;
@@ -64,7 +64,7 @@ public final class LocalNodeViewTracker {
     /** Starts tracking the current or a future node. If a node is running, completes when its snapshot is available. */
     public Future<Void> start() {
         Future<Void> following = follow();
-        if (InProcessMemberHandle.latest(vertx, addresses).isPresent()) {
+        if (InProcessMemberRegistry.latest(vertx, addresses).isPresent()) {
             return following;
         }
         LOGGER.log(
@@ -81,7 +81,7 @@ public final class LocalNodeViewTracker {
      */
     public ClusterPicture current() {
         ClusterView tracked = view;
-        if (tracked != null && InProcessMemberHandle.latest(vertx, addresses).isEmpty()) {
+        if (tracked != null && InProcessMemberRegistry.latest(vertx, addresses).isEmpty()) {
             onNodeStopped(tracked);
             tracked = null;
         }
