@@ -16,11 +16,11 @@ public final class DiagnosticCheckRunner {
             PeerConnectivityAnalyzer::seedNodes,
             PeerConnectivityAnalyzer::reachability,
             PeerConnectivityAnalyzer::fragments,
-            PeerCompatibilityChecks::signatures,
+            SignatureFailureCheck::run,
             ExaminedNodeChecks::duplicates,
-            PeerCompatibilityChecks::clocks,
+            ClockSkewCheck::run,
             ExaminedNodeChecks::digest,
-            PeerCompatibilityChecks::protocols,
+            ProtocolVersionCheck::run,
             ExaminedNodeChecks::deadMembers);
 
     private final List<Finding> findings = new ArrayList<>();
