@@ -14,7 +14,8 @@ import io.gossip.web.internal.api.LeaveResource;
 import io.gossip.web.internal.api.MapStatusResource;
 import io.gossip.web.internal.api.MemberRemovalResource;
 import io.gossip.web.internal.api.MemberResources;
-import io.gossip.web.internal.api.NodeDiagnosticsResource;
+import io.gossip.web.internal.api.MemberVitalsResource;
+import io.gossip.web.internal.api.NodeStatusResource;
 import io.gossip.web.internal.api.RaftGroupResources;
 import io.gossip.web.internal.api.RendezvousOwnersResource;
 import io.gossip.web.internal.api.SingletonsResource;
@@ -133,8 +134,8 @@ final class WebApiRuntime implements SnapshotListener {
         members.addTo(resources, new MemberRemovalResource(cluster, service));
         new KeyResources(vertx, reads, writes).addTo(resources);
         new RendezvousOwnersResource(reads).addTo(resources);
-        new NodeDiagnosticsResource(vertx, statuses, constraints.maxDatagramBytes(), System::currentTimeMillis)
-                .addTo(resources);
+        new NodeStatusResource(statuses, constraints.maxDatagramBytes(), System::currentTimeMillis).addTo(resources);
+        new MemberVitalsResource(vertx, statuses).addTo(resources);
         new EventBusConsumersResource(new CachedNodeQuery<>(service::bus, STATUS_MAX_AGE, System::nanoTime))
                 .addTo(resources);
         new MapStatusResource(new CachedNodeQuery<>(service::clusterManagerStatus, STATUS_MAX_AGE, System::nanoTime))

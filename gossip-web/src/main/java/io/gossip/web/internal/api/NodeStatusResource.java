@@ -9,35 +9,28 @@ import io.gossip.eventbus.internal.json.NodeStatusJsonWriter;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
-import io.gossip.web.internal.rendering.CoalescingRenderer;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
-import io.gossip.web.internal.rendering.Utf8JsonWriter;
 import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
-import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.function.LongSupplier;
 
 /**
- * Serves diagnostics that are not part of the snapshot: the node's status at {@code GET /api/v1/node} and the failure
- * detector's values at {@code GET /api/v1/vitals}. Requests that arrive close together share one query of the node and
- * one rendering of the vitals.
+ * Serves the node's status, which is not part of the snapshot, at {@code GET /api/v1/node}. Requests that arrive close
+ * together share one query of the node.
  *
  * <p><b>Threads:</b> confined to one context.
  */
-public final class NodeDiagnosticsResource {
+public final class NodeStatusResource {
     private final CachedNodeQuery<NodeStatus> statuses;
-    private final CoalescingRenderer<NodeStatus, Buffer> vitals;
     private final int maxDatagramBytes;
     private final LongSupplier wallClockMillis;
 
-    public NodeDiagnosticsResource(
-            Vertx vertx, CachedNodeQuery<NodeStatus> statuses, int maxDatagramBytes, LongSupplier wallClockMillis) {
-        vitals = new CoalescingRenderer<>(vertx, NodeDiagnosticsResource::vitals);
+    public NodeStatusResource(
+            CachedNodeQuery<NodeStatus> statuses, int maxDatagramBytes, LongSupplier wallClockMillis) {
         this.statuses = statuses;
         this.maxDatagramBytes = maxDatagramBytes;
         this.wallClockMillis = wallClockMillis;
@@ -45,22 +38,11 @@ public final class NodeDiagnosticsResource {
 
     public void addTo(ResourceRouter resources) {
         resources.add(HttpResource.json("/api/v1/node").read(this::respond));
-        resources.add(HttpResource.json("/api/v1/vitals").read(this::sendVitals));
     }
 
     private void respond(RoutingContext context) {
         RequestParameters.of(context);
         statuses.get().map(this::render).onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
-    }
-
-    private void sendVitals(RoutingContext context) {
-        RequestParameters.of(context);
-        statuses.get().compose(vitals::of).onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
-    }
-
-    private static Buffer vitals(NodeStatus status) {
-        return Buffer.buffer(Utf8JsonWriter.bytes(
-                NodeStatusJsonWriter.header(status).put("members", NodeStatusJsonWriter.vitals(status))));
     }
 
     private JsonObject render(NodeStatus status) {
