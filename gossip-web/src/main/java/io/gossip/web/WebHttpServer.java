@@ -3,7 +3,7 @@ package io.gossip.web;
 
 import io.gossip.transport.HostPort;
 import io.gossip.web.internal.routing.HttpProblemException;
-import io.gossip.web.internal.routing.RequestBodyParser;
+import io.gossip.web.internal.routing.RequestBodyReader;
 import io.gossip.web.internal.security.CertificateReloader;
 import io.gossip.web.internal.security.FileDescriptorBudget;
 import io.gossip.web.internal.security.HttpConnectionLimiter;
@@ -96,7 +96,7 @@ final class WebHttpServer {
         return new HttpServerOptions()
                 .setMaxInitialLineLength(MAX_INITIAL_LINE_BYTES)
                 .setMaxHeaderSize(MAX_HEADER_BYTES)
-                .setMaxFormAttributeSize(RequestBodyParser.MAX_BYTES) // Netty parses forms before the router does
+                .setMaxFormAttributeSize(RequestBodyReader.MAX_BYTES) // Netty parses forms before the router does
                 .setMaxFormFields(MAX_FORM_FIELDS)
                 .setHttp2ClearTextEnabled(false) // HTTP/2 counts the path towards the header limit
                 .setPerFrameWebSocketCompressionSupported(false) // no WebSockets are served; saves a handler

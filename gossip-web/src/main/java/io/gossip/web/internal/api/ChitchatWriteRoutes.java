@@ -4,9 +4,9 @@ package io.gossip.web.internal.api;
 import io.gossip.eventbus.WriteReply;
 import io.gossip.web.internal.cluster.ConditionalKeyWriter;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
+import io.gossip.web.internal.routing.FormBodyReader;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
-import io.gossip.web.internal.routing.RequestBodyParser;
 import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
@@ -44,7 +44,7 @@ public final class ChitchatWriteRoutes {
     private void setKeyFromForm(RoutingContext context) {
         setKey(
                 context,
-                RequestParameters.ignoringUnknown(context, "key", "value").add(RequestBodyParser.form(context)));
+                RequestParameters.ignoringUnknown(context, "key", "value").add(FormBodyReader.read(context)));
     }
 
     private void setKey(RoutingContext context, RequestParameters parameters) {

@@ -17,9 +17,9 @@ import io.gossip.web.internal.rendering.RenderedJsonDocument;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
-import io.gossip.web.internal.routing.RequestBodyParser;
 import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
+import io.gossip.web.internal.routing.ValueBodyParser;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
@@ -137,7 +137,7 @@ public final class KeyResources {
         boolean ttl = parameters.flag("ttl");
         long wait = parameters.waitMillis();
         GossipService service = writes.on(context);
-        String value = RequestBodyParser.value(context);
+        String value = ValueBodyParser.parse(context);
         respond(
                 context,
                 wait,

@@ -57,7 +57,7 @@ public final class HttpProblemException extends RuntimeException {
             return new HttpProblemException(
                     status,
                     status == 413
-                            ? "the body must not exceed " + RequestBodyParser.MAX_BYTES + " bytes; send a smaller value"
+                            ? "the body must not exceed " + RequestBodyReader.MAX_BYTES + " bytes; send a smaller value"
                             : "the request is malformed; check the percent-encoding of the URL and of any form body,"
                                     + " and the headers Content-Type, Content-Length and Expect");
         }

@@ -52,7 +52,7 @@ public final class ResourceRouter {
     public void addTo(Router router) {
         router.route()
                 .handler(context -> find(context, context.request().path()).authorize(context, accessCheck));
-        router.route().handler(BodyHandler.create(false).setBodyLimit(RequestBodyParser.MAX_BYTES));
+        router.route().handler(BodyHandler.create(false).setBodyLimit(RequestBodyReader.MAX_BYTES));
         router.route().handler(HttpResource::dispatch);
     }
 

@@ -9,7 +9,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.JacksonCodec;
 import io.vertx.ext.web.MIMEHeader;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -18,12 +17,9 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Parses a request body that a {@link BodyHandler} has read, as either the value of a key or a form. */
-public final class RequestBodyParser {
-    public static final int MAX_BYTES = 256 * 1024;
-
+/** Parses a request body, in plain text or JSON, as the value of a key. */
+public final class ValueBodyParser {
     private static final String TEXT = "text/plain";
-    private static final String FORM = "application/x-www-form-urlencoded";
     private static final String FIELD = "value";
     private static final String BYTE_ORDER_MARK = "\ufeff";
 
@@ -32,7 +28,7 @@ public final class RequestBodyParser {
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
 
-    private RequestBodyParser() {}
+    private ValueBodyParser() {}
 
     /**
      * Returns the value of a key. A body that is {@code text/plain} or has no content type is the value itself. A JSON
@@ -40,8 +36,8 @@ public final class RequestBodyParser {
      *
      * @throws HttpProblemException 400 if the value is missing or malformed, or 415 for another content type
      */
-    public static String value(RoutingContext context) {
-        Buffer body = completeBody(context);
+    public static String parse(RoutingContext context) {
+        Buffer body = RequestBodyReader.read(context);
         String encoding = context.request().getHeader("Content-Encoding");
         if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
             throw new HttpProblemException(415, "the body must not be compressed; send it without Content-Encoding");
@@ -65,32 +61,6 @@ public final class RequestBodyParser {
                 415,
                 "the body must be " + TEXT + " or " + AcceptHeaderCheck.JSON
                         + ", in UTF-8; set the Content-Type header accordingly");
-    }
-
-    /**
-     * Returns the encoded form with one char per byte, or an empty string if there is no body.
-     *
-     * @throws HttpProblemException 415 if the body is not a form
-     */
-    public static String form(RoutingContext context) {
-        Buffer body = completeBody(context);
-        if (body.length() > 0
-                && !context.parsedHeaders().contentType().mediaType().equalsIgnoreCase(FORM)) {
-            throw new HttpProblemException(
-                    415,
-                    "the body must be " + FORM
-                            + "; send a form with that Content-Type, or put the parameters into the URL");
-        }
-        return body.toString(StandardCharsets.ISO_8859_1);
-    }
-
-    private static Buffer completeBody(RoutingContext context) {
-        if (context.request().headers().contains("Content-Range")) { // RFC 9110 §14.5: reject partial writes
-            throw new HttpProblemException(
-                    400, "partial writes are not supported: send the whole value, without Content-Range");
-        }
-        Buffer body = context.body().buffer();
-        return body == null ? Buffer.buffer() : body;
     }
 
     private static boolean isUtf8(@Nullable String charset) {
