@@ -100,13 +100,13 @@ public final class EvidenceCollector {
 
     /** Examines the addresses that were silent, and those that could not be probed and belong to no live member. */
     private Map<GossipAddress, String> secretMismatches(
-            PeerSecretMismatchProbe diagnosis,
+            PeerSecretMismatchProbe secretProbe,
             List<ListedMember> members,
             List<ListedMember> peers,
             Map<GossipAddress, ProbeResult> probes,
             ExecutorService threads) {
         Map<GossipAddress, CompletableFuture<Optional<String>>> pending = new HashMap<>();
-        for (GossipAddress address : targets(diagnosis.node(), peers)) {
+        for (GossipAddress address : targets(secretProbe.node(), peers)) {
             List<ListedMember> there = members.stream()
                     .filter(member -> member.identity().gossipAddress().equals(address))
                     .toList();
@@ -125,7 +125,7 @@ public final class EvidenceCollector {
                 NodeHttpClient http = client.of(url, tokenForPeers).withTimeout(timeout.multipliedBy(4));
                 pending.put(
                         address,
-                        CompletableFuture.supplyAsync(() -> diagnosis.mismatch(address, http, wasSilent), threads));
+                        CompletableFuture.supplyAsync(() -> secretProbe.mismatch(address, http, wasSilent), threads));
             }
         }
         Map<GossipAddress, String> mismatches = new HashMap<>();

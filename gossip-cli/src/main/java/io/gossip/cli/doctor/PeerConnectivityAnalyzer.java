@@ -11,7 +11,7 @@ import io.gossip.core.identity.NodeIdentity;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks that the examined member and its peers can reach each other. */
+/** Analyzes the collected evidence for connectivity problems between the examined member and its peers. */
 final class PeerConnectivityAnalyzer {
     /** The UDP payload that fits the minimum MTU of IPv6, and therefore one packet on almost any network. */
     private static final int ONE_PACKET_BYTES = 1_232;

@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects whether mismatched secrets separate the examined member from another one. A member silently drops a datagram
- * that it cannot decrypt, so a missing or wrong secret looks like a firewall.
+ * Probes a peer over HTTP or UDP to find out whether its secrets differ from the examined member's. A member silently
+ * drops a datagram that it cannot decrypt, so a missing or wrong secret looks like a firewall.
  *
  * @param node the examined member
  * @param own its secrets

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code gossip keys}: lists the keys of a member. */
+/** {@code gossip keys}: lists the keys of a member with their versions, statuses and values. */
 @Command(name = "keys", description = "List the keys of a member, as the contacted member sees them.")
 public final class ListKeyValuesCommand extends AbstractHttpApiCommand {
     @Parameters(

@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Repeats an action until the thread is interrupted or the reader of standard output closes. After the first success,
- * temporary failures are retried, and only the first of consecutive failures is reported.
+ * Repeats a command's action, and retries temporary failures once the action has succeeded. Only the first of
+ * consecutive failures is reported. The loop ends when the thread is interrupted or the reader of standard output closes.
  */
 final class RetryingCommandLoop {
     private final CommandStreams streams;
-    private Duration pause = Duration.ofSeconds(1);
+    private Duration retryDelay = Duration.ofSeconds(1);
 
     RetryingCommandLoop(CommandStreams streams) {
         this.streams = streams;
@@ -53,11 +53,11 @@ final class RetryingCommandLoop {
 
     /** Waits for the retry delay, or until the thread is interrupted. */
     void pause() {
-        LockSupport.parkNanos(pause.toNanos());
+        LockSupport.parkNanos(retryDelay.toNanos());
     }
 
     /** Sets the retry delay. */
     void setDelay(Duration value) {
-        pause = value;
+        retryDelay = value;
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Explains keys that are missing because a node does not accept the signature of their owner. */
+/** Explains that a member's keys are missing because the contacted node does not trust that member's signature. */
 final class UntrustedMemberKeysHint {
     private UntrustedMemberKeysHint() {}
 

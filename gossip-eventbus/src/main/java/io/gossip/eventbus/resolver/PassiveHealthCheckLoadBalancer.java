@@ -15,8 +15,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A round-robin load balancer that skips recently failed servers. Failures are stored by address and outlive each
- * server list, because a crash often causes membership changes, and each change creates a new list.
+ * A round-robin load balancer with passive health checks: it skips servers whose requests have recently failed, and
+ * sends no probes. Failures are stored by address and outlive each server list, because a crash often causes membership
+ * changes, and each change creates a new list.
  *
  * <p><b>Threads:</b> thread-safe.
  */

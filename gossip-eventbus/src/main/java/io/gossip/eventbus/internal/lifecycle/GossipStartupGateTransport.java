@@ -13,8 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A transport that holds received datagrams back until a future completes. A node sends keys only in response to a datagram,
- * or to members that it has heard from, so until then no other member learns its keys.
+ * A transport that delays the start of gossip by holding received datagrams back until a future completes. A node sends
+ * keys only in response to a datagram, or to members that it has heard from, so until then no other member learns its
+ * keys.
  */
 public final class GossipStartupGateTransport implements Transport {
     /** The buffer's capacity. Further datagrams are dropped, and gossip repeats them. */

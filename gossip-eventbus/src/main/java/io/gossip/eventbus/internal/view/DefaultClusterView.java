@@ -46,7 +46,7 @@ public final class DefaultClusterView implements ClusterView {
     private final PendingAwaitTracker conditions;
     private final Promise<ClusterView> first = Promise.promise();
     private @Nullable MessageConsumer<SnapshotUpdate> updates;
-    private @Nullable EventBusClusterViewSynchronizer fallbackSubscriber;
+    private @Nullable EventBusClusterViewSynchronizer fallbackSynchronizer;
     private volatile @Nullable SnapshotUpdate latest;
     private volatile boolean catchUpScheduled;
     private boolean closed;
@@ -99,7 +99,7 @@ public final class DefaultClusterView implements ClusterView {
     private void begin() {
         catchUp();
         if (latest == null && !closed) {
-            fallbackSubscriber = new EventBusClusterViewSynchronizer(vertx, addresses, this::onUpdate);
+            fallbackSynchronizer = new EventBusClusterViewSynchronizer(vertx, addresses, this::onUpdate);
         }
     }
 
@@ -224,8 +224,8 @@ public final class DefaultClusterView implements ClusterView {
 
     private void end() {
         closed = true;
-        if (fallbackSubscriber != null) {
-            fallbackSubscriber.close();
+        if (fallbackSynchronizer != null) {
+            fallbackSynchronizer.close();
         }
         conditions.close();
         first.tryFail(new IllegalStateException(

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds a view from other code that replies and publishes at a member's event bus addresses, such as a test double. It
- * requests a snapshot, applies the publications, and requests a new snapshot after a gap. It stops as soon as a local
- * member claims the prefix.
+ * Synchronizes a cluster view over the event bus when no local member has its prefix. The source is other code that
+ * replies and publishes at a member's addresses, such as a test double. This class requests a snapshot, applies the
+ * publications, and requests a new snapshot after a gap. It stops as soon as a local member claims the prefix.
  *
  * <p><b>Threads:</b> confined to the view's context.
  */

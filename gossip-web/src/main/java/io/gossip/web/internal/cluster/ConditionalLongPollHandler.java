@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Serves reads of the latest snapshot with conditional requests and long polling. The response is 304 if the client's
+ * Handles conditional requests and long polls for data in the latest snapshot. The response is 304 if the client's
  * entity tag is current, and has only headers for HEAD. In both cases, the document is not rendered.
  *
  * <p><b>Threads:</b> confined to one context.

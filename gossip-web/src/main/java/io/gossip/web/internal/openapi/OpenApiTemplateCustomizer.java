@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Builds the OpenAPI document from the template in {@code openapi.json}. It derives HEAD from GET, adds OPTIONS and the
+ * Customizes the OpenAPI template in {@code openapi.json} for one node. It derives HEAD from GET, adds OPTIONS and the
  * responses to oversized requests everywhere, removes disabled operations, and fills in the node's constraints and
  * authentication requirements.
  *
@@ -32,7 +32,7 @@ final class OpenApiTemplateCustomizer {
     private final OpenApiSecurityCustomizer access;
 
     /**
-     * Creates a document for a node.
+     * Creates a customizer for a node.
      *
      * @param template the content of {@code openapi.json}, which is copied
      * @param constraints the node's constraints on writes

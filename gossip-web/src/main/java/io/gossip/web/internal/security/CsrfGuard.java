@@ -60,10 +60,9 @@ public final class CsrfGuard {
                         + "; to allow writes from that page, pass its origin to --cors-origin");
             }
         }
-        RequestTargetOriginResolver original = new RequestTargetOriginResolver(request);
+        RequestTargetOriginResolver target = new RequestTargetOriginResolver(request);
         if (!origins.stream()
-                .allMatch(page ->
-                        isSameOrigin(page, original) || (!sites.isEmpty() && isHostRewritten(page, original)))) {
+                .allMatch(page -> isSameOrigin(page, target) || (!sites.isEmpty() && isHostRewritten(page, target)))) {
             throw forbidden(
                     "Origin matches neither Host nor X-Forwarded-Host; if it is a name of this node, allow it with"
                             + " --allowed-host NAME (allowedHosts), and otherwise with --cors-origin (corsOrigins)");
@@ -77,17 +76,17 @@ public final class CsrfGuard {
         }
     }
 
-    private static boolean isSameOrigin(WebOrigin page, RequestTargetOriginResolver original) {
-        return !(original.isSecure() && page.scheme().equals("http"))
-                && original.authorities().stream().anyMatch(page::hasAuthority);
+    private static boolean isSameOrigin(WebOrigin page, RequestTargetOriginResolver target) {
+        return !(target.isSecure() && page.scheme().equals("http"))
+                && target.authorities().stream().anyMatch(page::hasAuthority);
     }
 
     /**
      * Returns whether a proxy has rewritten {@code Host} without forwarding the original. In that case the only
      * evidence of a same-origin request is {@code Sec-Fetch-Site}, which pages cannot set.
      */
-    private boolean isHostRewritten(WebOrigin page, RequestTargetOriginResolver original) {
-        List<String> authorities = original.authorities();
+    private boolean isHostRewritten(WebOrigin page, RequestTargetOriginResolver target) {
+        List<String> authorities = target.authorities();
         return authorities.size() == 1 && !page.hasHostOf(authorities.get(0)) && hosts.contains(page.host());
     }
 

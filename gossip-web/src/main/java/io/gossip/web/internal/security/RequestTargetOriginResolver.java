@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The original request behind reverse proxies, according to {@code Forwarded} (RFC 7239), {@code X-Forwarded-Host},
- * {@code X-Forwarded-Port} and {@code X-Forwarded-Proto}. A cross-origin page cannot make a browser send these headers.
+ * Resolves the origin (scheme, host and port) to which a browser sent a request, even behind reverse proxies. It reads
+ * {@code Host}, {@code Forwarded} (RFC 7239), {@code X-Forwarded-Host}, {@code X-Forwarded-Port} and
+ * {@code X-Forwarded-Proto}. A cross-origin page cannot make a browser send the forwarding headers.
  */
 final class RequestTargetOriginResolver {
     private static final Pattern PARAMETER = Pattern.compile("([\\w-]+)=(?:\"([^\"]*)\"|([^\",;\\s]*))");
