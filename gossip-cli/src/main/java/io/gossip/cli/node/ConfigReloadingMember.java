@@ -75,7 +75,7 @@ final class ConfigReloadingMember {
     }
 
     /** Starts the member, and then polls its files. */
-    Future<LocalMemberHttpUrlBuilder> start(InProcessMemberRunner lifecycle) {
+    Future<GossipServer> start(InProcessMemberRunner lifecycle) {
         running.log().apply();
         sources.environment().warnings().forEach(LOG::warn);
         if (sources.file() != null && running.configuration().file().settings().isEmpty()) {
@@ -91,11 +91,10 @@ final class ConfigReloadingMember {
         return lifecycle
                 .start(running.member(), web -> web.reloader(byHttp))
                 .onFailure(started::fail)
-                .onSuccess(member -> {
-                    running.serviceWarning(member.server().node().self().gossipAddress())
-                            .ifPresent(LOG::warn);
-                    started.complete(member.server());
-                    startPolling(vertx, member.server());
+                .onSuccess(server -> {
+                    running.serviceWarning(server.node().self().gossipAddress()).ifPresent(LOG::warn);
+                    started.complete(server);
+                    startPolling(vertx, server);
                 });
     }
 

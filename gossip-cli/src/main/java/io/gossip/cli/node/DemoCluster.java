@@ -7,6 +7,7 @@ import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
+import io.gossip.web.GossipServer;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ final class DemoCluster {
     private final int firstHttpPort;
     private final int firstGossipPort;
     private final long millisBetweenStarts;
-    private final List<LocalMemberHttpUrlBuilder> members = new ArrayList<>();
+    private final List<LocalMemberHttpUrlBuilder> memberUrls = new ArrayList<>();
 
     DemoCluster(InProcessMemberRunner lifecycle) {
         this(lifecycle, FIRST_HTTP_PORT, FIRST_GOSSIP_PORT, MILLIS_BETWEEN_STARTS);
@@ -46,7 +47,7 @@ final class DemoCluster {
 
     /** {@return the lines to print once all members run; fails if one cannot start} */
     Future<List<String>> start() {
-        Future<LocalMemberHttpUrlBuilder> started = start(0);
+        Future<GossipServer> started = start(0);
         for (int i = 1; i < SERVICES.size(); i++) {
             int index = i;
             started = started.compose(
@@ -55,10 +56,10 @@ final class DemoCluster {
         return started.map(last -> lines());
     }
 
-    private Future<LocalMemberHttpUrlBuilder> start(int index) {
+    private Future<GossipServer> start(int index) {
         return lifecycle
                 .start(settings(index))
-                .onSuccess(members::add)
+                .onSuccess(server -> memberUrls.add(new LocalMemberHttpUrlBuilder(server)))
                 .recover(
                         failure -> Future.failedFuture(isSocketFailure(failure) ? portTaken(index, failure) : failure));
     }
@@ -97,8 +98,8 @@ final class DemoCluster {
 
     private List<String> lines() {
         List<String> lines = new ArrayList<>(List.of("Five members are running:"));
-        members.forEach(member -> lines.add("  " + member.url("/members")));
-        LocalMemberHttpUrlBuilder first = members.get(0);
+        memberUrls.forEach(urls -> lines.add("  " + urls.url("/members")));
+        LocalMemberHttpUrlBuilder first = memberUrls.get(0);
         lines.add("Open the dashboard:");
         lines.add("  " + first.url("/dashboard"));
         lines.add("Change the service of the first member:");

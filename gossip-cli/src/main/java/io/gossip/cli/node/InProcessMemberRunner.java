@@ -59,7 +59,7 @@ final class InProcessMemberRunner {
     }
 
     /** Starts a member without configuration reloading. */
-    Future<LocalMemberHttpUrlBuilder> start(MemberLibraryOptions settings) {
+    Future<GossipServer> start(MemberLibraryOptions settings) {
         return start(settings, web -> web);
     }
 
@@ -69,8 +69,7 @@ final class InProcessMemberRunner {
      * @param setup customizes the web verticle beyond its options
      * @return the running member, or a failure that says what to change
      */
-    synchronized Future<LocalMemberHttpUrlBuilder> start(
-            MemberLibraryOptions settings, UnaryOperator<GossipWebVerticle> setup) {
+    synchronized Future<GossipServer> start(MemberLibraryOptions settings, UnaryOperator<GossipWebVerticle> setup) {
         if (stopped != null) {
             return Future.failedFuture(
                     new IllegalStateException("the member was not started, because the process is shutting down"));
@@ -81,14 +80,14 @@ final class InProcessMemberRunner {
         if (dataDir != null) {
             gossip.memberStore(new FileMemberStore(dataDir));
         }
-        Future<LocalMemberHttpUrlBuilder> deploying = GossipServer.start(
+        Future<GossipServer> deploying = GossipServer.start(
                         vertx,
                         settings.server(),
                         gossip,
                         web -> setup.apply(web.meterRegistry(registry).afterLeave(afterLeave)))
                 .map(server -> {
                     servers.add(server);
-                    return new LocalMemberHttpUrlBuilder(server);
+                    return server;
                 });
         starting = Future.join(starting, deploying);
         return deploying;

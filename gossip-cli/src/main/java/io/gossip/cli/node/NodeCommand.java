@@ -6,6 +6,7 @@ import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.web.GossipServer;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -65,15 +66,16 @@ public final class NodeCommand implements Callable<Integer> {
         }
     }
 
-    private static List<String> startLines(LocalMemberHttpUrlBuilder member) {
-        NodeIdentity self = member.server().node().self();
-        String clusterId = member.server().options().getGossip().getNode().getClusterId();
+    private static List<String> startLines(GossipServer server) {
+        LocalMemberHttpUrlBuilder urls = new LocalMemberHttpUrlBuilder(server);
+        NodeIdentity self = server.node().self();
+        String clusterId = server.options().getGossip().getNode().getClusterId();
         return List.of(
                 "node     " + self.nodeId(),
                 "started  generation " + Long.toUnsignedString(self.generation()) + " in cluster "
                         + FailureMessageFormatter.oneLine(clusterId),
                 "gossip   udp://" + self.gossipAddress(),
-                "state    " + member.url("/"),
-                "members  " + member.url("/members"));
+                "state    " + urls.url("/"),
+                "members  " + urls.url("/members"));
     }
 }

@@ -51,8 +51,7 @@ final class DeferredChangePolicyIT {
         before.put("trusted-signer", SIGNER);
         InProcessMemberRunner process = new InProcessMemberRunner();
         try {
-            GossipServer server =
-                    await(process.start(settings(before).member())).server();
+            GossipServer server = await(process.start(settings(before).member()));
             Map<String, Boolean> taken = new LinkedHashMap<>();
             Map<String, Boolean> declared = new LinkedHashMap<>();
             for (Map.Entry<String, String> change : changes.entrySet()) {

@@ -8,6 +8,7 @@ import io.gossip.cli.config.MemberLibraryOptions;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
+import io.gossip.web.GossipServer;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
@@ -23,9 +24,9 @@ class InProcessMemberRunnerIT {
     void stopWaitsForAPendingStartAndRejectsLaterOnes() throws Exception {
         process.vertx().exceptionHandler(unhandled::add);
 
-        Future<LocalMemberHttpUrlBuilder> starting = process.start(settings());
+        Future<GossipServer> starting = process.start(settings());
         Future<Void> stopping = process.stop();
-        Future<LocalMemberHttpUrlBuilder> late = process.start(settings());
+        Future<GossipServer> late = process.start(settings());
 
         assertThat(process.stop()).as("the same end").isSameAs(stopping);
         stopping.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS); // as the shutdown hook does

@@ -74,7 +74,7 @@ final class ReloadRollbackIT {
         SelfSignedPem pair = SelfSignedPem.selfSigned(directory, "pair");
         SelfSignedPem other = SelfSignedPem.selfSigned(directory, "other");
         String tls = "tls-cert: %s\ntls-key: %s\n".formatted(pair.certificate(), pair.key());
-        LocalMemberHttpUrlBuilder member = start(BASE + tls);
+        GossipServer member = start(BASE + tls);
         client = WebClient.create(
                 vertx,
                 new WebClientOptions()
@@ -94,7 +94,7 @@ final class ReloadRollbackIT {
 
     @Test
     void anUnreadableTokenFileChangesNothing() throws IOException {
-        LocalMemberHttpUrlBuilder member = start(BASE);
+        GossipServer member = start(BASE);
 
         unchanged(member, CHANGED.replace(": tokens", ": none"), "none: no such file");
         unchanged(member, CHANGED.replace(": tokens", ": ."), "it is a directory");
@@ -104,7 +104,7 @@ final class ReloadRollbackIT {
 
     @Test
     void anEmptyOrTruncatedFileChangesNothing() throws IOException {
-        LocalMemberHttpUrlBuilder member = start(BASE);
+        GossipServer member = start(BASE);
 
         unchanged(member, "", "gossip.yaml: the file is empty");
         unchanged(member, BASE.replace("500ms", "600ms").replace("write-token-file: tokens\n", ""), "looks truncated");
@@ -115,7 +115,7 @@ final class ReloadRollbackIT {
 
     @Test
     void aTokenThatWasAppendedWithoutANewlineIsRejectedUntilTheFileIsCorrected() throws IOException {
-        LocalMemberHttpUrlBuilder member = start(BASE);
+        GossipServer member = start(BASE);
 
         write("tokens", OLD_TOKEN + NEW_TOKEN + "\n");
         unchanged(member, BASE, "two tokens are on one line");
@@ -127,7 +127,7 @@ final class ReloadRollbackIT {
 
     @Test
     void onlyARestartRemovesAccessControl() throws IOException {
-        LocalMemberHttpUrlBuilder member = start(BASE + "allowed-host: [gossip.example]\nfanout: 5\n");
+        GossipServer member = start(BASE + "allowed-host: [gossip.example]\nfanout: 5\n");
 
         write("gossip.yaml", "node-id: first\nlisten-addr: 127.0.0.1:0\nfanout: 6\n");
         JsonObject report = reload(member, OLD_TOKEN).bodyAsJsonObject();
@@ -139,7 +139,7 @@ final class ReloadRollbackIT {
 
     @Test
     void aRejectedInitialKeyLeavesTheTokensUnchanged() throws IOException {
-        LocalMemberHttpUrlBuilder member = start(BASE);
+        GossipServer member = start(BASE);
         write("tokens", NEW_TOKEN);
 
         unchanged(member, CHANGED.replace("{a: 1}", "{a: 1, gossip:state: leaving}"), "gossip:state");
@@ -154,7 +154,7 @@ final class ReloadRollbackIT {
 
     @Test
     void aNewPortIsReportedAsNeedingARestartAndNotBound() throws IOException {
-        LocalMemberHttpUrlBuilder member = start(BASE);
+        GossipServer member = start(BASE);
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             write("gossip.yaml", CHANGED.replace(":0\n", ":" + taken.getLocalPort() + "\n"));
 
@@ -227,7 +227,7 @@ final class ReloadRollbackIT {
 
     @Test
     void shortensAVeryLongValueInTheResponse() throws IOException {
-        LocalMemberHttpUrlBuilder member = start(BASE);
+        GossipServer member = start(BASE);
 
         write("gossip.yaml", BASE + "fanout: '" + "9".repeat(100_000) + "'\n");
         HttpResponse<Buffer> rejected = reload(member, OLD_TOKEN);
@@ -236,7 +236,7 @@ final class ReloadRollbackIT {
         assertThat(rejected.bodyAsString()).contains("fanout").hasSizeLessThan(5_000);
     }
 
-    private LocalMemberHttpUrlBuilder start(String settings) throws IOException {
+    private GossipServer start(String settings) throws IOException {
         write("gossip.yaml", settings);
         ConfigReloadingMember member =
                 ConfigReloadingMember.of(sources(), TimeUnit.HOURS.toMillis(1)); // reload only on request
@@ -247,19 +247,19 @@ final class ReloadRollbackIT {
         return ConfigSources.ofFile(directory.resolve("gossip.yaml"));
     }
 
-    private void unchanged(LocalMemberHttpUrlBuilder member, String settings, String why) throws IOException {
-        JsonObject before = member.server().options().toJson();
+    private void unchanged(GossipServer member, String settings, String why) throws IOException {
+        JsonObject before = member.options().toJson();
         write("gossip.yaml", settings);
 
         HttpResponse<Buffer> rejected = reload(member, OLD_TOKEN);
 
         assertThat(rejected.statusCode()).as(rejected.bodyAsString()).isEqualTo(422);
         assertThat(rejected.bodyAsString()).contains(why);
-        assertThat(member.server().options().toJson()).isEqualTo(before);
+        assertThat(member.options().toJson()).isEqualTo(before);
     }
 
-    private HttpResponse<Buffer> reload(LocalMemberHttpUrlBuilder member, String token) {
-        return LocalNode.await(client.postAbs(member.url("/api/v1/reload"))
+    private HttpResponse<Buffer> reload(GossipServer member, String token) {
+        return LocalNode.await(client.postAbs(new LocalMemberHttpUrlBuilder(member).url("/api/v1/reload"))
                 .bearerTokenAuthentication(token)
                 .send());
     }
