@@ -63,7 +63,7 @@ final class NodeStarter {
     private final HostResolver resolver;
     private final NodeAddressSelectionInputs addressHints;
     private final @Nullable FaultTolerantSeedFetcher seedPoller;
-    private final BindAndAdvertiseAddressSelector addresses;
+    private final NodeAddressSelector addresses;
     private final Logger logger = VertxAwareLoggerFactory.of(GossipNode.class);
     private MemberMemory persisted = MemberMemory.NOTHING;
     private @Nullable SharedSecretManager keyring;
@@ -77,7 +77,7 @@ final class NodeStarter {
             Transport transport,
             @Nullable MemberStore store,
             InstantSource clock,
-            BindAndAdvertiseAddressSelector.Network network,
+            NodeAddressSelector.Network network,
             NodeAddressSelectionInputs addressHints,
             GroupCommitStoreWriter.Limits storeLimits) {
         this.context = context;
@@ -89,7 +89,7 @@ final class NodeStarter {
         this.resolver = network.resolver();
         this.addressHints = addressHints;
         this.seedPoller = FaultTolerantSeedFetcher.of(options.getSeedSource(), context, logger);
-        this.addresses = new BindAndAdvertiseAddressSelector(context, options, addressHints, network, seedPoller);
+        this.addresses = new NodeAddressSelector(context, options, addressHints, network, seedPoller);
     }
 
     /** Starts a node with the clock, the name resolver and the routes of the system. */
@@ -108,7 +108,7 @@ final class NodeStarter {
                 transport,
                 store,
                 InstantSource.system(),
-                new BindAndAdvertiseAddressSelector.Network(HostResolver.system(context), new SystemRoutingTable()),
+                new NodeAddressSelector.Network(HostResolver.system(context), new SystemRoutingTable()),
                 addressHints,
                 GroupCommitStoreWriter.Limits.forHeap(Runtime.getRuntime().maxMemory()));
         return context.call(start::run);
@@ -116,7 +116,7 @@ final class NodeStarter {
 
     Future<GossipNode> run() {
         ZstdAvailability.requireAvailable();
-        BindAndAdvertiseAddressSelector.check(options);
+        NodeAddressSelector.check(options);
         options.checkPlaintextPolicy();
         String keyFile = options.getIdentityKey();
         return keyFile == null

@@ -23,7 +23,7 @@ record ReconfigurationPlan(GossipNodeOptions options, GossipConfig config, Recon
     /** Plans the change, and throws if the new options are invalid. */
     static ReconfigurationPlan of(
             GossipNodeOptions current, GossipNodeOptions wanted, NodeIdentity self, Transport transport) {
-        BindAndAdvertiseAddressSelector.check(wanted);
+        NodeAddressSelector.check(wanted);
         wanted.checkPlaintextPolicy();
         // Enabling or disabling encryption needs a restart, and the plaintext policy stays unchanged until then.
         boolean staysEncrypted = current.getSecretFile() != null && wanted.getSecretFile() != null;

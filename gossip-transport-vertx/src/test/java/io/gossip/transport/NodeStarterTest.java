@@ -57,7 +57,7 @@ class NodeStarterTest {
                 new UdpTransport(),
                 null,
                 InstantSource.system(),
-                new BindAndAdvertiseAddressSelector.Network(resolver, routes),
+                new NodeAddressSelector.Network(resolver, routes),
                 NodeAddressSelectionInputs.NONE,
                 GroupCommitStoreWriter.Limits.forHeap(Long.MAX_VALUE));
         return context.call(start::run);

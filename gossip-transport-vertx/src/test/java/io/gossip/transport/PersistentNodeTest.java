@@ -360,7 +360,7 @@ class PersistentNodeTest {
                 transport,
                 store,
                 InstantSource.fixed(now),
-                new BindAndAdvertiseAddressSelector.Network(HostResolver.system(context), new FakeNetworkRoutes()),
+                new NodeAddressSelector.Network(HostResolver.system(context), new FakeNetworkRoutes()),
                 NodeAddressSelectionInputs.NONE,
                 limits);
         return context.call(start::run);

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.key.ConfigKeyCatalog;
-import io.gossip.config.internal.text.UnquotingTextSplitter;
+import io.gossip.config.internal.text.DelimitedTextSplitter;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +60,7 @@ final class ConfigJsonSchemaGenerator {
 
     /** One string in a list may hold several items. */
     private static String anchored(String item, ConfigKey.Shape shape) {
-        return "^" + item + (shape == ConfigKey.Shape.LIST ? "(" + UnquotingTextSplitter.SEPARATOR + item + ")*" : "")
+        return "^" + item + (shape == ConfigKey.Shape.LIST ? "(" + DelimitedTextSplitter.SEPARATOR + item + ")*" : "")
                 + "$";
     }
 }

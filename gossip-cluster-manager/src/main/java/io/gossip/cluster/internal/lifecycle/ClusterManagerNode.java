@@ -13,7 +13,7 @@ import io.gossip.cluster.internal.maps.conflict.MapKindConflictDetector;
 import io.gossip.cluster.internal.propagation.ControlKeyWriter;
 import io.gossip.cluster.internal.propagation.StateVersionAckTracker;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
-import io.gossip.cluster.internal.vertx.EventBusAddressConfigurer;
+import io.gossip.cluster.internal.vertx.EventBusOptionsAccessor;
 import io.gossip.cluster.internal.vertx.EventBusReconnector;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
@@ -125,9 +125,9 @@ public final class ClusterManagerNode {
      */
     public static Future<ClusterManagerNode> start(
             Vertx vertx, GossipNodeOptions options, Consumer<EventBusMemberAndConsumerRegistry> onCreated) {
-        EventBusAddressConfigurer.usePort(vertx, options.getBusPort());
+        EventBusOptionsAccessor.usePort(vertx, options.getBusPort());
         NodeAddressSelectionInputs addressHints =
-                new NodeAddressSelectionInputs(true, EventBusAddressConfigurer.clusterHost(vertx));
+                new NodeAddressSelectionInputs(true, EventBusOptionsAccessor.clusterHost(vertx));
         DedicatedEventLoop loop = new DedicatedEventLoop(vertx);
         // A node has a peer port only if some option asks for one.
         GossipNodeOptions withPeerPort = options.isLifeLine()

@@ -3,7 +3,7 @@ package io.gossip.config.internal.source;
 
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.key.ConfigKey.Shape;
-import io.gossip.config.internal.text.UnquotingTextSplitter;
+import io.gossip.config.internal.text.DelimitedTextSplitter;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,18 +15,18 @@ public final class ListValueSplitter {
     public static List<String> splitItems(ConfigKey key, List<String> texts) {
         return texts.stream()
                 .flatMap(text -> splitsAtSpaces(key) && !text.isBlank()
-                        ? UnquotingTextSplitter.split(text, UnquotingTextSplitter.SEPARATOR)
+                        ? DelimitedTextSplitter.split(text, DelimitedTextSplitter.SEPARATOR)
                         : Stream.of(text))
                 .toList();
     }
 
     /** Splits a text that no shell has processed, and removes the quotes around it and around each item. */
     public static List<String> unquoteAndSplit(ConfigKey key, String text) {
-        String unquoted = UnquotingTextSplitter.unquoted(text);
+        String unquoted = DelimitedTextSplitter.unquoted(text);
         return key.shape() == Shape.SINGLE
                 ? List.of(unquoted)
-                : UnquotingTextSplitter.split(unquoted, splitsAtSpaces(key) ? UnquotingTextSplitter.SEPARATOR : ",")
-                        .map(UnquotingTextSplitter::unquoted)
+                : DelimitedTextSplitter.split(unquoted, splitsAtSpaces(key) ? DelimitedTextSplitter.SEPARATOR : ",")
+                        .map(DelimitedTextSplitter::unquoted)
                         .toList();
     }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.type;
 
-import io.gossip.config.internal.text.UnquotingTextSplitter;
+import io.gossip.config.internal.text.DelimitedTextSplitter;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.OptionException;
 import io.vertx.core.json.JsonArray;
@@ -37,7 +37,7 @@ public record ListType<E>(Form<E> element, String pluralName) implements Form<Li
 
     @Override
     public Object typed(String text) {
-        return new JsonArray(UnquotingTextSplitter.split(text, UnquotingTextSplitter.SEPARATOR)
+        return new JsonArray(DelimitedTextSplitter.split(text, DelimitedTextSplitter.SEPARATOR)
                 .map(element::typed)
                 .toList());
     }

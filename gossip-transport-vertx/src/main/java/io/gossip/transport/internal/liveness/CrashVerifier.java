@@ -61,7 +61,7 @@ final class CrashVerifier {
     private final PeerPortConnectionHandle.Network network;
     private final TimerScheduler timers;
     private final LongSupplier nanoTime;
-    private final LivenessMemberTracker members;
+    private final LivenessRing members;
     private final Consumer<GossipAddress> synSender;
     private final Predicate<NodeIdentity> isConnected;
     private final CrashListener listener;
@@ -75,7 +75,7 @@ final class CrashVerifier {
             PeerPortConnectionHandle.Network network,
             TimerScheduler timers,
             LongSupplier nanoTime,
-            LivenessMemberTracker members,
+            LivenessRing members,
             Consumer<GossipAddress> synSender,
             Predicate<NodeIdentity> isConnected,
             CrashListener listener) {

@@ -67,7 +67,7 @@ public final class TcpConnectionCrashDetector {
     private final LongSupplier nanoTime;
     private final RandomGenerator random;
     private final Node node;
-    private final LivenessMemberTracker ring;
+    private final LivenessRing ring;
     private final CrashVerifier verifier;
     private final Deque<String> reportedCrashes = new ArrayDeque<>();
     private final Set<Incoming> incoming = new HashSet<>();
@@ -88,7 +88,7 @@ public final class TcpConnectionCrashDetector {
         this.nanoTime = nanoTime;
         this.random = random;
         this.node = node;
-        this.ring = new LivenessMemberTracker(self);
+        this.ring = new LivenessRing(self);
         this.verifier =
                 new CrashVerifier(network, timers, nanoTime, ring, node::sendSyn, this::isConnected, this::gone);
     }
@@ -155,7 +155,7 @@ public final class TcpConnectionCrashDetector {
         neighbourJustCrashed = false;
         if (witnessed) {
             reportedCrashes.addFirst(member.toString());
-            if (reportedCrashes.size() > LivenessMemberTracker.MAX_REPORTED) {
+            if (reportedCrashes.size() > LivenessRing.MAX_REPORTED) {
                 reportedCrashes.removeLast();
             }
             node.write(ReservedKeys.GONE, String.join("\n", reportedCrashes));

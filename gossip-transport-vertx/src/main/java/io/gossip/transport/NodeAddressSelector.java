@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * {@link AddressSelectionRules}, but only if the options leave something to choose or to check. Confined to the node's
  * context.
  */
-final class BindAndAdvertiseAddressSelector {
+final class NodeAddressSelector {
     private static final GossipAddress DEFAULT = GossipAddress.parse(GossipNodeOptions.DEFAULT_LISTEN_ADDRESS);
     private static final List<GossipAddress> LOCAL_RANGE = IntStream.range(0, 10)
             .mapToObj(offset -> GossipAddress.of(DEFAULT.ip(), DEFAULT.port() + offset))
@@ -54,7 +54,7 @@ final class BindAndAdvertiseAddressSelector {
     private List<GossipAddress> localRange = List.of();
     private List<String> warnings = List.of();
 
-    BindAndAdvertiseAddressSelector(
+    NodeAddressSelector(
             NodeEventLoopContext context,
             GossipNodeOptions options,
             NodeAddressSelectionInputs inputs,

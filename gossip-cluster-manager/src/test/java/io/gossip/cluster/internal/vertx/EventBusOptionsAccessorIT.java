@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
-class EventBusAddressConfigurerIT {
+class EventBusOptionsAccessorIT {
     private final List<Vertx> running = new ArrayList<>();
 
     @AfterEach
@@ -53,7 +53,7 @@ class EventBusAddressConfigurerIT {
                 new GossipNodeOptions(),
                 new EventBusOptions().setHost("127.0.0.1").setClusterPublicHost("localhost"));
 
-        assertThat(running).map(EventBusAddressConfigurer::clusterHost).containsExactly("127.0.0.1", null);
+        assertThat(running).map(EventBusOptionsAccessor::clusterHost).containsExactly("127.0.0.1", null);
     }
 
     @Test
@@ -61,9 +61,9 @@ class EventBusAddressConfigurerIT {
         GossipNode node = Objects.requireNonNull(
                 start(new GossipNodeOptions(), new EventBusOptions()).node());
 
-        assertThat(EventBusAddressConfigurer.reachable(new NodeInfo("0.0.0.0", 7, null), node))
+        assertThat(EventBusOptionsAccessor.reachable(new NodeInfo("0.0.0.0", 7, null), node))
                 .isEqualTo(new NodeInfo("127.0.0.1", 7, null));
-        assertThat(EventBusAddressConfigurer.reachable(new NodeInfo("shop", 7, null), node)
+        assertThat(EventBusOptionsAccessor.reachable(new NodeInfo("shop", 7, null), node)
                         .host())
                 .isEqualTo("shop");
     }

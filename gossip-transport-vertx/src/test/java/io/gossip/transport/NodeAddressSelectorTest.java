@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts nodes on an in-memory network with fake routes and names, so that no real interface is touched. */
-class BindAndAdvertiseAddressSelectorTest {
+class NodeAddressSelectorTest {
     private static final NodeAddressSelectionInputs MANAGER = new NodeAddressSelectionInputs(true, null);
     private static final Map<String, List<String>> NAMES = Map.of(
             "members", List.of("10.1.0.8", "10.1.0.9"),
@@ -349,7 +349,7 @@ class BindAndAdvertiseAddressSelectorTest {
                 new MachineTransport(memory),
                 null,
                 InstantSource.system(),
-                new BindAndAdvertiseAddressSelector.Network(resolver, routes),
+                new NodeAddressSelector.Network(resolver, routes),
                 addressHints,
                 GroupCommitStoreWriter.Limits.forHeap(Long.MAX_VALUE));
         return context.call(start::run);

@@ -8,11 +8,11 @@ import java.util.stream.Stream;
  * Unquotes and splits values that no shell has processed. For example, {@code docker run --env-file} keeps the quotes
  * around a value.
  */
-public final class UnquotingTextSplitter {
+public final class DelimitedTextSplitter {
     /** The regular expression that separates list items, which therefore cannot contain commas or spaces. */
     public static final String SEPARATOR = "[,\\s]+";
 
-    private UnquotingTextSplitter() {}
+    private DelimitedTextSplitter() {}
 
     /** {@return the text without surrounding white space and without a surrounding pair of quotes} */
     public static String unquoted(String text) {

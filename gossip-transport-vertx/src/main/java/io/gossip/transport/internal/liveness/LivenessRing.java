@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Tracks the live members that announce a liveness port, which form a ring in identity order, and the crashes that they
  * report. Confined to the node's context.
  */
-final class LivenessMemberTracker {
+final class LivenessRing {
     /** The maximum number of crashed members that one member lists in its key, latest first. */
     static final int MAX_REPORTED = 8;
 
@@ -36,7 +36,7 @@ final class LivenessMemberTracker {
     private final Set<NodeIdentity> live = new HashSet<>();
     private final NavigableSet<NodeIdentity> reachable = new TreeSet<>();
 
-    LivenessMemberTracker(NodeIdentity self) {
+    LivenessRing(NodeIdentity self) {
         this.self = self;
     }
 
@@ -54,7 +54,7 @@ final class LivenessMemberTracker {
             if (event instanceof ClusterEvent.KeysChanged keys) {
                 keysChanged(member, keys);
             } else if (event instanceof ClusterEvent.MemberJoined) {
-                latest.merge(member.gossipAddress(), member, LivenessMemberTracker::later);
+                latest.merge(member.gossipAddress(), member, LivenessRing::later);
             } else if (event instanceof ClusterEvent.MemberAlive) {
                 live.add(member);
             } else {

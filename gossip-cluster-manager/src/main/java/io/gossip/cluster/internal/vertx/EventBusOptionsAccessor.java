@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Aligns the address of Vert.x's event bus with the settings of the node. Vert.x does not show a cluster manager its {@link
  * EventBusOptions}, so this class uses a private field of the bus.
  */
-public final class EventBusAddressConfigurer {
-    private EventBusAddressConfigurer() {}
+public final class EventBusOptionsAccessor {
+    private EventBusOptionsAccessor() {}
 
     /** {@return the host that gossip should follow ({@code -cluster-host}); null if there is none, or it cannot be read} */
     public static @Nullable String clusterHost(Vertx vertx) {
