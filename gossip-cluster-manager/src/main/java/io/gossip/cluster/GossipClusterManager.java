@@ -4,6 +4,7 @@ package io.gossip.cluster;
 import io.gossip.cluster.internal.consistent.ConsistentBackend;
 import io.gossip.cluster.internal.consistent.ConsistentDataUnavailableErrors;
 import io.gossip.cluster.internal.consistent.RaftConsistentBackend;
+import io.gossip.cluster.internal.eventbus.AdvertisedEventBusAddress;
 import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.ManagerListenerDispatcher;
 import io.gossip.cluster.internal.keyed.PerMemberKeyedBusState;
@@ -11,7 +12,6 @@ import io.gossip.cluster.internal.lifecycle.ClusterManagerNode;
 import io.gossip.cluster.internal.maps.EventuallyConsistentMap;
 import io.gossip.cluster.internal.maps.conflict.KindConflictCheckingMap;
 import io.gossip.cluster.internal.maps.conflict.MapKindConflictDetector;
-import io.gossip.cluster.internal.vertx.EventBusOptionsAccessor;
 import io.gossip.cluster.internal.vertx.EventBusSharedSecretTls;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.identity.Utf8;
@@ -253,7 +253,7 @@ public class GossipClusterManager implements ClusterManager {
     @Override
     public void setNodeInfo(NodeInfo own, Completable<Void> promise) {
         Objects.requireNonNull(tls, ClusterManagerLookup.NOT_JOINED).verify();
-        whileJoined(running -> announce(running, EventBusOptionsAccessor.reachable(own, running.node())), promise);
+        whileJoined(running -> announce(running, AdvertisedEventBusAddress.resolve(own, running.node())), promise);
     }
 
     private Future<Void> announce(ClusterManagerNode running, NodeInfo own) {
@@ -264,7 +264,7 @@ public class GossipClusterManager implements ClusterManager {
             LOG.log(
                     Level.INFO,
                     startup.logLine(
-                            EventBusOptionsAccessor.text(own), getNodes().size()));
+                            AdvertisedEventBusAddress.format(own), getNodes().size()));
         }
         info = own;
         return running.announce(EventBusReservedKeys.NODE, EventBusReservedKeys.write(own));

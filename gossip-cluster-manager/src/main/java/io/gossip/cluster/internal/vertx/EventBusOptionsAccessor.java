@@ -1,22 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.vertx;
 
-import io.gossip.transport.GossipNode;
-import io.gossip.transport.HostPort;
 import io.netty.util.NetUtil;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBusOptions;
-import io.vertx.core.spi.cluster.NodeInfo;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.net.InetAddress;
-import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Aligns the address of Vert.x's event bus with the settings of the node. Vert.x does not show a cluster manager its {@link
- * EventBusOptions}, so this class uses a private field of the bus.
+ * Reads the host and sets the port in the {@link EventBusOptions} of Vert.x's event bus. Vert.x does not show a cluster
+ * manager these options, so this class uses a private field of the bus.
  */
 public final class EventBusOptionsAccessor {
     private EventBusOptionsAccessor() {}
@@ -30,9 +25,7 @@ public final class EventBusOptionsAccessor {
             return null; // the routing table then decides, and the startup log line shows the result
         }
         String host = options.getHost();
-        boolean isBehindProxy = host != null
-                && options.getClusterPublicHost() != null
-                && (host.equals("localhost") || isLiteral(host, InetAddress::isLoopbackAddress));
+        boolean isBehindProxy = host != null && options.getClusterPublicHost() != null && isLoopback(host);
         return isBehindProxy ? null : host;
     }
 
@@ -58,24 +51,9 @@ public final class EventBusOptionsAccessor {
         }
     }
 
-    /**
-     * {@return the address to announce} Vert.x reports a wildcard cluster host unchanged, and no member could connect
-     * to that.
-     */
-    public static NodeInfo reachable(NodeInfo own, GossipNode node) {
-        return isLiteral(own.host(), InetAddress::isAnyLocalAddress)
-                ? new NodeInfo(node.self().gossipAddress().host(), own.port(), own.metadata())
-                : own;
-    }
-
-    public static String text(NodeInfo own) {
-        return new HostPort(own.host(), own.port()).toString();
-    }
-
-    private static boolean isLiteral(String host, Predicate<InetAddress> kind) {
-        return Optional.ofNullable(NetUtil.createInetAddressFromIpAddressString(host))
-                .filter(kind)
-                .isPresent();
+    private static boolean isLoopback(String host) {
+        InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
+        return host.equals("localhost") || (literal != null && literal.isLoopbackAddress());
     }
 
     private static Field optionsField(Vertx vertx) throws NoSuchFieldException {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.ClusterManagers;
 import io.gossip.cluster.GossipClusterManager;
-import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -54,18 +53,6 @@ class EventBusOptionsAccessorIT {
                 new EventBusOptions().setHost("127.0.0.1").setClusterPublicHost("localhost"));
 
         assertThat(running).map(EventBusOptionsAccessor::clusterHost).containsExactly("127.0.0.1", null);
-    }
-
-    @Test
-    void announcesTheAdvertisedHostInsteadOfAWildcard() {
-        GossipNode node = Objects.requireNonNull(
-                start(new GossipNodeOptions(), new EventBusOptions()).node());
-
-        assertThat(EventBusOptionsAccessor.reachable(new NodeInfo("0.0.0.0", 7, null), node))
-                .isEqualTo(new NodeInfo("127.0.0.1", 7, null));
-        assertThat(EventBusOptionsAccessor.reachable(new NodeInfo("shop", 7, null), node)
-                        .host())
-                .isEqualTo("shop");
     }
 
     private static NodeInfo info(GossipClusterManager manager) {
