@@ -54,7 +54,7 @@ final class ClusterSerializableCodec {
         } catch (RuntimeException | StackOverflowError failure) {
             throw SerializationExceptionFactory.notWritable(
                     object,
-                    "its writeToBuffer method threw " + SerializationExceptionFactory.describe(failure)
+                    "its writeToBuffer method threw " + SerializationCauseRedactor.describe(failure)
                             + ". Check that method and the values that the object contains",
                     failure);
         }
@@ -97,7 +97,7 @@ final class ClusterSerializableCodec {
             });
         } catch (Exception | LinkageError | StackOverflowError failure) {
             throw SerializationExceptionFactory.notReadable(
-                    className + " threw " + SerializationExceptionFactory.describe(failure), failure);
+                    className + " threw " + SerializationCauseRedactor.describe(failure), failure);
         }
     }
 
@@ -116,7 +116,7 @@ final class ClusterSerializableCodec {
                     .orElseThrow(
                             () -> SerializationExceptionFactory.notReadable(className + " " + NO_CONSTRUCTOR, null));
         } catch (ClassNotFoundException | LinkageError failure) {
-            throw SerializationExceptionFactory.notReadable(SerializationExceptionFactory.describe(failure), failure);
+            throw SerializationExceptionFactory.notReadable(SerializationCauseRedactor.describe(failure), failure);
         }
     }
 

@@ -46,7 +46,7 @@ final class JavaSerializableCodec {
         } catch (IOException | RuntimeException failure) {
             throw SerializationExceptionFactory.notWritable(
                     object,
-                    "serialization threw " + SerializationExceptionFactory.describe(failure)
+                    "serialization threw " + SerializationCauseRedactor.describe(failure)
                             + ". Check the serialization methods of its classes,"
                             + " and that no other thread modifies it",
                     failure);
@@ -92,7 +92,7 @@ final class JavaSerializableCodec {
         } catch (Exception | LinkageError | StackOverflowError failure) {
             String rejection = filter == null ? null : filter.rejection();
             throw new UnreadableException(
-                    rejection == null ? SerializationExceptionFactory.describe(failure) : rejection, failure);
+                    rejection == null ? SerializationCauseRedactor.describe(failure) : rejection, failure);
         }
         if (object == null) {
             throw new UnreadableException(
