@@ -6,6 +6,7 @@ import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
 import io.gossip.cluster.internal.maps.fallback.MapToGossipFallbackCoordinator;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
+import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
 import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.propagation.ControlKeyWriter;
@@ -95,7 +96,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         return NodeInternals.of(node)
                 .openStreams(connections)
                 .compose(port -> node.withState(access -> controlKeys.set(
-                        access, ReplicationPeerStatus.ENDPOINT_KEY, Optional.of(connections.open(port.orElse(null))))))
+                        access, ReplicationGossipKeys.ENDPOINT_KEY, Optional.of(connections.open(port.orElse(null))))))
                 .mapEmpty();
     }
 
@@ -129,15 +130,15 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private void announce() {
         List<NodeIdentity> peers = replica.status().unreachablePeers();
         Optional<String> unreachable =
-                peers.isEmpty() ? Optional.empty() : Optional.of(ReplicationPeerStatus.unreachableValue(peers));
+                peers.isEmpty() ? Optional.empty() : Optional.of(ReplicationGossipKeys.unreachableValue(peers));
         if (!unreachable.equals(announcedUnreachable)) {
             announcedUnreachable = unreachable;
-            controlKeys.setLater(ReplicationPeerStatus.UNREACHABLE_KEY, unreachable);
+            controlKeys.setLater(ReplicationGossipKeys.UNREACHABLE_KEY, unreachable);
         }
         Optional<String> published = fallback.publishedValue();
         if (!published.equals(announcedPublished)) {
             announcedPublished = published;
-            controlKeys.setLater(ReplicationPeerStatus.PUBLISHED_KEY, published);
+            controlKeys.setLater(ReplicationGossipKeys.PUBLISHED_KEY, published);
         }
     }
 

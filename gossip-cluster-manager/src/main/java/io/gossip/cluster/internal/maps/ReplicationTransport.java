@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.maps;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.ReplicationCodec;
 import io.gossip.cluster.internal.maps.replication.ReplicationConnection;
+import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
 import io.gossip.cluster.internal.maps.replication.ReplicationMessage;
 import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.core.identity.NodeIdentity;
@@ -55,7 +56,7 @@ final class ReplicationTransport implements PeerStreamEndpoint.Acceptor {
     /** Starts to use the peer port, which is null if the node has none; {@return the endpoint to announce} */
     String open(@Nullable PeerStreamEndpoint port) {
         streams = port;
-        return ReplicationPeerStatus.endpointValue(
+        return ReplicationGossipKeys.endpointValue(
                 port == null ? 0 : port.port(),
                 keys == null ? null : ReplicationMessageAuthenticator.publicKeyText(keys));
     }

@@ -3,6 +3,7 @@ package io.gossip.cluster.internal.maps.fallback;
 
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
+import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
 import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
@@ -170,11 +171,11 @@ public final class MapToGossipFallbackCoordinator {
         return entries.hasRejectedImport();
     }
 
-    /** {@return the value for {@link ReplicationPeerStatus#PUBLISHED_KEY}} */
+    /** {@return the value for {@link ReplicationGossipKeys#PUBLISHED_KEY}} */
     public Optional<String> publishedValue() {
         return servedReaders.isEmpty()
                 ? Optional.empty()
-                : Optional.of(ReplicationPeerStatus.publishedValue(omitted, servedView, servedReaders));
+                : Optional.of(ReplicationGossipKeys.publishedValue(omitted, servedView, servedReaders));
     }
 
     /**

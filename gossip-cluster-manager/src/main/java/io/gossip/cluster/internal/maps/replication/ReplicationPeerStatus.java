@@ -1,41 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.replication;
 
-import io.gossip.cluster.internal.maps.store.ReplicationHashFunctions;
+import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Endpoint;
+import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Published;
+import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Unreachable;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Another member's role in map replication, according to its gossip keys. This class also defines the format of those
- * keys.
- */
+/** Another member's liveness and its role in map replication, according to its {@linkplain ReplicationGossipKeys gossip keys}. */
 public final class ReplicationPeerStatus {
-    /** The protocol version, the peer port (0 for none) and, with signed state, a public key for the connections. */
-    public static final String ENDPOINT_KEY = EventBusReservedKeys.NODE + "-maps";
-
-    /** The members that the writer cannot reach over TCP. */
-    public static final String UNREACHABLE_KEY = EventBusReservedKeys.NODE + "-unreachable";
-
-    /**
-     * The number of entries that did not fit into gossip, a hash of the members that the writer saw when it determined
-     * its share of the entries, and the members for which it published that share.
-     */
-    public static final String PUBLISHED_KEY = EventBusReservedKeys.NODE + "-published";
-
-    private static final String PROTOCOL_VERSION = "1";
-
-    /** A later version lists the earlier ones that it still speaks, separated by commas. */
-    private static final Pattern ENDPOINT =
-            Pattern.compile("(?:[0-9]+,){0,16}1(?:,[0-9]+){0,16} ([0-9]{1,5})(?: ([A-Za-z0-9+/=]{1,200}))?");
-
-    private static final int MAX_PORT = 65_535;
     private static final int NO_ENDPOINT = -1;
 
     private final NodeIdentity identity;
@@ -43,48 +19,22 @@ public final class ReplicationPeerStatus {
     private boolean wasLive;
     private long changedAtMillis;
     private boolean isOnBus;
-    private int port = NO_ENDPOINT;
-    private @Nullable String publicKey;
-    private Set<String> unreachable = Set.of();
-    private Set<String> publishedFor = Set.of();
-    private boolean hasOmittedEntries;
+    private @Nullable Endpoint endpoint;
+    private Unreachable unreachable = Unreachable.parse(null);
+    private Published published = Published.parse(null);
 
     public ReplicationPeerStatus(NodeIdentity identity, long nowMillis) {
         this.identity = identity;
         this.changedAtMillis = nowMillis;
     }
 
-    public static String endpointValue(int port, @Nullable String publicKey) {
-        return PROTOCOL_VERSION + " " + port + (publicKey == null ? "" : " " + publicKey);
-    }
-
-    public static String unreachableValue(Collection<NodeIdentity> members) {
-        return members.stream().map(ReplicationPeerStatus::hash).sorted().collect(Collectors.joining(" "));
-    }
-
-    public static String publishedValue(long omitted, Collection<NodeIdentity> view, Collection<NodeIdentity> readers) {
-        return omitted + " " + viewHash(view) + " " + unreachableValue(readers);
-    }
-
-    private static String viewHash(Collection<NodeIdentity> view) {
-        return Long.toHexString(ReplicationHashFunctions.add(0, unreachableValue(view)));
-    }
-
-    /** Hashes keep the lists short in a large cluster. */
-    private static String hash(NodeIdentity member) {
-        return Long.toHexString(ReplicationHashFunctions.add(member.generation(), member.nodeId()));
-    }
-
     /** Applies a change of one of the member's keys; {@return whether the key is one that matters here} */
     public boolean keyChanged(String key, @Nullable String value) {
         switch (key) {
             case EventBusReservedKeys.NODE -> isOnBus = value != null;
-            case ENDPOINT_KEY -> readEndpoint(value);
-            case UNREACHABLE_KEY -> unreachable = words(value);
-            case PUBLISHED_KEY -> {
-                publishedFor = words(value);
-                hasOmittedEntries = value != null && !value.startsWith("0 ");
-            }
+            case ReplicationGossipKeys.ENDPOINT_KEY -> endpoint = Endpoint.parse(value);
+            case ReplicationGossipKeys.UNREACHABLE_KEY -> unreachable = Unreachable.parse(value);
+            case ReplicationGossipKeys.PUBLISHED_KEY -> published = Published.parse(value);
             default -> {
                 return false;
             }
@@ -92,20 +42,13 @@ public final class ReplicationPeerStatus {
         return true;
     }
 
-    private void readEndpoint(@Nullable String value) {
-        Matcher endpoint = ENDPOINT.matcher(value == null ? "" : value);
-        boolean isValid = endpoint.matches() && Integer.parseInt(endpoint.group(1)) <= MAX_PORT;
-        port = isValid ? Integer.parseInt(endpoint.group(1)) : NO_ENDPOINT;
-        publicKey = isValid ? endpoint.group(2) : null;
-    }
-
-    private static Set<String> words(@Nullable String value) {
-        return value == null ? Set.of() : Set.copyOf(Arrays.asList(value.split(" ", -1)));
-    }
-
     /** Forgets all keys, as when the member's signer is no longer trusted. */
     public void clearKeys() {
-        for (String key : Set.of(EventBusReservedKeys.NODE, ENDPOINT_KEY, UNREACHABLE_KEY, PUBLISHED_KEY)) {
+        for (String key : Set.of(
+                EventBusReservedKeys.NODE,
+                ReplicationGossipKeys.ENDPOINT_KEY,
+                ReplicationGossipKeys.UNREACHABLE_KEY,
+                ReplicationGossipKeys.PUBLISHED_KEY)) {
             keyChanged(key, null);
         }
     }
@@ -141,28 +84,28 @@ public final class ReplicationPeerStatus {
 
     /** {@return whether the member speaks the replication protocol; it announces that before it joins the bus} */
     public boolean replicates() {
-        return port != NO_ENDPOINT;
+        return endpoint != null;
     }
 
     /** {@return the member's peer port; not above 0 if it has none} */
     public int port() {
-        return port;
+        return endpoint == null ? NO_ENDPOINT : endpoint.port();
     }
 
     public @Nullable String publicKey() {
-        return publicKey;
+        return endpoint == null ? null : endpoint.publicKey();
     }
 
     public boolean cannotReach(NodeIdentity other) {
-        return unreachable.contains(hash(other));
+        return unreachable.contains(other);
     }
 
     /** {@return whether the member has published its share for a reader; shares add up only if the views are equal} */
     public boolean hasPublishedFor(NodeIdentity reader, Collection<NodeIdentity> view) {
-        return publishedFor.contains(hash(reader)) && publishedFor.contains(viewHash(view));
+        return published.isFor(reader, view);
     }
 
     public boolean hasOmittedEntries() {
-        return hasOmittedEntries;
+        return published.hasOmittedEntries();
     }
 }

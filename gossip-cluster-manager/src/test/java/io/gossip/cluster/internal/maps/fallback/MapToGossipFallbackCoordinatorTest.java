@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
 import io.gossip.cluster.internal.maps.replication.PeerSyncStatusView;
+import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
 import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
@@ -152,27 +153,27 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     void servesAnUnreachableMemberOnlyAfterItHasReportedTheSame() {
         write(KEY, "value");
         ReplicationPeerStatus a = old("a");
-        a.keyChanged(ReplicationPeerStatus.ENDPOINT_KEY, ReplicationPeerStatus.endpointValue(7_280, null));
+        a.keyChanged(ReplicationGossipKeys.ENDPOINT_KEY, ReplicationGossipKeys.endpointValue(7_280, null));
         replica.setLivePeers(Set.of(a.identity()));
         run(2 * PeerSyncStatusView.UNREACHABLE_MILLIS);
         assertThat(published).isEmpty();
 
-        a.keyChanged(ReplicationPeerStatus.UNREACHABLE_KEY, ReplicationPeerStatus.unreachableValue(List.of(SELF)));
+        a.keyChanged(ReplicationGossipKeys.UNREACHABLE_KEY, ReplicationGossipKeys.unreachableValue(List.of(SELF)));
         run(100);
 
         assertThat(published).containsOnlyKeys(GOSSIP_KEY);
         List<NodeIdentity> view = List.of(SELF, a.identity());
         assertThat(fallback.publishedValue())
-                .contains(ReplicationPeerStatus.publishedValue(0, view, List.of(a.identity())));
+                .contains(ReplicationGossipKeys.publishedValue(0, view, List.of(a.identity())));
 
         List<NodeIdentity> withDeadMember = List.of(SELF, a.identity(), identity("dead", 1, 1));
         a.keyChanged(
-                ReplicationPeerStatus.PUBLISHED_KEY,
-                ReplicationPeerStatus.publishedValue(0, withDeadMember, List.of(SELF)));
+                ReplicationGossipKeys.PUBLISHED_KEY,
+                ReplicationGossipKeys.publishedValue(0, withDeadMember, List.of(SELF)));
         assertThat(fallback.isServedBy(a))
                 .as("it left a share to a member that is gone")
                 .isFalse();
-        a.keyChanged(ReplicationPeerStatus.PUBLISHED_KEY, ReplicationPeerStatus.publishedValue(0, view, List.of(SELF)));
+        a.keyChanged(ReplicationGossipKeys.PUBLISHED_KEY, ReplicationGossipKeys.publishedValue(0, view, List.of(SELF)));
         assertThat(fallback.isServedBy(a)).isTrue();
     }
 

@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.replication;
+
+import io.gossip.cluster.internal.maps.store.ReplicationHashFunctions;
+import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.core.identity.NodeIdentity;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The names and value formats of the gossip keys in which a member announces its role in map replication. The parsers take
+ * null for an absent key.
+ */
+public final class ReplicationGossipKeys {
+    /** The protocol version, the peer port (0 for none) and, with signed state, a public key for the connections. */
+    public static final String ENDPOINT_KEY = EventBusReservedKeys.NODE + "-maps";
+
+    /** The members that the writer cannot reach over TCP. */
+    public static final String UNREACHABLE_KEY = EventBusReservedKeys.NODE + "-unreachable";
+
+    /**
+     * The number of entries that did not fit into gossip, a hash of the members that the writer saw when it determined
+     * its share of the entries, and the members for which it published that share.
+     */
+    public static final String PUBLISHED_KEY = EventBusReservedKeys.NODE + "-published";
+
+    private static final String PROTOCOL_VERSION = "1";
+
+    /** A later version lists the earlier ones that it still speaks, separated by commas. */
+    private static final Pattern ENDPOINT =
+            Pattern.compile("(?:[0-9]+,){0,16}1(?:,[0-9]+){0,16} ([0-9]{1,5})(?: ([A-Za-z0-9+/=]{1,200}))?");
+
+    private static final int MAX_PORT = 65_535;
+
+    private ReplicationGossipKeys() {}
+
+    public static String endpointValue(int port, @Nullable String publicKey) {
+        return PROTOCOL_VERSION + " " + port + (publicKey == null ? "" : " " + publicKey);
+    }
+
+    public static String unreachableValue(Collection<NodeIdentity> members) {
+        return members.stream().map(ReplicationGossipKeys::hash).sorted().collect(Collectors.joining(" "));
+    }
+
+    public static String publishedValue(long omitted, Collection<NodeIdentity> view, Collection<NodeIdentity> readers) {
+        return omitted + " " + viewHash(view) + " " + unreachableValue(readers);
+    }
+
+    private static String viewHash(Collection<NodeIdentity> view) {
+        return Long.toHexString(ReplicationHashFunctions.add(0, unreachableValue(view)));
+    }
+
+    /** Hashes keep the lists short in a large cluster. */
+    private static String hash(NodeIdentity member) {
+        return Long.toHexString(ReplicationHashFunctions.add(member.generation(), member.nodeId()));
+    }
+
+    private static Set<String> words(@Nullable String value) {
+        return value == null ? Set.of() : Set.copyOf(Arrays.asList(value.split(" ", -1)));
+    }
+
+    /** The parsed value of {@link #ENDPOINT_KEY}. */
+    record Endpoint(int port, @Nullable String publicKey) {
+        /** {@return the endpoint; null if the value is absent, malformed or only for other protocol versions} */
+        static @Nullable Endpoint parse(@Nullable String value) {
+            Matcher fields = ENDPOINT.matcher(value == null ? "" : value);
+            if (!fields.matches()) {
+                return null;
+            }
+            int port = Integer.parseInt(fields.group(1));
+            return port <= MAX_PORT ? new Endpoint(port, fields.group(2)) : null;
+        }
+    }
+
+    /** The parsed value of {@link #UNREACHABLE_KEY}. */
+    record Unreachable(Set<String> hashes) {
+        static Unreachable parse(@Nullable String value) {
+            return new Unreachable(words(value));
+        }
+
+        boolean contains(NodeIdentity member) {
+            return hashes.contains(hash(member));
+        }
+    }
+
+    /** The parsed value of {@link #PUBLISHED_KEY}. */
+    record Published(Set<String> fields, boolean hasOmittedEntries) {
+        static Published parse(@Nullable String value) {
+            return new Published(words(value), value != null && !value.startsWith("0 "));
+        }
+
+        boolean isFor(NodeIdentity reader, Collection<NodeIdentity> view) {
+            return fields.contains(hash(reader)) && fields.contains(viewHash(view));
+        }
+    }
+}
