@@ -61,7 +61,7 @@ final class CrashVerifier {
     private final PeerPortConnectionHandle.Network network;
     private final TimerScheduler timers;
     private final LongSupplier nanoTime;
-    private final LivenessRing members;
+    private final LivenessRing ring;
     private final Consumer<GossipAddress> synSender;
     private final Predicate<NodeIdentity> isConnected;
     private final CrashListener listener;
@@ -75,14 +75,14 @@ final class CrashVerifier {
             PeerPortConnectionHandle.Network network,
             TimerScheduler timers,
             LongSupplier nanoTime,
-            LivenessRing members,
+            LivenessRing ring,
             Consumer<GossipAddress> synSender,
             Predicate<NodeIdentity> isConnected,
             CrashListener listener) {
         this.network = network;
         this.timers = timers;
         this.nanoTime = nanoTime;
-        this.members = members;
+        this.ring = ring;
         this.synSender = synSender;
         this.isConnected = isConnected;
         this.listener = listener;
@@ -134,7 +134,7 @@ final class CrashVerifier {
         }
 
         void connect() {
-            GossipAddress address = members.livenessAddressOf(member);
+            GossipAddress address = ring.livenessAddressOf(member);
             if (address == null) {
                 end();
                 return;
@@ -191,7 +191,7 @@ final class CrashVerifier {
         }
 
         private void evaluate(long responseMillis) {
-            if (members.hasSuccessor(member)) {
+            if (ring.hasSuccessor(member)) {
                 gone();
             } else if (!datagramReceived) {
                 evaluateSilence();
@@ -223,7 +223,7 @@ final class CrashVerifier {
 
         private void gone() {
             end();
-            if (members.isLive(member)) { // it may have left gracefully meanwhile
+            if (ring.isLive(member)) { // it may have left gracefully meanwhile
                 listener.gone(member, witnessed);
             }
         }

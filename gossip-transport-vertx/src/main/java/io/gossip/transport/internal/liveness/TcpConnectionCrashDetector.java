@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -62,12 +63,14 @@ public final class TcpConnectionCrashDetector {
         void write(String key, String value);
     }
 
+    private final NodeIdentity self;
     private final PeerPortConnectionHandle.Network network;
     private final TimerScheduler timers;
     private final LongSupplier nanoTime;
     private final RandomGenerator random;
     private final Node node;
     private final LivenessRing ring;
+    private final CrashReportTracker receivedReports;
     private final CrashVerifier verifier;
     private final Deque<String> reportedCrashes = new ArrayDeque<>();
     private final Set<Incoming> incoming = new HashSet<>();
@@ -83,12 +86,14 @@ public final class TcpConnectionCrashDetector {
             LongSupplier nanoTime,
             RandomGenerator random,
             Node node) {
+        this.self = self;
         this.network = network;
         this.timers = timers;
         this.nanoTime = nanoTime;
         this.random = random;
         this.node = node;
         this.ring = new LivenessRing(self);
+        this.receivedReports = new CrashReportTracker(ring);
         this.verifier =
                 new CrashVerifier(network, timers, nanoTime, ring, node::sendSyn, this::isConnected, this::gone);
     }
@@ -103,7 +108,7 @@ public final class TcpConnectionCrashDetector {
         if (isStopped) {
             return;
         }
-        for (NodeIdentity reported : ring.changed(events)) {
+        for (NodeIdentity reported : apply(events)) {
             timers.setTimer(1 + random.nextInt(MAX_JITTER_MILLIS), () -> verify(reported, false));
         }
         Set<NodeIdentity> neighbours = ring.neighbours();
@@ -117,6 +122,28 @@ public final class TcpConnectionCrashDetector {
         for (NodeIdentity neighbour : neighbours) {
             outgoing.computeIfAbsent(neighbour, added -> new Outgoing(added, neighbourJustCrashed));
         }
+    }
+
+    /** Applies cluster events, and returns the members on the ring that a live member has reported as crashed. */
+    private Set<NodeIdentity> apply(List<ClusterEvent> events) {
+        Set<NodeIdentity> reported = new LinkedHashSet<>();
+        for (ClusterEvent event : events) {
+            NodeIdentity member = event.identity();
+            if (member.equals(self) || changesOnlyApplicationKeys(event)) {
+                continue;
+            }
+            boolean hasEnteredRing = ring.apply(event);
+            List<NodeIdentity> reportedByMember = receivedReports.apply(event);
+            if (hasEnteredRing && receivedReports.isReportedCrashed(member)) {
+                reported.add(member);
+            }
+            reported.addAll(reportedByMember);
+        }
+        return reported;
+    }
+
+    private static boolean changesOnlyApplicationKeys(ClusterEvent event) {
+        return event instanceof ClusterEvent.KeysChanged keys && !keys.reset() && !ReservedKeys.anyIn(keys.changes());
     }
 
     /** Records that a datagram has arrived from an address. */
@@ -155,7 +182,7 @@ public final class TcpConnectionCrashDetector {
         neighbourJustCrashed = false;
         if (witnessed) {
             reportedCrashes.addFirst(member.toString());
-            if (reportedCrashes.size() > LivenessRing.MAX_REPORTED) {
+            if (reportedCrashes.size() > CrashReportTracker.MAX_REPORTED) {
                 reportedCrashes.removeLast();
             }
             node.write(ReservedKeys.GONE, String.join("\n", reportedCrashes));
