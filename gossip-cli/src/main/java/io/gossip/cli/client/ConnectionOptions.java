@@ -4,8 +4,8 @@ package io.gossip.cli.client;
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.config.internal.file.BomAwareTextDecoder;
-import io.gossip.config.internal.text.DelimitedTextSplitter;
 import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
+import io.gossip.config.internal.text.QuoteStripper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -133,7 +133,7 @@ public final class ConnectionOptions {
     }
 
     private static @Nullable String variable(String name) {
-        String value = DelimitedTextSplitter.unquoted(Objects.requireNonNullElse(System.getenv(name), ""));
+        String value = QuoteStripper.unquoted(Objects.requireNonNullElse(System.getenv(name), ""));
         return value.isBlank() ? null : value;
     }
 

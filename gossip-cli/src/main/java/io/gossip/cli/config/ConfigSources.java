@@ -11,7 +11,7 @@ import io.gossip.config.internal.source.EnvironmentVariableSettings;
 import io.gossip.config.internal.source.LayeredConfiguration;
 import io.gossip.config.internal.source.ParsedConfigFile;
 import io.gossip.config.internal.source.RawSetting;
-import io.gossip.config.internal.text.DelimitedTextSplitter;
+import io.gossip.config.internal.text.QuoteStripper;
 import io.gossip.web.TokenRole;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -127,7 +127,7 @@ public record ConfigSources(@Nullable Path file, EnvironmentVariableSettings env
     }
 
     private static @Nullable Path path(String variable) {
-        String text = DelimitedTextSplitter.unquoted(variable);
+        String text = QuoteStripper.unquoted(variable);
         try {
             return text.isBlank() ? null : Path.of(text);
         } catch (InvalidPathException e) {

@@ -11,7 +11,7 @@ import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
-import io.gossip.config.internal.text.DelimitedTextSplitter;
+import io.gossip.config.internal.text.QuoteStripper;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
     @Override
     public ExecutionStatus configure(LoggerContext context) {
         LogSettings settings = LogSettings.parse(
-                DelimitedTextSplitter.unquoted(Objects.requireNonNullElse(System.getenv(LogSettings.VARIABLE), "")));
+                QuoteStripper.unquoted(Objects.requireNonNullElse(System.getenv(LogSettings.VARIABLE), "")));
         AsyncAppender opened = queue(context, standardError(context, settings.json()));
         context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(opened);
         queue = opened;

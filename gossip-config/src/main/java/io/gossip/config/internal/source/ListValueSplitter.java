@@ -4,6 +4,7 @@ package io.gossip.config.internal.source;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.key.ConfigKey.Shape;
 import io.gossip.config.internal.text.DelimitedTextSplitter;
+import io.gossip.config.internal.text.QuoteStripper;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,11 +23,11 @@ public final class ListValueSplitter {
 
     /** Splits a text that no shell has processed, and removes the quotes around it and around each item. */
     public static List<String> unquoteAndSplit(ConfigKey key, String text) {
-        String unquoted = DelimitedTextSplitter.unquoted(text);
+        String unquoted = QuoteStripper.unquoted(text);
         return key.shape() == Shape.SINGLE
                 ? List.of(unquoted)
                 : DelimitedTextSplitter.split(unquoted, splitsAtSpaces(key) ? DelimitedTextSplitter.SEPARATOR : ",")
-                        .map(DelimitedTextSplitter::unquoted)
+                        .map(QuoteStripper::unquoted)
                         .toList();
     }
 

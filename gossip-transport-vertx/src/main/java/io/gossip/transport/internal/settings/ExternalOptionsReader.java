@@ -7,9 +7,9 @@ import io.gossip.config.internal.key.ConfigKeyCatalog;
 import io.gossip.config.internal.source.EnvironmentVariableSettings;
 import io.gossip.config.internal.source.ParsedConfigFile;
 import io.gossip.config.internal.source.RawSetting;
-import io.gossip.config.internal.text.DelimitedTextSplitter;
 import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
+import io.gossip.config.internal.text.QuoteStripper;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.option.OptionTable;
 import io.vertx.core.json.JsonObject;
@@ -53,7 +53,7 @@ public final class ExternalOptionsReader {
      * @throws IllegalArgumentException with all errors, each naming its property, variable or line
      */
     public JsonObject read(Properties properties, Map<String, String> environment) {
-        String fileVariable = DelimitedTextSplitter.unquoted(environment.getOrDefault(ConfigFileReader.VARIABLE, ""));
+        String fileVariable = QuoteStripper.unquoted(environment.getOrDefault(ConfigFileReader.VARIABLE, ""));
         ParsedConfigFile file = readFile(properties.getProperty(PROPERTY_PREFIX + FILE_KEY, fileVariable));
 
         // Unlike the program, a library accepts a key together with its alternative, and the options class chooses
