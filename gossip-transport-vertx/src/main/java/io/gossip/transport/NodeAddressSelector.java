@@ -12,7 +12,6 @@ import io.gossip.transport.internal.seeds.PeriodicSeedRefresher;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.option.OptionException;
 import io.vertx.core.Future;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the socket of a starting node and finds its advertised address. It looks up the input of
+ * Selects the addresses that a starting node listens on and advertises. It looks up the input of
  * {@link AddressSelectionRules}, but only if the options leave something to choose or to check. Confined to the node's
  * context.
  */
@@ -104,22 +103,22 @@ final class NodeAddressSelector {
     }
 
     /**
-     * Opens the socket. The routes of the machine apply only to a transport that {@linkplain Transport#hasTcp uses its
-     * network}.
+     * Returns the addresses to listen on, in order of preference. The routes of the machine apply only to a transport that
+     * {@linkplain Transport#hasTcp uses its network}.
      */
-    Future<GossipSocket> open(Transport transport) {
+    Future<List<GossipAddress>> listenCandidates(Transport transport) {
         if (options.values.isSet(NodeOptionTable.LISTEN_ADDRESS) || !transport.hasTcp()) {
             return resolve(
                             "listenAddress",
                             HostPort.parse("listenAddress", options.getListenAddress()),
                             network.resolver())
                     .compose(address -> transport.hasTcp() ? checked(address) : Future.succeededFuture(address))
-                    .compose(address -> transport.open(context.vertx(), address));
+                    .map(address -> List.of(address));
         }
         isAutomatic = true;
-        return choose().compose(choice -> {
+        return choose().map(choice -> {
             reason = choice.reason();
-            return bind(transport, choice.addresses(), 0);
+            return choice.addresses();
         });
     }
 
@@ -150,24 +149,6 @@ final class NodeAddressSelector {
                         .toList();
         localRange = mayUseLocalRange() ? ports : List.of();
         return new Choice(ports, "reachable from this machine only");
-    }
-
-    private Future<GossipSocket> bind(Transport transport, List<GossipAddress> candidates, int index) {
-        return transport.open(context.vertx(), candidates.get(index)).recover(failure -> {
-            if (!(failure instanceof BindException) || candidates.size() == 1) {
-                return Future.failedFuture(failure);
-            }
-            if (index + 1 < candidates.size()) {
-                return bind(transport, candidates, index + 1);
-            }
-            BindException all = new BindException(
-                    "Cannot listen on any of the " + candidates.size() + " UDP addresses from "
-                            + candidates.get(0) + " to " + candidates.get(index)
-                            + ". Other members on this machine probably use them all. Stop one, or set"
-                            + " listenAddress (GOSSIP_GOSSIP_ADDR) to HOST:PORT with a free port, and give this member a seed");
-            all.initCause(failure);
-            return Future.failedFuture(all);
-        });
     }
 
     private Future<GossipAddress> checked(GossipAddress listen) {

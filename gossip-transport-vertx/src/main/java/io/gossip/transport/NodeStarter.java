@@ -164,7 +164,8 @@ final class NodeStarter {
 
     private Future<GossipNode> open() {
         return addresses
-                .open(transport)
+                .listenCandidates(transport)
+                .compose(candidates -> GossipSocketBinder.bindFirstFree(context.vertx(), transport, candidates))
                 .compose(socket -> addresses
                         .advertise(socket.localAddress(), retryingResolver(socket.localAddress()))
                         .compose(address -> assemble(socket, address))
