@@ -197,34 +197,40 @@ final class NodeStarter {
                 mergePlan.initial(),
                 random.split(),
                 System.nanoTime());
-        restore(mergePlan.restored(), engine);
+        List<MemberMemory.Key> rejected = restore(mergePlan.restored(), engine);
         if (writer == null) {
             return begin(socket, engine, random, null);
         }
         mergePlan.records().forEach(writer::add);
-        writer.keys(() -> NodeStateRecorder.keys(engine, self, clock.instant()));
         RejoinPeerTracker peers = new RejoinPeerTracker(
                 self, options.getFanout(), EngineDriver.gracePeriodRounds(options), persisted.peers());
-        NodeStateRecorder memory =
-                new NodeStateRecorder(engine.config(), clock, writer, peers, persisted.configured(), configured);
+        NodeStateRecorder memory = new NodeStateRecorder(
+                engine.config(), clock, writer, peers, persisted.configured(), configured, rejected);
+        writer.keys(() -> memory.keys(engine));
         // The generation must be durable before it is announced, or a later run could use it again.
         return writer.begin().compose(stored -> begin(socket, engine, random, memory));
     }
 
-    // Keys are restored one by one, so that a key that exceeds a lowered limit does not prevent the start.
-    private void restore(List<MemberMemory.Key> keys, Gossiper engine) {
+    /**
+     * Restores keys one by one, so that a key that exceeds a lowered limit does not prevent the start. Returns the keys
+     * that were rejected.
+     */
+    private List<MemberMemory.Key> restore(List<MemberMemory.Key> keys, Gossiper engine) {
+        List<MemberMemory.Key> rejected = new ArrayList<>();
         for (MemberMemory.Key key : keys) {
             Step<?> step =
                     engine.restore(key.key(), key.value(), key.collectedSince().isPresent(), System.nanoTime());
             if (step.failure() != null) {
+                rejected.add(key);
                 logger.log(
                         Level.WARNING,
                         "A stored key was not restored, because the current settings reject it: "
                                 + ErrorTextSanitizer.oneLine(step.failure())
-                                + ". The member runs without it. To get it back, undo the change of settings and restart"
-                                + " soon: a backlog of disk writes removes it from the store");
+                                + ". The member runs without it, but keeps it in the store until the key is set again."
+                                + " To get it back, undo the change of settings and restart");
             }
         }
+        return rejected;
     }
 
     private Future<GossipNode> begin(

@@ -338,6 +338,34 @@ class PersistentNodeTest {
         assertThat(node.storeHealth().state()).isEqualTo(StoreHealth.State.STORING);
     }
 
+    @Test
+    void keepsRejectedKeysThatWereNotWrittenAgainWhenTheBacklogOverflows() {
+        String large = "x".repeat(100);
+        GossipNode first = start(NOW, Map.of());
+        for (String key : List.of("rejected", "replaced", "deleted")) {
+            await(first.withState(state -> state.set(key, large)));
+        }
+        Waiting.result(first.close());
+        limits = new GroupCommitStoreWriter.Limits(60_000, 60_000, 60_000, 1_000);
+        GossipNode second = Waiting.result(start(options().setMaxEntryBytes(50), NOW, Map.of()));
+        await(second.withState(state -> state.set("replaced", "small")));
+        await(second.withState(state -> state.set("deleted", "small")));
+
+        await(second.withState(state -> {
+            IntStream.range(0, 20).forEach(i -> state.set("k" + i, "v")); // more than the backlog holds
+            return state.delete("deleted");
+        }));
+        Waiting.result(second.close());
+
+        GossipNode third = start(NOW, Map.of());
+        List<KeyMutation> keys = Waiting.result(third.withState(state -> state.keys(third.self(), "")));
+        assertThat(keys)
+                .filteredOn(entry ->
+                        !ReservedKeys.isReserved(entry.key()) && !entry.key().startsWith("k"))
+                .extracting(entry -> entry.key() + "=" + entry.value())
+                .containsExactlyInAnyOrder("rejected=" + large, "replaced=small");
+    }
+
     private GossipNodeOptions options() {
         return fixture.options("ignored").setNodeId(null);
     }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,9 @@ public final class NodeStateRecorder {
     private final RejoinPeerTracker peers;
     private final Map<String, String> formerlyConfigured; // never changes
     private final Map<String, String> configured;
+    /** The stored keys that the settings rejected at startup and that have not been written since, by name. */
+    private final Map<String, MemberMemory.Key> rejected = new LinkedHashMap<>();
+
     private Instant peersStored = Instant.MIN;
 
     public NodeStateRecorder(
@@ -49,7 +53,8 @@ public final class NodeStateRecorder {
             GroupCommitStoreWriter writer,
             RejoinPeerTracker peers,
             Map<String, String> formerlyConfigured,
-            Map<String, String> configured) {
+            Map<String, String> configured,
+            List<MemberMemory.Key> rejected) {
         this.self = config.self();
         this.form = config.signatures().form();
         this.clock = clock;
@@ -57,6 +62,7 @@ public final class NodeStateRecorder {
         this.peers = peers;
         this.formerlyConfigured = formerlyConfigured;
         this.configured = new LinkedHashMap<>(configured);
+        rejected.forEach(key -> this.rejected.put(key.key(), key));
     }
 
     /** Sets how many persisted peers are contacted per round, and for how many rounds. */
@@ -109,6 +115,7 @@ public final class NodeStateRecorder {
     // require every write to be on disk, or a lost version would be used twice.
     private void record(KeyChange change) {
         if (isPersisted(change.key(), form)) {
+            rejected.remove(change.key());
             writer.add(
                     switch (change.kind()) {
                         case SET -> set(change, Optional.empty());
@@ -152,23 +159,27 @@ public final class NodeStateRecorder {
     }
 
     /**
-     * {@return the node's visible keys in their persisted form, in the order in which they were written}
+     * {@return all keys that belong in the store} These are the keys that were rejected at startup, followed by the
+     * node's visible keys in the order in which they were written.
      *
      * <p>The engine does not know the wall-clock time at which a time to live began, so it restarts now.
      */
-    public static List<MemberMemory.Key> keys(Gossiper engine, NodeIdentity self, Instant now) {
+    public List<MemberMemory.Key> keys(Gossiper engine) {
+        Instant now = clock.instant();
         List<KeyMutation> visible = Objects.requireNonNull(
                 engine.withState(access -> access.keys(self, ""), System.nanoTime())
                         .value(),
                 "the engine did not return the keys to persist; please report this bug");
-        return visible.stream()
-                .filter(entry ->
-                        isPersisted(entry.key(), engine.config().signatures().form()))
+        Stream<MemberMemory.Key> kept = rejected.values().stream()
+                .map(key -> new MemberMemory.Key(
+                        key.key(), key.value(), key.collectedSince().map(since -> now)));
+        Stream<MemberMemory.Key> current = visible.stream()
+                .filter(entry -> isPersisted(entry.key(), form))
                 .sorted(Comparator.comparing(KeyMutation::version, Long::compareUnsigned))
                 .map(entry -> new MemberMemory.Key(
                         entry.key(),
                         entry.value(),
-                        entry.status() == EntryStatus.DELETE_AFTER_TTL ? Optional.of(now) : Optional.empty()))
-                .toList();
+                        entry.status() == EntryStatus.DELETE_AFTER_TTL ? Optional.of(now) : Optional.empty()));
+        return Stream.concat(kept, current).toList();
     }
 }
