@@ -20,6 +20,8 @@ module io.gossip.config {
             io.gossip.transport;
     exports io.gossip.config.internal.text to
             io.gossip.cluster,
+            io.gossip.consistent,
+            io.gossip.messaging,
             io.gossip.transport,
             io.gossip.web;
     exports io.gossip.config.internal.type to

@@ -37,6 +37,9 @@ public interface RaftMemberEnvironment extends TimerScheduler {
     /** Logs a warning for the operator. */
     default void warn(String message) {}
 
+    /** Reports that a malformed message was dropped. A peer can cause any number of calls. */
+    default void malformedMessage(String sender, String cause) {}
+
     /** Logs an error for the operator. */
     default void error(String message) {}
 

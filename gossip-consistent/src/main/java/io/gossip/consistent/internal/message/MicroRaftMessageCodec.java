@@ -205,7 +205,7 @@ final class MicroRaftMessageCodec {
                         .setLastLogTerm(in.smallNumber())
                         .setLastLogIndex(in.number())
                         .build();
-            default -> throw new IllegalArgumentException("A peer's Raft message has the unknown type code " + code);
+            default -> throw new IllegalArgumentException("it has the unknown type code " + code);
         };
     }
 
@@ -269,7 +269,7 @@ final class MicroRaftMessageCodec {
             case 0 -> StateMachineCodec.readEntry(in);
             case 1 -> readChange(in);
             case 2 -> readRecords(in);
-            default -> throw new IllegalArgumentException("A peer's Raft message has the unknown type code " + code);
+            default -> throw new IllegalArgumentException("it has the unknown type code " + code);
         };
     }
 

@@ -2,7 +2,6 @@
 package io.gossip.consistent.internal.message;
 
 import io.gossip.consistent.internal.state.StateMachineResponse;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes {@link RaftMemberProtocolMessage}s. Each is a type code followed by its fields in order. The
@@ -84,29 +83,33 @@ public final class RaftMemberProtocolMessageCodec {
         }
     }
 
-    /** {@return the decoded message, or null if the bytes are malformed} */
-    public static @Nullable RaftMemberProtocolMessage read(byte[] bytes) {
+    /**
+     * {@return the decoded message}
+     *
+     * @throws IllegalArgumentException if the bytes are malformed. Its message is a clause for the log, such as "it is
+     *     truncated", and contains no keys or values.
+     */
+    public static RaftMemberProtocolMessage read(byte[] bytes) {
         RaftWireReader in = new RaftWireReader(bytes);
-        try {
-            int code = in.code();
-            RaftMemberProtocolMessage message = switch (code) {
-                case 0 -> new RaftMemberProtocolMessage.Raft(in.number(), MicroRaftMessageCodec.read(in));
-                case 4 -> new RaftMemberProtocolMessage.Prepare(readBallot(in));
-                case 5 ->
-                    new RaftMemberProtocolMessage.Promise(
-                            readBallot(in), readBallot(in), in.flag() ? readInitialVoters(in) : null);
-                case 6 -> new RaftMemberProtocolMessage.Accept(readBallot(in), readInitialVoters(in));
-                case 7 -> new RaftMemberProtocolMessage.Accepted(readBallot(in));
-                case 8 -> new RaftMemberProtocolMessage.GroupExists(in.text());
-                case 9 -> new RaftMemberProtocolMessage.StartReplica(readInitialVoters(in), in.number());
-                case 10 -> new RaftMemberProtocolMessage.Forward(in.text(), readClientMessage(in.code(), in));
-                case 11 -> new RaftMemberProtocolMessage.Forwarded(in.text(), readClientMessage(in.code(), in));
-                default -> readClientMessage(code, in);
-            };
-            return in.isAtEnd() ? message : null;
-        } catch (IllegalArgumentException malformed) {
-            return null;
+        int code = in.code();
+        RaftMemberProtocolMessage message = switch (code) {
+            case 0 -> new RaftMemberProtocolMessage.Raft(in.number(), MicroRaftMessageCodec.read(in));
+            case 4 -> new RaftMemberProtocolMessage.Prepare(readBallot(in));
+            case 5 ->
+                new RaftMemberProtocolMessage.Promise(
+                        readBallot(in), readBallot(in), in.flag() ? readInitialVoters(in) : null);
+            case 6 -> new RaftMemberProtocolMessage.Accept(readBallot(in), readInitialVoters(in));
+            case 7 -> new RaftMemberProtocolMessage.Accepted(readBallot(in));
+            case 8 -> new RaftMemberProtocolMessage.GroupExists(in.text());
+            case 9 -> new RaftMemberProtocolMessage.StartReplica(readInitialVoters(in), in.number());
+            case 10 -> new RaftMemberProtocolMessage.Forward(in.text(), readClientMessage(in.code(), in));
+            case 11 -> new RaftMemberProtocolMessage.Forwarded(in.text(), readClientMessage(in.code(), in));
+            default -> readClientMessage(code, in);
+        };
+        if (!in.isAtEnd()) {
+            throw new IllegalArgumentException("it has extra bytes at its end");
         }
+        return message;
     }
 
     /** Reads one of the messages between a client and the leader, which are the only ones that can be forwarded. */
@@ -120,7 +123,7 @@ public final class RaftMemberProtocolMessageCodec {
                         in.textOrNull(),
                         in.flag() ? StateMachineCodec.readResponse(in) : null);
             case 3 -> new RaftMemberProtocolMessage.LockGranted(in.number(), in.number(), in.number());
-            default -> throw new IllegalArgumentException("A peer's Raft message has the unknown type code " + code);
+            default -> throw new IllegalArgumentException("it has the unknown type code " + code);
         };
     }
 

@@ -21,7 +21,7 @@ final class RaftWireReader {
 
     int code() {
         if (position == bytes.length) {
-            throw new IllegalArgumentException("A peer's Raft message is truncated");
+            throw new IllegalArgumentException("it is truncated");
         }
         return bytes[position++] & 0xff;
     }
@@ -29,7 +29,7 @@ final class RaftWireReader {
     <E> E code(E[] all) {
         int code = code();
         if (code >= all.length) {
-            throw new IllegalArgumentException("A peer's Raft message has the unknown enum code " + code);
+            throw new IllegalArgumentException("it has the unknown enum code " + code);
         }
         return all[code];
     }
@@ -47,13 +47,14 @@ final class RaftWireReader {
                 return number;
             }
         }
-        throw new IllegalArgumentException("A peer's Raft message has a varint of more than 64 bits");
+        throw new IllegalArgumentException("it has a varint of more than 64 bits");
     }
 
     int smallNumber() {
         long number = number();
         if (number < 0 || number > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException("A peer's Raft message has a number out of range: " + number);
+            // The number is not quoted, because its bytes may be part of a key or a value.
+            throw new IllegalArgumentException("it has a number out of range");
         }
         return (int) number;
     }
@@ -62,7 +63,7 @@ final class RaftWireReader {
     private int count() {
         int count = smallNumber();
         if (count > bytes.length - position) {
-            throw new IllegalArgumentException("A peer's Raft message is truncated");
+            throw new IllegalArgumentException("it is truncated");
         }
         return count;
     }

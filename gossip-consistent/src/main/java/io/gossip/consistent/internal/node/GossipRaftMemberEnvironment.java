@@ -2,6 +2,7 @@
 package io.gossip.consistent.internal.node;
 
 import io.gossip.common.internal.keys.RaftMemberRoleAnnouncement;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
@@ -13,6 +14,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
@@ -29,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +49,8 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     private final RaftGroupMember member;
     private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
     private final RaftAvailabilityLogger availability = new RaftAvailabilityLogger(LOG, System.nanoTime());
+    private final RateLimitedLog rateLimitedLog =
+            new RateLimitedLog(LOG, System::nanoTime, TimeUnit.MINUTES.toNanos(1));
     private final @Nullable SeedlessDuplicateBootstrapGuard seedless;
     private final UnreachableSeedCheck seeds;
     private final boolean requiresSignatures;
@@ -192,6 +197,16 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     @Override
     public void warn(String message) {
         LOG.log(Level.WARNING, message);
+    }
+
+    @Override
+    public void malformedMessage(String sender, String cause) {
+        rateLimitedLog.log(
+                Level.WARNING,
+                "malformed",
+                () -> "Dropped a malformed Raft message from " + ErrorTextSanitizer.oneLine(sender) + ": " + cause
+                        + ". Check that the sender runs a compatible version, and that only members can reach the"
+                        + " peer port");
     }
 
     @Override

@@ -39,9 +39,15 @@ public final class RelayingRaftMessageRouter {
         }
     }
 
-    /** Decodes a message from another member, and delivers or forwards it. Malformed messages are dropped. */
+    /** Decodes a message from another member, and delivers or forwards it. Reports and drops malformed ones. */
     public void received(String from, byte[] bytes) {
-        RaftMemberProtocolMessage message = RaftMemberProtocolMessageCodec.read(bytes);
+        RaftMemberProtocolMessage message;
+        try {
+            message = RaftMemberProtocolMessageCodec.read(bytes);
+        } catch (IllegalArgumentException malformed) {
+            environment.malformedMessage(from, String.valueOf(malformed.getMessage()));
+            return;
+        }
         if (message instanceof RaftMemberProtocolMessage.Forward forward) {
             environment.send(
                     forward.target(),
@@ -49,7 +55,7 @@ public final class RelayingRaftMessageRouter {
                             new RaftMemberProtocolMessage.Forwarded(from, forward.message())));
         } else if (message instanceof RaftMemberProtocolMessage.Forwarded forwarded) {
             receiver.accept(new RaftMessageRoute(forwarded.origin(), from), forwarded.message());
-        } else if (message != null) {
+        } else {
             receiver.accept(RaftMessageRoute.direct(from), message);
         }
     }

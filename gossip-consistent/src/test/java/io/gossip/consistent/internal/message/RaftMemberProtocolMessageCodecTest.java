@@ -2,6 +2,7 @@
 package io.gossip.consistent.internal.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.RaftLogRequest;
@@ -142,14 +143,19 @@ class RaftMemberProtocolMessageCodecTest {
         SplittableRandom random = new SplittableRandom(1);
 
         for (int length = 0; length < bytes.length; length++) {
-            assertThat(RaftMemberProtocolMessageCodec.read(Arrays.copyOf(bytes, length)))
-                    .isNull();
+            byte[] truncated = Arrays.copyOf(bytes, length);
+            assertThatIllegalArgumentException().isThrownBy(() -> RaftMemberProtocolMessageCodec.read(truncated));
         }
         for (int i = 0; i < 2_000; i++) {
             byte[] damaged = bytes.clone();
             damaged[random.nextInt(bytes.length)] = (byte) random.nextInt();
             damaged[random.nextInt(bytes.length)] = (byte) random.nextInt();
-            RaftMemberProtocolMessageCodec.read(damaged); // may be another message, but must not throw
+            try {
+                RaftMemberProtocolMessageCodec.read(damaged); // may be another message
+            } catch (IllegalArgumentException malformed) {
+                // The cause is logged, so it may quote at most one byte of the message.
+                assertThat(malformed).hasMessageMatching("it [a-z ]+(\\d{1,3}|64 bits)?");
+            }
         }
     }
 

@@ -14,7 +14,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -133,7 +132,7 @@ public final class SimulatedWorld {
         @Override
         public void send(String target, byte[] message) {
             if (sendObserver != null) {
-                sendObserver.accept(this, Objects.requireNonNull(RaftMemberProtocolMessageCodec.read(message)));
+                sendObserver.accept(this, RaftMemberProtocolMessageCodec.read(message));
             }
             Machine receiver = machines.get(target);
             if (receiver == null || !reaches(receiver) || isMuted) {
