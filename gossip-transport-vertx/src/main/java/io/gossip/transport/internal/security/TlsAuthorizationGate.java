@@ -103,7 +103,7 @@ final class TlsAuthorizationGate extends ChannelInboundHandlerAdapter {
                     && channel.isActive()
                     && !(failure instanceof SslClosedEngineException)) {
                 // The message of NotSslRecordException would quote all received bytes.
-                reject(
+                rejectHandshake(
                         failure instanceof NotSslRecordException
                                 ? "the peer does not use TLS; give it the secret file, or set plain=send on this member during a rollout"
                                 : describe(failure));
@@ -163,6 +163,18 @@ final class TlsAuthorizationGate extends ChannelInboundHandlerAdapter {
                 ? String.valueOf(failure.getMessage())
                 : "TLS failed (" + failure.getMessage()
                         + "). If the peer is a member, compare the secret files and cluster ids";
+    }
+
+    // Netty reports a failed handshake before it writes the TLS alert. A client must not close before that, because the
+    // server could not tell a wrong secret from a disconnect. The failed engine encrypts no application data.
+    private void rejectHandshake(String reason) {
+        if (isOutgoing) {
+            tls.logRejection(channel, reason);
+            state = State.CLOSED;
+            channel.eventLoop().execute(this::close);
+        } else {
+            reject(reason);
+        }
     }
 
     private void reject(String reason) {
