@@ -17,6 +17,7 @@ import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
 import io.gossip.messaging.internal.connection.PeerCertificateVerifier;
 import io.gossip.messaging.internal.connection.ReconnectBackoff;
 import io.gossip.messaging.internal.connection.ReconnectingDialer;
+import io.gossip.messaging.internal.connection.RejectedConnectionLog;
 import io.gossip.messaging.internal.connection.TcpStreamProvider;
 import io.gossip.messaging.internal.connection.TransportStreamProvider;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
@@ -104,11 +105,12 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
         MessagingTls tls = options.getTls();
         ByteStreamProvider.Keys keys = tls == null ? null : tls.keys();
         StreamTransport streams = environment.streams();
+        RejectedConnectionLog rejections = new RejectedConnectionLog(self.nodeId());
         sockets = streams == null
-                ? new TcpStreamProvider(vertx, keys, environment.security())
+                ? new TcpStreamProvider(vertx, keys, environment.security(), rejections)
                 : new TransportStreamProvider(
                         vertx, keys, streams, view.current().self().gossipAddress());
-        server = new IncomingConnectionAcceptor(vertx, sockets, this::limits, this::hello, this);
+        server = new IncomingConnectionAcceptor(vertx, sockets, this::limits, this::hello, rejections, this);
         backoffs = new ReconnectBackoff(this::limits, random);
     }
 
@@ -360,6 +362,14 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
         return files == null
                 ? null
                 : PeerCertificateVerifier.rejectionReason(connection.socket(), peer.nodeId(), files.trustedKeys());
+    }
+
+    // Members that start, stop or restart are briefly not live, and a proxy may dial one of its own addresses.
+    @Override
+    public final boolean isRejectionExpected(FrameConnection connection) {
+        PeerId peer = connection.peer();
+        return closed
+                || (connection.hello().clusterId().equals(clusterId) && (peer.equals(self) || !directory.isLive(peer)));
     }
 
     @Override

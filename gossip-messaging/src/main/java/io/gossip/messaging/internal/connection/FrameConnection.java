@@ -69,6 +69,9 @@ public final class FrameConnection {
         /** Called when the hello arrives. To reject the peer, close the connection. */
         void helloReceived(FrameConnection connection);
 
+        /** Called before the connection is closed because the other side sent something other than a valid hello. */
+        default void invalidHello(FrameConnection connection, String reason) {}
+
         /** Called for each data or ack frame. */
         void received(FrameConnection connection, Frame frame);
 
@@ -307,12 +310,15 @@ public final class FrameConnection {
     }
 
     private void closeAsInvalid(String problem) {
-        close(
-                hello == null
-                        ? "received an invalid handshake (" + problem
-                                + "); check the port, and that TLS settings and versions match"
-                        : "received an invalid frame (" + problem
-                                + "); unless maxPayloadBytes was just lowered, report this as a bug");
+        if (hello == null) {
+            String reason = "received an invalid handshake (" + problem
+                    + "); check the port, and that TLS settings and versions match";
+            listener.invalidHello(this, reason);
+            close(reason);
+        } else {
+            close("received an invalid frame (" + problem
+                    + "); unless maxPayloadBytes was just lowered, report this as a bug");
+        }
     }
 
     private void receive(Frame frame) {

@@ -26,6 +26,7 @@ public final class IncomingConnectionAcceptor implements FrameConnection.Listene
     private final ByteStreamProvider sockets;
     private final Supplier<MessagingLimitsSnapshot> limits;
     private final Supplier<Frame.Hello> ownHello;
+    private final RejectedConnectionLog rejections;
     private final Listener listener;
     private final Set<FrameConnection> all = new HashSet<>();
     private final Map<PeerId, FrameConnection> byPeer = new HashMap<>();
@@ -35,6 +36,9 @@ public final class IncomingConnectionAcceptor implements FrameConnection.Listene
         /** Returns the reason to reject a peer that has sent its hello, or null to accept it. */
         @Nullable
         String rejectionReason(FrameConnection connection);
+
+        /** Returns whether the rejection of a peer that has sent its hello is part of normal operation. */
+        boolean isRejectionExpected(FrameConnection connection);
 
         /** Called when a connection has been accepted. */
         void accepted(FrameConnection connection);
@@ -52,11 +56,13 @@ public final class IncomingConnectionAcceptor implements FrameConnection.Listene
             ByteStreamProvider sockets,
             Supplier<MessagingLimitsSnapshot> limits,
             Supplier<Frame.Hello> ownHello,
+            RejectedConnectionLog rejections,
             Listener listener) {
         this.vertx = vertx;
         this.sockets = sockets;
         this.limits = limits;
         this.ownHello = ownHello;
+        this.rejections = rejections;
         this.listener = listener;
     }
 
@@ -91,7 +97,12 @@ public final class IncomingConnectionAcceptor implements FrameConnection.Listene
     }
 
     private void accept(ByteStream socket) {
-        if (all.size() >= limits.get().maxConnections()) {
+        int maxConnections = limits.get().maxConnections();
+        if (all.size() >= maxConnections) {
+            rejections.warn(
+                    RejectedConnectionLog.Kind.CONNECTION_LIMIT,
+                    socket,
+                    "maxConnections (" + maxConnections + ") is reached; raise it, or check who holds the connections");
             socket.close();
             return;
         }
@@ -101,6 +112,9 @@ public final class IncomingConnectionAcceptor implements FrameConnection.Listene
     @Override
     public void helloReceived(FrameConnection connection) {
         String rejectionReason = listener.rejectionReason(connection);
+        if (rejectionReason != null && !listener.isRejectionExpected(connection)) {
+            rejections.warn(RejectedConnectionLog.Kind.PEER_IDENTITY, connection.socket(), rejectionReason);
+        }
         Frame.Hello own = ownHello.get();
         if (rejectionReason == null
                 || connection.peer().equals(own.peer())) { // lets a proxy detect that it dialed itself
@@ -114,6 +128,11 @@ public final class IncomingConnectionAcceptor implements FrameConnection.Listene
             previous.close("a newer connection from " + connection.peer() + " replaced it; no action is needed");
         }
         listener.accepted(connection);
+    }
+
+    @Override
+    public void invalidHello(FrameConnection connection, String reason) {
+        rejections.warn(RejectedConnectionLog.Kind.INVALID_HELLO, connection.socket(), reason);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.gossip.messaging.internal.connection;
 
 import io.gossip.transport.ByteStream;
 import io.gossip.transport.HostPort;
+import io.gossip.transport.internal.security.HandshakeReportingSslEngineOptions;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -23,9 +24,18 @@ public final class TcpStreamProvider implements ByteStreamProvider {
     private final ConnectionSecurity security;
 
     /** Uses mutual TLS with the given keys. Without keys, secures streams like the member's other connections. */
-    public TcpStreamProvider(Vertx vertx, @Nullable Keys keys, ConnectionSecurity memberSecurity) {
+    public TcpStreamProvider(
+            Vertx vertx, @Nullable Keys keys, ConnectionSecurity memberSecurity, RejectedConnectionLog rejections) {
         security = keys == null ? memberSecurity : ConnectionSecurity.NONE;
-        server = vertx.createNetServer(serverOptions(keys));
+        NetServerOptions options = serverOptions(keys);
+        if (keys != null) { // otherwise memberSecurity logs its own rejections
+            options.setSslEngineOptions(new HandshakeReportingSslEngineOptions((address, cause) -> rejections.warn(
+                    RejectedConnectionLog.Kind.TLS_HANDSHAKE,
+                    address,
+                    cause + "; check that both members set the option tls, and that each has a valid certificate"
+                            + " from an authority in the other's trustPath")));
+        }
+        server = vertx.createNetServer(options);
         client = vertx.createNetClient(clientOptions(keys));
     }
 
