@@ -28,10 +28,12 @@ final class ReplicaContentChecker {
         NodeIdentity owner = keys.identity();
         WriteHistoryTable.History history = histories.of(owner);
         if (history == null) {
-            log.report(
-                    LawBook.OWN_STATE,
-                    owner,
-                    holder + " holds " + keys.changes().size() + " keys of " + owner + ", which never ran");
+            if (!isUnwritten(keys)) {
+                log.report(
+                        LawBook.OWN_STATE,
+                        owner,
+                        holder + " holds " + keys.changes().size() + " keys of " + owner + ", which never ran");
+            }
             return;
         }
         for (KeyChange change : keys.changes()) {
@@ -75,10 +77,15 @@ final class ReplicaContentChecker {
     boolean isIntact(ClusterEvent.KeysChanged keys) {
         WriteHistoryTable.History history = histories.of(keys.identity());
         if (history == null) {
-            return false;
+            return isUnwritten(keys);
         }
         WriteHistoryTable.History run = history.latestRun();
         return run.hasReached(keys.maxVersion()) && keys.changes().stream().allMatch(run::wrote);
+    }
+
+    // A member that is listed again is reported with its whole state, even if it was invented and has none.
+    private static boolean isUnwritten(ClusterEvent.KeysChanged keys) {
+        return keys.changes().isEmpty() && keys.maxVersion() == 0 && keys.lastGcVersion() == 0;
     }
 
     private static List<String> omissions(NodeSnapshot copy, WriteHistoryTable.History history) {

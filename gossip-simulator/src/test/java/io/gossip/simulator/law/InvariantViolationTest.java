@@ -67,6 +67,20 @@ class InvariantViolationTest {
         assertThat(reported).containsOnly(invariant.equals(LawBook.AGREEMENT_ON_KEYS) ? LawBook.AGREEMENT : invariant);
     }
 
+    @Test
+    void inventedMemberMayHaveAnEmptyStateButNoVersion() {
+        NodeIdentity invented = CheckerFixture.identity("invented", 4);
+        fixture.observe(
+                new ClusterEvent.MemberJoined(invented),
+                new ClusterEvent.KeysChanged(invented, true, 0, 0, List.of()),
+                new ClusterEvent.MemberAlive(invented));
+        assertThat(fixture.violated()).isEmpty();
+
+        fixture.observe(update(invented, 1));
+
+        assertThat(fixture.violated()).containsExactly(LawBook.OWN_STATE);
+    }
+
     private static List<String> violateInARun(String invariant) {
         return run(
                 switch (invariant) {
