@@ -15,7 +15,7 @@ import io.gossip.cli.operator.EventsCommand;
 import io.gossip.cli.operator.GetKeyCommand;
 import io.gossip.cli.operator.IdentityKeyCommandGroup;
 import io.gossip.cli.operator.LeaveCommand;
-import io.gossip.cli.operator.ListKeyValuesCommand;
+import io.gossip.cli.operator.ListMemberKeyValuesCommand;
 import io.gossip.cli.operator.MembersCommand;
 import io.gossip.cli.operator.RaftGroupCommand;
 import io.gossip.cli.operator.ReloadCommand;
@@ -65,7 +65,7 @@ public final class CommandTreeBuilder {
                         new DecodeCommand(streams),
                         new SimulateCommand(streams),
                         new MembersCommand(streams),
-                        new ListKeyValuesCommand(streams),
+                        new ListMemberKeyValuesCommand(streams),
                         new GetKeyCommand(streams),
                         new SetKeyCommand(streams),
                         new DeleteKeyCommand(streams),

@@ -7,8 +7,8 @@ import io.gossip.cluster.internal.consistent.RaftConsistentBackend;
 import io.gossip.cluster.internal.eventbus.AdvertisedEventBusAddress;
 import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.ManagerListenerDispatcher;
-import io.gossip.cluster.internal.keyed.PerMemberKeyedBusState;
-import io.gossip.cluster.internal.lifecycle.ClusterManagerNode;
+import io.gossip.cluster.internal.keyed.SharedKeyedBusState;
+import io.gossip.cluster.internal.lifecycle.ClusterManagerRuntime;
 import io.gossip.cluster.internal.maps.EventuallyConsistentMap;
 import io.gossip.cluster.internal.maps.conflict.KindConflictCheckingMap;
 import io.gossip.cluster.internal.maps.conflict.MapKindConflictDetector;
@@ -75,8 +75,8 @@ public class GossipClusterManager implements ClusterManager {
     private final ManagerListenerDispatcher listeners;
     private volatile @Nullable Vertx vertx;
     private volatile @Nullable EventBusMemberAndConsumerRegistry members;
-    private volatile @Nullable ClusterManagerNode managerNode;
-    private volatile @Nullable PerMemberKeyedBusState keyed;
+    private volatile @Nullable ClusterManagerRuntime managerNode;
+    private volatile @Nullable SharedKeyedBusState keyed;
     private volatile @Nullable EventBusSharedSecretTls tls;
     private volatile @Nullable NodeInfo info;
     private volatile @Nullable ConsistentBackend consistent;
@@ -149,13 +149,13 @@ public class GossipClusterManager implements ClusterManager {
      * @return the node; null before the join and after the manager has left the cluster
      */
     public @Nullable GossipNode node() {
-        ClusterManagerNode running = managerNode;
+        ClusterManagerRuntime running = managerNode;
         return running == null ? null : running.node();
     }
 
     /** {@return the state of this member's keyed buses; null unless its event bus runs} */
     @Nullable
-    PerMemberKeyedBusState keyedBusState() {
+    SharedKeyedBusState keyedBusState() {
         return isActive() && info != null ? keyed : null;
     }
 
@@ -169,10 +169,10 @@ public class GossipClusterManager implements ClusterManager {
     @Override
     public void join(Completable<Void> promise) {
         Vertx owner = Objects.requireNonNull(vertx, "Call init before join");
-        PerMemberKeyedBusState keyedBusState = new PerMemberKeyedBusState(owner.getOrCreateContext(), this);
+        SharedKeyedBusState keyedBusState = new SharedKeyedBusState(owner.getOrCreateContext(), this);
         keyed = keyedBusState;
         owner.executeBlocking(options::get) // it may read a file
-                .compose(own -> ClusterManagerNode.start(owner, own, registry -> {
+                .compose(own -> ClusterManagerRuntime.start(owner, own, registry -> {
                     listeners.listenTo(registry);
                     registry.keyedRoutes(keyedBusState.routes());
                     members = registry;
@@ -188,7 +188,7 @@ public class GossipClusterManager implements ClusterManager {
                 .onComplete(promise);
     }
 
-    private Future<Void> joinGroup(ClusterManagerNode joined) {
+    private Future<Void> joinGroup(ClusterManagerRuntime joined) {
         GossipNode node = joined.node();
         if (node.options().getExpectedMembers() == null) {
             return Future.succeededFuture();
@@ -213,7 +213,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void leave(Completable<Void> promise) {
-        ClusterManagerNode leaving = managerNode;
+        ClusterManagerRuntime leaving = managerNode;
         ConsistentBackend data = consistent;
         managerNode = null;
         consistent = null;
@@ -256,7 +256,7 @@ public class GossipClusterManager implements ClusterManager {
         whileJoined(running -> announce(running, AdvertisedEventBusAddress.resolve(own, running.node())), promise);
     }
 
-    private Future<Void> announce(ClusterManagerNode running, NodeInfo own) {
+    private Future<Void> announce(ClusterManagerRuntime running, NodeInfo own) {
         if (info == null) { // the last step of the start, and the first one that knows the port of the bus
             NodeStartupInfo startup = NodeInternals.of(running.node())
                     .extension(NodeStartupInfo.class)
@@ -292,7 +292,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void removeRegistration(String address, RegistrationInfo registration, Completable<Void> promise) {
-        ClusterManagerNode running = managerNode;
+        ClusterManagerRuntime running = managerNode;
         if (running == null) {
             promise.succeed(); // the registrations ended when the member left
         } else {
@@ -309,7 +309,7 @@ public class GossipClusterManager implements ClusterManager {
                 promise);
     }
 
-    private <T> Future<T> afterUpdates(ClusterManagerNode running, Future<T> result) {
+    private <T> Future<T> afterUpdates(ClusterManagerRuntime running, Future<T> result) {
         return listeners.afterUpdates(
                 result, NodeInternals.of(running.node()).callbacks().promise());
     }
@@ -325,7 +325,7 @@ public class GossipClusterManager implements ClusterManager {
     }
 
     // A conflict fails the operations and not this call: it can end, and an application may need the map to start.
-    private <K, V> Future<AsyncMap<K, V>> map(ClusterManagerNode running, String name) {
+    private <K, V> Future<AsyncMap<K, V>> map(ClusterManagerRuntime running, String name) {
         AsyncMap<K, V> eventual = new EventuallyConsistentMap<>(name, running.mapOperations());
         if (eventualMaps.contains(name)) {
             return Future.succeededFuture(eventual);
@@ -389,8 +389,8 @@ public class GossipClusterManager implements ClusterManager {
         return joined().node().self().gossipAddress().host();
     }
 
-    private <T> void whileJoined(Function<ClusterManagerNode, Future<T>> task, Completable<T> promise) {
-        ClusterManagerNode running = managerNode;
+    private <T> void whileJoined(Function<ClusterManagerRuntime, Future<T>> task, Completable<T> promise) {
+        ClusterManagerRuntime running = managerNode;
         if (running == null) {
             promise.fail(new IllegalStateException(ClusterManagerLookup.NOT_JOINED));
         } else {
@@ -404,8 +404,8 @@ public class GossipClusterManager implements ClusterManager {
                 : new UnsupportedOperationException("Cannot use " + feature + ". " + ClusterManagerLookup.NOT_JOINED);
     }
 
-    private ClusterManagerNode joined() {
-        ClusterManagerNode running = managerNode;
+    private ClusterManagerRuntime joined() {
+        ClusterManagerRuntime running = managerNode;
         if (running == null) {
             throw new IllegalStateException(ClusterManagerLookup.NOT_JOINED);
         }

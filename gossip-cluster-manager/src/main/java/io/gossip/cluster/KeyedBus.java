@@ -2,8 +2,8 @@
 package io.gossip.cluster;
 
 import io.gossip.cluster.internal.keyed.KeyedConsumerRoutingTable;
-import io.gossip.cluster.internal.keyed.PerMemberKeyedBusState;
 import io.gossip.cluster.internal.keyed.SenderSideConsumerHandle;
+import io.gossip.cluster.internal.keyed.SharedKeyedBusState;
 import io.gossip.core.identity.Utf8;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -41,12 +41,12 @@ public final class KeyedBus {
     private static final DeliveryOptions DEFAULT_OPTIONS = new DeliveryOptions();
 
     private final GossipClusterManager manager;
-    private final PerMemberKeyedBusState memberState;
+    private final SharedKeyedBusState memberState;
     private final EventBus eventBus;
     private final String name;
     private final int minMembers;
 
-    private KeyedBus(GossipClusterManager manager, PerMemberKeyedBusState memberState, String name, int minMembers) {
+    private KeyedBus(GossipClusterManager manager, SharedKeyedBusState memberState, String name, int minMembers) {
         this.manager = manager;
         this.memberState = memberState;
         this.eventBus = memberState.vertx().eventBus();
@@ -77,7 +77,7 @@ public final class KeyedBus {
                     : "be valid Unicode, but " + quoted + " contains an unpaired surrogate. Remove that character";
             throw new IllegalArgumentException("The name of a keyed bus must " + problem);
         }
-        PerMemberKeyedBusState memberState = manager.keyedBusState();
+        SharedKeyedBusState memberState = manager.keyedBusState();
         if (memberState == null) {
             throw new IllegalStateException(
                     "Cannot create the keyed bus '" + name + "'. " + ClusterManagerLookup.NOT_JOINED);

@@ -2,8 +2,8 @@
 package io.gossip.cluster;
 
 import io.gossip.cluster.internal.keyed.KeyedBusRoutingRegistry;
-import io.gossip.cluster.internal.keyed.PerMemberKeyedBusState;
 import io.gossip.cluster.internal.keyed.SenderSideConsumerHandle;
+import io.gossip.cluster.internal.keyed.SharedKeyedBusState;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -34,7 +34,7 @@ public final class KeyedConsumer {
     private final Vertx vertx;
     private final Context context;
     private final ClusterManager manager;
-    private final PerMemberKeyedBusState registry;
+    private final SharedKeyedBusState registry;
     private final String name;
     private final Function<String, @Nullable SenderSideConsumerHandle> owner;
     private final Promise<Void> registered = Promise.promise();
@@ -48,7 +48,7 @@ public final class KeyedConsumer {
 
     private KeyedConsumer(
             ClusterManager manager,
-            PerMemberKeyedBusState registry,
+            SharedKeyedBusState registry,
             String name,
             Function<String, @Nullable SenderSideConsumerHandle> owner) {
         this.vertx = registry.vertx();
@@ -61,7 +61,7 @@ public final class KeyedConsumer {
 
     static <T> KeyedConsumer register(
             ClusterManager manager,
-            PerMemberKeyedBusState registry,
+            SharedKeyedBusState registry,
             String name,
             Function<String, @Nullable SenderSideConsumerHandle> owner,
             Handler<Message<T>> handler) {
@@ -72,8 +72,8 @@ public final class KeyedConsumer {
 
     // The consumer listens before it owns keys, and owns none before it stops listening.
     private <T> void start(Handler<Message<T>> handler) {
-        int number = registry.add(
-                name, new PerMemberKeyedBusState.LocalConsumer(registered.future(), this::ownershipChanged));
+        int number =
+                registry.add(name, new SharedKeyedBusState.LocalConsumer(registered.future(), this::ownershipChanged));
         String ownAddress = KeyedBusRoutingRegistry.consumerAddress(name, manager.getNodeId(), number);
         address = ownAddress;
         MessageConsumer<T> listener;

@@ -146,7 +146,7 @@ public final class ClusterSingleton extends VerticleBase {
         return data.addSingleton(
                 name,
                 limits,
-                (token, node) -> new SingletonVerticleDeployer(name, token, factory, vertx, node).deploy(own));
+                (token, node) -> new LocalSingletonVerticleDeployment(name, token, factory, vertx, node).deploy(own));
     }
 
     @Override

@@ -4,8 +4,8 @@ package io.gossip.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessageCodec;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
+import io.gossip.consistent.internal.message.ConsistentDataMessageCodec;
 import io.gossip.consistent.internal.node.GossipRaftMemberEnvironment;
 import io.gossip.consistent.internal.simulation.TestSettings;
 import io.gossip.core.identity.GossipAddress;
@@ -249,8 +249,7 @@ class ConsistentDataIT {
 
         GroupStatus status = await(node.withState(access -> {
             reader.received(
-                    unsigned,
-                    RaftMemberProtocolMessageCodec.write(new RaftMemberProtocolMessage.GroupExists("9-other")));
+                    unsigned, ConsistentDataMessageCodec.write(new ConsistentDataMessage.GroupExists("9-other")));
             return reader.status(0);
         }));
 

@@ -2,7 +2,7 @@
 package io.gossip.eventbus;
 
 import io.gossip.common.internal.keys.EventBusReservedKeys;
-import io.gossip.common.internal.keys.RaftMemberRoleAnnouncement;
+import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
@@ -74,8 +74,8 @@ public record BusPicture(
                     if (entry.status() != EntryStatus.TOMBSTONE) {
                         read(member.identity(), entry, members, consumers);
                         if (entry.key().equals(ReservedKeys.GROUP)) {
-                            RaftMemberRoleAnnouncement.read(entry.value())
-                                    .filter(RaftMemberRoleAnnouncement::votes)
+                            RaftGroupMembershipAnnouncement.read(entry.value())
+                                    .filter(RaftGroupMembershipAnnouncement::votes)
                                     .ifPresent(role ->
                                             voters.add(new Voter(member.identity(), role.group(), role.leads())));
                         }

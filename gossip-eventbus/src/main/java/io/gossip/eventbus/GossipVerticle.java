@@ -4,9 +4,9 @@ package io.gossip.eventbus;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
-import io.gossip.eventbus.internal.inprocess.InProcessMemberRegistry;
 import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
+import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
+import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.eventbus.internal.lifecycle.GossipStartupGateTransport;
 import io.gossip.eventbus.internal.lifecycle.HostlessServiceAddressUpdater;
 import io.gossip.eventbus.internal.lifecycle.ReconfigurableMember;
@@ -201,7 +201,7 @@ public class GossipVerticle extends VerticleBase {
         }
         Transport transport = givenTransport != null ? givenTransport : UdpTransport.of(options.getNode());
         Future<?> awaited = serviceGate(options);
-        InProcessMemberHandle member = claim(addresses); // must come last: only later failures release the claim
+        LocalMemberRegistryEntry member = claim(addresses); // must come last: only later failures release the claim
         transport.streams().ifPresent(member::setStreamTransport);
         return Future.<Void>succeededFuture()
                 .compose(nothing -> givenNode != null
@@ -312,7 +312,7 @@ public class GossipVerticle extends VerticleBase {
 
     private Future<?> serve(
             GossipNode node,
-            InProcessMemberHandle member,
+            LocalMemberRegistryEntry member,
             GossipAddresses addresses,
             GossipOptions options,
             ServiceTypes types) {
@@ -393,7 +393,7 @@ public class GossipVerticle extends VerticleBase {
 
     /** Returns the consumers of each publication. The snapshot is updated first, because subscribers may read it. */
     private Consumer<ClusterPublication> publicationSink(
-            InProcessMemberHandle member, GossipAddresses addresses, Executor publishing, boolean asJson) {
+            LocalMemberRegistryEntry member, GossipAddresses addresses, Executor publishing, boolean asJson) {
         Consumer<ClusterPublication> all = member.snapshots()::apply;
         all = all.andThen(publication -> publishing.execute(() -> vertx.eventBus()
                 .publish(address(addresses, publication), publication, LocalDeliveryOptionsFactory.options())));
@@ -433,17 +433,17 @@ public class GossipVerticle extends VerticleBase {
         return publication instanceof MembersPublication ? addresses.members() : addresses.keys();
     }
 
-    private InProcessMemberHandle claim(GossipAddresses addresses) {
-        InProcessMemberHandle member = InProcessMemberRegistry.claim(vertx, addresses);
+    private LocalMemberRegistryEntry claim(GossipAddresses addresses) {
+        LocalMemberRegistryEntry member = VertxLocalMemberRegistry.claim(vertx, addresses);
         try {
             GossipCodecs.acquire(vertx);
         } catch (RuntimeException failure) {
-            InProcessMemberRegistry.release(vertx, member);
+            VertxLocalMemberRegistry.release(vertx, member);
             throw failure;
         }
         cleanup.push(() -> {
             GossipCodecs.release(vertx);
-            InProcessMemberRegistry.release(vertx, member);
+            VertxLocalMemberRegistry.release(vertx, member);
             return Future.succeededFuture();
         });
         return member;

@@ -10,7 +10,7 @@ import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
-import io.gossip.eventbus.internal.snapshot.ImmutableSortedKeyTable;
+import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class MemberPicture {
     private final long heartbeat;
     private final long maxVersion;
     private final long lastGcVersion;
-    private final ImmutableSortedKeyTable keys;
+    private final ImmutableMemberEntryTable keys;
 
     // Parsed lazily. Two threads may race, and compute the same result.
     private @Nullable Parsed parsed;
@@ -47,7 +47,7 @@ public final class MemberPicture {
             long heartbeat,
             long maxVersion,
             long lastGcVersion,
-            ImmutableSortedKeyTable keys) {
+            ImmutableMemberEntryTable keys) {
         this.identity = identity;
         this.state = state;
         this.since = since;
@@ -66,12 +66,12 @@ public final class MemberPicture {
                 node.heartbeat(),
                 node.maxVersion(),
                 node.lastGcVersion(),
-                ImmutableSortedKeyTable.of(node.entries()));
+                ImmutableMemberEntryTable.of(node.entries()));
     }
 
     /** Returns a newly listed member, which is dead and has no keys until later publications update it. */
     static MemberPicture joined(NodeIdentity identity) {
-        return new MemberPicture(identity, MemberState.DEAD, Instant.now(), 0, 0, 0, ImmutableSortedKeyTable.EMPTY);
+        return new MemberPicture(identity, MemberState.DEAD, Instant.now(), 0, 0, 0, ImmutableMemberEntryTable.EMPTY);
     }
 
     MemberPicture with(MemberState newState) {
@@ -86,7 +86,7 @@ public final class MemberPicture {
 
     MemberPicture with(KeysPublication change) {
         List<KeyChange> changes = change.changes();
-        ImmutableSortedKeyTable newKeys = (change.reset() ? ImmutableSortedKeyTable.EMPTY : keys).with(changes);
+        ImmutableMemberEntryTable newKeys = (change.reset() ? ImmutableMemberEntryTable.EMPTY : keys).with(changes);
         MemberPicture next = new MemberPicture(
                 identity, state, since, heartbeat, change.maxVersion(), change.lastGcVersion(), newKeys);
         if (!change.reset() && changes.stream().noneMatch(one -> one.key().equals(ServiceInfo.KEY))) {
@@ -211,6 +211,7 @@ public final class MemberPicture {
                 JsonFieldCodec.unsigned(json, "heartbeat"),
                 JsonFieldCodec.unsigned(json, "max_version"),
                 JsonFieldCodec.unsigned(json, "last_gc_version"),
-                ImmutableSortedKeyTable.of(List.copyOf(JsonFieldCodec.array(json, "entries", JsonFieldCodec::entry))));
+                ImmutableMemberEntryTable.of(
+                        List.copyOf(JsonFieldCodec.array(json, "entries", JsonFieldCodec::entry))));
     }
 }

@@ -3,8 +3,8 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
-import io.gossip.eventbus.internal.inprocess.InProcessMemberRegistry;
+import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
+import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import java.util.Random;
@@ -14,13 +14,13 @@ final class ScriptedNode implements AutoCloseable {
     private static final GossipAddresses GOSSIP = new GossipAddresses("gossip");
 
     final Vertx vertx = Vertx.vertx();
-    private InProcessMemberHandle member;
+    private LocalMemberRegistryEntry member;
     private boolean missed;
     ClusterPicture actual = Samples.alone(0);
 
     ScriptedNode() {
         GossipCodecs.register(vertx);
-        member = InProcessMemberRegistry.claim(vertx, GOSSIP);
+        member = VertxLocalMemberRegistry.claim(vertx, GOSSIP);
         member.snapshots().reset(actual);
     }
 
@@ -64,8 +64,8 @@ final class ScriptedNode implements AutoCloseable {
 
     /** Replaces the member with a new one at the same prefix. */
     void restart(ClusterPicture first) {
-        InProcessMemberRegistry.release(vertx, member);
-        member = InProcessMemberRegistry.claim(vertx, GOSSIP);
+        VertxLocalMemberRegistry.release(vertx, member);
+        member = VertxLocalMemberRegistry.claim(vertx, GOSSIP);
         actual = first;
         member.snapshots().reset(first);
     }

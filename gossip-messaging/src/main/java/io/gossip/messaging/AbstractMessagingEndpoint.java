@@ -10,6 +10,7 @@ import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.frame.Role;
 import io.gossip.messaging.internal.connection.ByteStreamProvider;
+import io.gossip.messaging.internal.connection.CustomTransportStreamProvider;
 import io.gossip.messaging.internal.connection.EventLoopExecutor;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.connection.IncomingConnectionAcceptor;
@@ -19,7 +20,6 @@ import io.gossip.messaging.internal.connection.ReconnectBackoff;
 import io.gossip.messaging.internal.connection.ReconnectingDialer;
 import io.gossip.messaging.internal.connection.RejectedConnectionLog;
 import io.gossip.messaging.internal.connection.TcpStreamProvider;
-import io.gossip.messaging.internal.connection.TransportStreamProvider;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
 import io.gossip.messaging.internal.metrics.MessagingCounterRegistry;
 import io.gossip.messaging.internal.metrics.MessagingMeters;
@@ -108,7 +108,7 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
         RejectedConnectionLog rejections = new RejectedConnectionLog(self.nodeId());
         sockets = streams == null
                 ? new TcpStreamProvider(vertx, keys, environment.security(), rejections)
-                : new TransportStreamProvider(
+                : new CustomTransportStreamProvider(
                         vertx, keys, streams, view.current().self().gossipAddress());
         server = new IncomingConnectionAcceptor(vertx, sockets, this::limits, this::hello, rejections, this);
         backoffs = new ReconnectBackoff(this::limits, random);

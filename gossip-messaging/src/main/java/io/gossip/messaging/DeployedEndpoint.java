@@ -4,7 +4,7 @@ package io.gossip.messaging;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipVerticle;
-import io.gossip.eventbus.internal.inprocess.InProcessMemberRegistry;
+import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.tls.ConnectionSecurity;
@@ -60,14 +60,14 @@ final class DeployedEndpoint<E extends AbstractMessagingEndpoint> {
         public Future<?> start() {
             return ClusterView.follow(vertx, addressPrefix).compose(view -> {
                 GossipAddresses addresses = new GossipAddresses(addressPrefix);
-                ConnectionSecurity security = InProcessMemberRegistry.security(vertx, addresses);
+                ConnectionSecurity security = VertxLocalMemberRegistry.security(vertx, addresses);
                 E created = factory.apply(new AbstractMessagingEndpoint.Environment(
                         vertx,
                         context,
                         addressPrefix,
                         view,
                         security,
-                        InProcessMemberRegistry.streams(vertx, addresses)));
+                        VertxLocalMemberRegistry.streams(vertx, addresses)));
                 endpoint = created;
                 return created.open();
             });

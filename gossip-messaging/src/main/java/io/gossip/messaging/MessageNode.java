@@ -31,7 +31,7 @@ public final class MessageNode {
     private static final Logger LOG = VertxAwareLoggerFactory.of(MessageNode.class);
 
     private final DeployedEndpoint<MessageNodeRuntime> deployment;
-    private final MessageNodeSender messenger;
+    private final MessageNodeSendOperations messenger;
 
     private MessageNode(DeployedEndpoint<MessageNodeRuntime> deployment) {
         this.deployment = deployment;

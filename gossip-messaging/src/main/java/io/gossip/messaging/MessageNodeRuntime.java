@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class MessageNodeRuntime extends AbstractMessagingEndpoint implements PeerWatch {
     private final PendingRequestTable replies;
     private final RetransmittingMessageSender sender;
-    private final MessageNodeSender messenger;
+    private final MessageNodeSendOperations messenger;
     private final ReliableReceiver<IncomingMessage> receiver;
     private final Map<PeerId, TimerHandle> deadTimers = new HashMap<>();
     private volatile Map<PeerId, Peer> peers = Map.of();
@@ -44,7 +44,7 @@ final class MessageNodeRuntime extends AbstractMessagingEndpoint implements Peer
         ChannelMetrics channels = metering.channels();
         replies = new PendingRequestTable(vertx);
         sender = new RetransmittingMessageSender(this, channels);
-        messenger = new MessageNodeSender(this, sender, replies);
+        messenger = new MessageNodeSendOperations(this, sender, replies);
         receiver = new ReliableReceiver<>(
                 self,
                 environment.context(),
@@ -81,7 +81,7 @@ final class MessageNodeRuntime extends AbstractMessagingEndpoint implements Peer
         receiver.close();
     }
 
-    MessageNodeSender messenger() {
+    MessageNodeSendOperations messenger() {
         return messenger;
     }
 

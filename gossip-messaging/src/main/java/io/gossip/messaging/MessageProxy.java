@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class MessageProxy {
     private static final Logger LOG = VertxAwareLoggerFactory.of(MessageProxy.class);
 
-    private final DeployedEndpoint<ProxyFrameForwarder> deployment;
+    private final DeployedEndpoint<ProxySideFrameForwarder> deployment;
 
-    private MessageProxy(DeployedEndpoint<ProxyFrameForwarder> deployment) {
+    private MessageProxy(DeployedEndpoint<ProxySideFrameForwarder> deployment) {
         this.deployment = deployment;
     }
 
@@ -68,10 +68,10 @@ public final class MessageProxy {
                 .map(MessageProxy::new);
     }
 
-    private static Function<AbstractMessagingEndpoint.Environment, ProxyFrameForwarder> endpoint(
+    private static Function<AbstractMessagingEndpoint.Environment, ProxySideFrameForwarder> endpoint(
             MessagingOptions options, OptionalMetricsHolder metering) {
         MessagingOptions copy = new MessagingOptions(options);
-        return environment -> new ProxyFrameForwarder(environment, copy, metering);
+        return environment -> new ProxySideFrameForwarder(environment, copy, metering);
     }
 
     /** Turns a running member into a proxy, without metrics. */

@@ -9,8 +9,8 @@ import io.gossip.messaging.internal.connection.ReconnectingDialer;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
 import io.gossip.messaging.internal.metrics.MessagingCounterRegistry;
 import io.gossip.messaging.internal.outgoing.LinkTransmitter;
-import io.gossip.messaging.internal.outgoing.MessageDeliveryTracker;
 import io.gossip.messaging.internal.outgoing.PeerRetransmissionQueue;
+import io.gossip.messaging.internal.outgoing.SingleMessageDeliveryState;
 import io.gossip.messaging.internal.peers.NextHopTable;
 import io.gossip.messaging.internal.peers.PeerDirectory;
 import io.gossip.transport.HostPort;
@@ -61,13 +61,13 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
      * @param receivers the immutable set of peers that must acknowledge it
      * @return the message, whose outcome completes when it is acknowledged or has failed for every receiver
      */
-    MessageDeliveryTracker send(
+    SingleMessageDeliveryState send(
             @Nullable PeerId target, Set<PeerId> receivers, Frame.Kind kind, long replyTo, Buffer payload) {
         MessagingOptions options = endpoint.options;
         boolean subscribersOnly = target == null && options.getProxies().isEmpty() && options.getSubscribe() == null;
         Frame.Data data = new Frame.Data(
                 endpoint.self, target, target == null, ++lastSequence, 0, kind, replyTo, 0, subscribersOnly, payload);
-        MessageDeliveryTracker message = new MessageDeliveryTracker(data, receivers);
+        SingleMessageDeliveryState message = new SingleMessageDeliveryState(data, receivers);
         for (PeerId receiver : receivers) {
             LinkTransmitter path = enqueue(message, receiver) ? pathOf.get(receiver) : null;
             if (path != null) {
@@ -93,7 +93,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
         }
     }
 
-    private void report(MessageDeliveryTracker message) {
+    private void report(SingleMessageDeliveryState message) {
         if (channels != ChannelMetrics.NONE && message.missing() > 0) {
             String channel = message.isBroadcast() ? ChannelMetrics.BROADCAST : ChannelMetrics.DIRECT;
             channels.report(channel, 1);
@@ -101,7 +101,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
         }
     }
 
-    private boolean enqueue(MessageDeliveryTracker message, PeerId receiver) {
+    private boolean enqueue(SingleMessageDeliveryState message, PeerId receiver) {
         PeerRetransmissionQueue queue = queues.computeIfAbsent(receiver, this::newQueue);
         int bytes = message.bytes();
         if (!queue.accepts(message)) {
@@ -136,7 +136,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
         return true;
     }
 
-    private static DeliveryException tooLarge(MessageDeliveryTracker message, PeerRetransmissionQueue queue) {
+    private static DeliveryException tooLarge(SingleMessageDeliveryState message, PeerRetransmissionQueue queue) {
         return new DeliveryException(
                 Reason.TOO_LARGE,
                 "The payload has " + message.payloadBytes() + " bytes, at most " + queue.maxPayloadBytes()
@@ -191,7 +191,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
     // A frame without a target reaches every member behind every proxy, so its predecessor must be right for all of
     // them. Otherwise a receiver could overlook a gap.
     @Override
-    public boolean canShareFrame(MessageDeliveryTracker message, long previous) {
+    public boolean canShareFrame(SingleMessageDeliveryState message, long previous) {
         if (!message.isBroadcast()) {
             return false;
         }
@@ -207,7 +207,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
     }
 
     @Override
-    public Buffer broadcastFrame(MessageDeliveryTracker message, long previous) {
+    public Buffer broadcastFrame(SingleMessageDeliveryState message, long previous) {
         BroadcastFrame last = lastBroadcast;
         if (last == null || last.sequence != message.sequence() || last.previous != previous) {
             last = new BroadcastFrame(message.sequence(), previous, FrameCodec.encode(message.frame(null, previous)));
@@ -298,8 +298,8 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
 
     private void giveUp(
             PeerId peer,
-            List<MessageDeliveryTracker> messages,
-            Function<MessageDeliveryTracker, DeliveryException> cause) {
+            List<SingleMessageDeliveryState> messages,
+            Function<SingleMessageDeliveryState, DeliveryException> cause) {
         counters.add(MessagingCounter.GIVEN_UP, messages.size());
         messages.forEach(message -> message.giveUp(peer, cause.apply(message)));
     }
@@ -322,7 +322,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
 
     /** Returns a future that completes when all messages now in the queues are acknowledged or have failed. */
     Future<Void> flushed() {
-        List<Future<MessageDeliveryTracker>> open = new ArrayList<>();
+        List<Future<SingleMessageDeliveryState>> open = new ArrayList<>();
         queues.values().forEach(queue -> queue.messages().forEach(message -> open.add(message.outcome())));
         return open.isEmpty() ? Future.succeededFuture() : Future.join(open).mapEmpty();
     }

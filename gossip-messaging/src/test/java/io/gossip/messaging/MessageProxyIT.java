@@ -91,7 +91,7 @@ class MessageProxyIT {
             @Override
             public void close() {}
         };
-        Logger log = Logger.getLogger(ProxyFrameForwarder.class.getName());
+        Logger log = Logger.getLogger(ProxySideFrameForwarder.class.getName());
         log.addHandler(collector);
         log.setLevel(Level.FINE);
         try {

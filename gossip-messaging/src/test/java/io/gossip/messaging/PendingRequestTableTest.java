@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.internal.outgoing.MessageDeliveryTracker;
 import io.gossip.messaging.internal.outgoing.PendingRequestTable;
+import io.gossip.messaging.internal.outgoing.SingleMessageDeliveryState;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -57,7 +57,7 @@ class PendingRequestTableTest {
 
     /** The events that follow a request to both peers, within one event loop turn. */
     private interface Events {
-        void take(MessageDeliveryTracker request);
+        void take(SingleMessageDeliveryState request);
     }
 
     private Map<PeerId, Buffer> ask(Duration timeout, Events events) {
@@ -65,7 +65,7 @@ class PendingRequestTableTest {
                 new Frame.Data(SELF, null, true, 7, 0, Frame.Kind.REQUEST, 0, 0, false, Buffer.buffer("who is there"));
         Promise<Map<PeerId, Buffer>> done = Promise.promise();
         context.runOnContext(turn -> {
-            MessageDeliveryTracker request = new MessageDeliveryTracker(data, Set.of(B, C));
+            SingleMessageDeliveryState request = new SingleMessageDeliveryState(data, Set.of(B, C));
             Future<Map<PeerId, Buffer>> outcome = replies.await(request, Set.of(B, C), timeout);
             events.take(request);
             outcome.onComplete(done);

@@ -14,7 +14,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.Handover;
-import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
+import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.DeprecatedPeerChannelAdapter;
@@ -139,7 +139,7 @@ public final class GossipNode {
                 initialKeyValues,
                 transport,
                 store,
-                NodeAddressSelectionInputs.NONE);
+                ClusterManagerAddressHints.NONE);
     }
 
     /** Starts a node over UDP without initial keys. See {@link #start(Vertx, GossipNodeOptions, Map, Transport)}. */
@@ -588,7 +588,7 @@ public final class GossipNode {
 
         @Override
         public Future<GossipNode> startEmbedded(
-                Vertx vertx, GossipNodeOptions options, NodeAddressSelectionInputs addressInputs) {
+                Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressInputs) {
             return NodeStarter.on(
                     vertx,
                     new GossipNodeOptions(options),

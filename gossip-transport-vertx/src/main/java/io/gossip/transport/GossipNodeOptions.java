@@ -11,7 +11,7 @@ import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.core.wire.ProtocolVersion;
-import io.gossip.transport.internal.settings.ExternalOptionsReader;
+import io.gossip.transport.internal.settings.EmbeddedNodeConfigReader;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionException;
 import io.vertx.core.json.JsonObject;
@@ -157,7 +157,7 @@ public class GossipNodeOptions {
      */
     public static GossipNodeOptions ofProcess() {
         return new GossipNodeOptions(
-                new ExternalOptionsReader(NodeOptionTable.OPTIONS).read(System.getProperties(), System.getenv()));
+                new EmbeddedNodeConfigReader(NodeOptionTable.OPTIONS).read(System.getProperties(), System.getenv()));
     }
 
     /** {@return the option names that are valid in JSON, in the order of the documentation} */

@@ -4,8 +4,8 @@ package io.gossip.transport;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.AddressSelectionRules.Choice;
 import io.gossip.transport.AddressSelectionRules.Seed;
+import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.address.HostRoutingTable;
-import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
 import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.seeds.FaultTolerantSeedFetcher;
 import io.gossip.transport.internal.seeds.PeriodicSeedRefresher;
@@ -45,7 +45,7 @@ final class NodeAddressSelector {
 
     private final NodeEventLoopContext context;
     private final GossipNodeOptions options;
-    private final NodeAddressSelectionInputs inputs;
+    private final ClusterManagerAddressHints inputs;
     private final Network network;
     private final @Nullable FaultTolerantSeedFetcher seedPoller;
     private @Nullable String reason;
@@ -56,7 +56,7 @@ final class NodeAddressSelector {
     NodeAddressSelector(
             NodeEventLoopContext context,
             GossipNodeOptions options,
-            NodeAddressSelectionInputs inputs,
+            ClusterManagerAddressHints inputs,
             Network network,
             @Nullable FaultTolerantSeedFetcher seedPoller) {
         this.context = context;

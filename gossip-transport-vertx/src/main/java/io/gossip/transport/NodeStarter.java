@@ -8,7 +8,7 @@ import io.gossip.core.engine.Step;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ZstdAvailability;
-import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
+import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.address.NodeIdGenerator;
 import io.gossip.transport.internal.address.NodeStartupInfo;
 import io.gossip.transport.internal.address.SystemRoutingTable;
@@ -61,7 +61,7 @@ final class NodeStarter {
     private final @Nullable GroupCommitStoreWriter writer;
     private final InstantSource clock;
     private final HostResolver resolver;
-    private final NodeAddressSelectionInputs addressHints;
+    private final ClusterManagerAddressHints addressHints;
     private final @Nullable FaultTolerantSeedFetcher seedPoller;
     private final NodeAddressSelector addresses;
     private final Logger logger = VertxAwareLoggerFactory.of(GossipNode.class);
@@ -78,7 +78,7 @@ final class NodeStarter {
             @Nullable MemberStore store,
             InstantSource clock,
             NodeAddressSelector.Network network,
-            NodeAddressSelectionInputs addressHints,
+            ClusterManagerAddressHints addressHints,
             GroupCommitStoreWriter.Limits storeLimits) {
         this.context = context;
         this.options = options;
@@ -99,7 +99,7 @@ final class NodeStarter {
             Function<NodeIdentity, Map<String, String>> initialKeyValues,
             Transport transport,
             @Nullable MemberStore store,
-            NodeAddressSelectionInputs addressHints) {
+            ClusterManagerAddressHints addressHints) {
         NodeEventLoopContext context = NodeEventLoopContext.create(vertx);
         NodeStarter start = new NodeStarter(
                 context,
@@ -165,7 +165,7 @@ final class NodeStarter {
     private Future<GossipNode> open() {
         return addresses
                 .listenCandidates(transport)
-                .compose(candidates -> GossipSocketBinder.bindFirstFree(context.vertx(), transport, candidates))
+                .compose(candidates -> FirstFreeAddressBinder.bindFirstFree(context.vertx(), transport, candidates))
                 .compose(socket -> addresses
                         .advertise(socket.localAddress(), retryingResolver(socket.localAddress()))
                         .compose(address -> assemble(socket, address))

@@ -4,7 +4,7 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.gossip.transport.internal.settings.ExternalOptionsReader;
+import io.gossip.transport.internal.settings.EmbeddedNodeConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,6 +97,6 @@ class ConsistentDataOptionsTest {
 
     private static GossipNodeOptions ofVariable(String variable, String value) {
         return new GossipNodeOptions(
-                new ExternalOptionsReader(NodeOptionTable.OPTIONS).read(new Properties(), Map.of(variable, value)));
+                new EmbeddedNodeConfigReader(NodeOptionTable.OPTIONS).read(new Properties(), Map.of(variable, value)));
     }
 }

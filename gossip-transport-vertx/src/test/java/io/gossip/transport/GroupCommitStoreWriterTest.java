@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.internal.logging.RecordingLogger;
-import io.gossip.transport.internal.persistence.CoalescingMemberRecordBuffer;
+import io.gossip.transport.internal.persistence.CoalescingStateChangeBuffer;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.store.MemberMemory;
@@ -43,7 +43,7 @@ class GroupCommitStoreWriterTest {
 
     @Test
     void coalescesRecordsWithTheSameSubject() {
-        CoalescingMemberRecordBuffer waiting = new CoalescingMemberRecordBuffer(MUCH, List::of);
+        CoalescingStateChangeBuffer waiting = new CoalescingStateChangeBuffer(MUCH, List::of);
         waiting.add(new MemberRecord.Configured(Map.of("k", "1")));
         for (int i = 0; i < 1_000; i++) {
             waiting.add(set("k", "" + i));
@@ -173,7 +173,7 @@ class GroupCommitStoreWriterTest {
     @Test
     void boundsKeyChurnAndStoresTheFinalKeys() {
         List<MemberMemory.Key> there = List.of(new MemberMemory.Key("last", "v", Optional.empty()));
-        CoalescingMemberRecordBuffer waiting = new CoalescingMemberRecordBuffer(10_000, () -> there);
+        CoalescingStateChangeBuffer waiting = new CoalescingStateChangeBuffer(10_000, () -> there);
         waiting.add(new MemberRecord.GenerationUsed(7));
         long max = 0;
         for (int i = 0; i < 100_000; i++) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
+import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.address.NodeStartupInfo;
 import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.node.NodeInternals;
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts nodes on an in-memory network with fake routes and names, so that no real interface is touched. */
 class NodeAddressSelectorTest {
-    private static final NodeAddressSelectionInputs MANAGER = new NodeAddressSelectionInputs(true, null);
+    private static final ClusterManagerAddressHints MANAGER = new ClusterManagerAddressHints(true, null);
     private static final Map<String, List<String>> NAMES = Map.of(
             "members", List.of("10.1.0.8", "10.1.0.9"),
             "with-me", List.of("10.1.0.8", "172.17.0.1"),
@@ -79,7 +79,7 @@ class NodeAddressSelectorTest {
             unknown:7280                  | me           | 10.1.0.7:7280
             """)
     void choosesItsAddressFromTheSeeds(@Nullable String seeds, @Nullable String clusterHost, String chosen) {
-        GossipNode node = Waiting.result(start(seeded(seeds), new NodeAddressSelectionInputs(true, clusterHost)));
+        GossipNode node = Waiting.result(start(seeded(seeds), new ClusterManagerAddressHints(true, clusterHost)));
 
         assertThat(node.listenAddress()).hasToString(chosen);
         assertThat(node.self().gossipAddress()).hasToString(chosen);
@@ -100,7 +100,7 @@ class NodeAddressSelectorTest {
             """)
     void aWildcardFindsItsAdvertisedAddress(@Nullable String seeds, @Nullable String clusterHost, String advertised) {
         GossipNode node = Waiting.result(
-                start(seeded(seeds).setListenAddress("0.0.0.0:9"), new NodeAddressSelectionInputs(true, clusterHost)));
+                start(seeded(seeds).setListenAddress("0.0.0.0:9"), new ClusterManagerAddressHints(true, clusterHost)));
 
         assertThat(node.listenAddress()).hasToString("0.0.0.0:9");
         assertThat(node.self().gossipAddress()).hasToString(advertised);
@@ -108,7 +108,7 @@ class NodeAddressSelectorTest {
 
     @Test
     void explicitSettingsWin() {
-        NodeAddressSelectionInputs elsewhere = new NodeAddressSelectionInputs(true, "172.17.0.1");
+        ClusterManagerAddressHints elsewhere = new ClusterManagerAddressHints(true, "172.17.0.1");
         assertThat(started(seeded("members:7280").setListenAddress("192.168.0.7:1"), elsewhere))
                 .isEqualTo("192.168.0.7:1 192.168.0.7:1");
         assertThat(started(seeded("members:7280").setAdvertiseAddress("192.168.0.7:2"), MANAGER))
@@ -120,7 +120,7 @@ class NodeAddressSelectorTest {
     @Test
     void anUnsetAddressSurvivesJsonAndReconfiguration() {
         GossipNodeOptions options = new GossipNodeOptions(seeded("members:7280").toJson());
-        GossipNode node = Waiting.result(start(options, NodeAddressSelectionInputs.NONE));
+        GossipNode node = Waiting.result(start(options, ClusterManagerAddressHints.NONE));
 
         assertThat(node.listenAddress()).hasToString("10.1.0.7:7280");
         assertThat(node.preview(seeded("members:7280").setLifeLine(false), Map.of()))
@@ -170,7 +170,7 @@ class NodeAddressSelectorTest {
 
     @Test
     void failsIfTheClusterHostIsOnTheLoopbackAndTheSeedsAreNot() {
-        assertThat(Waiting.failure(start(seeded("members:7280"), new NodeAddressSelectionInputs(true, "127.0.0.1"))))
+        assertThat(Waiting.failure(start(seeded("members:7280"), new ClusterManagerAddressHints(true, "127.0.0.1"))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("-cluster-host");
     }
@@ -197,7 +197,7 @@ class NodeAddressSelectorTest {
         assertThat(startupInfo(first).localRange()).isEmpty();
         assertThat(Waiting.failure(start(seeded(null).setLocalDiscovery(false), MANAGER)))
                 .isInstanceOf(BindException.class);
-        assertThat(Waiting.failure(start(seeded(null), NodeAddressSelectionInputs.NONE)))
+        assertThat(Waiting.failure(start(seeded(null), ClusterManagerAddressHints.NONE)))
                 .isInstanceOf(BindException.class);
     }
 
@@ -283,7 +283,7 @@ class NodeAddressSelectorTest {
     @Test
     void choosesItsAddressFromASeedSourceAndJoinsThroughIt() {
         GossipNode first =
-                Waiting.result(start(seeded(null).setListenAddress("10.1.0.8:7280"), NodeAddressSelectionInputs.NONE));
+                Waiting.result(start(seeded(null).setListenAddress("10.1.0.8:7280"), ClusterManagerAddressHints.NONE));
         GossipNode second = Waiting.result(
                 start(seeded(null).setSeedSource(v -> Future.succeededFuture(List.of("members:7280"))), MANAGER));
 
@@ -330,12 +330,12 @@ class NodeAddressSelectorTest {
                 .setSeedNodes(seeds == null ? List.of() : List.of(seeds.split(" ", -1)));
     }
 
-    private String started(GossipNodeOptions options, NodeAddressSelectionInputs addressHints) {
+    private String started(GossipNodeOptions options, ClusterManagerAddressHints addressHints) {
         GossipNode node = Waiting.result(start(options, addressHints));
         return node.listenAddress() + " " + node.self().gossipAddress();
     }
 
-    private Future<GossipNode> start(GossipNodeOptions options, NodeAddressSelectionInputs addressHints) {
+    private Future<GossipNode> start(GossipNodeOptions options, ClusterManagerAddressHints addressHints) {
         HostResolver resolver = host -> NAMES.containsKey(host)
                 ? Future.succeededFuture(NAMES.get(host).stream()
                         .map(ip -> FakeNetworkRoutes.ip(ip).getAddress())

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
+import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
@@ -58,7 +58,7 @@ class NodeStarterTest {
                 null,
                 InstantSource.system(),
                 new NodeAddressSelector.Network(resolver, routes),
-                NodeAddressSelectionInputs.NONE,
+                ClusterManagerAddressHints.NONE,
                 GroupCommitStoreWriter.Limits.forHeap(Long.MAX_VALUE));
         return context.call(start::run);
     }

@@ -9,7 +9,7 @@ import io.gossip.core.engine.WriteResult;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
+import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
@@ -389,7 +389,7 @@ class PersistentNodeTest {
                 store,
                 InstantSource.fixed(now),
                 new NodeAddressSelector.Network(HostResolver.system(context), new FakeNetworkRoutes()),
-                NodeAddressSelectionInputs.NONE,
+                ClusterManagerAddressHints.NONE,
                 limits);
         return context.call(start::run);
     }

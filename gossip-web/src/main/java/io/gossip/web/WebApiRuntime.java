@@ -8,24 +8,24 @@ import io.gossip.transport.group.GroupStatus;
 import io.gossip.web.internal.api.ChitchatReadRoutes;
 import io.gossip.web.internal.api.ChitchatWriteRoutes;
 import io.gossip.web.internal.api.ConfigReloadResource;
-import io.gossip.web.internal.api.EventBusConsumersResource;
+import io.gossip.web.internal.api.EventBusTopologyResource;
+import io.gossip.web.internal.api.FailureDetectorStatusResource;
 import io.gossip.web.internal.api.KeyResources;
 import io.gossip.web.internal.api.LeaveResource;
 import io.gossip.web.internal.api.MapStatusResource;
 import io.gossip.web.internal.api.MemberRemovalResource;
 import io.gossip.web.internal.api.MemberResources;
-import io.gossip.web.internal.api.MemberVitalsResource;
 import io.gossip.web.internal.api.NodeStatusResource;
 import io.gossip.web.internal.api.RaftGroupResources;
-import io.gossip.web.internal.api.RendezvousOwnersResource;
+import io.gossip.web.internal.api.ServiceKeyOwnersResource;
 import io.gossip.web.internal.api.SingletonsResource;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
-import io.gossip.web.internal.cluster.ConditionalKeyWriter;
 import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
 import io.gossip.web.internal.cluster.HeartbeatSnapshot;
+import io.gossip.web.internal.cluster.KeyWritePreconditions;
+import io.gossip.web.internal.cluster.LocalNodeViewListener;
 import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.cluster.LongPollRegistry;
-import io.gossip.web.internal.cluster.SnapshotListener;
 import io.gossip.web.internal.compare.PeerViewDiffResource;
 import io.gossip.web.internal.dashboard.DashboardResources;
 import io.gossip.web.internal.monitoring.HealthResources;
@@ -66,7 +66,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> confined to one context.
  */
-final class WebApiRuntime implements SnapshotListener {
+final class WebApiRuntime implements LocalNodeViewListener {
     private static final long KEEP_ALIVE_MILLIS = 15_000; // proxies may close connections after 30 idle seconds
     private static final long NODE_CHECK_MILLIS = 1_000;
     private static final Duration STATUS_MAX_AGE = Duration.ofMillis(100); // documented in docs/reference/http-api.md
@@ -121,7 +121,7 @@ final class WebApiRuntime implements SnapshotListener {
         meters = registry == null ? null : new HttpMeters(registry, streams::size);
 
         ConditionalLongPollHandler reads = new ConditionalLongPollHandler(cluster, longPolls, writers);
-        ConditionalKeyWriter writes = new ConditionalKeyWriter(cluster, service);
+        KeyWritePreconditions writes = new KeyWritePreconditions(cluster, service);
         state = new ChitchatReadRoutes(vertx, cluster, reads, heartbeats);
         members = new MemberResources(vertx, cluster, reads);
         health = new HealthResources(
@@ -133,10 +133,10 @@ final class WebApiRuntime implements SnapshotListener {
         new ChitchatWriteRoutes(writes, options.isSetKeyByGet()).addTo(resources);
         members.addTo(resources, new MemberRemovalResource(cluster, service));
         new KeyResources(vertx, reads, writes).addTo(resources);
-        new RendezvousOwnersResource(reads).addTo(resources);
+        new ServiceKeyOwnersResource(reads).addTo(resources);
         new NodeStatusResource(statuses, constraints.maxDatagramBytes(), System::currentTimeMillis).addTo(resources);
-        new MemberVitalsResource(vertx, statuses).addTo(resources);
-        new EventBusConsumersResource(new CachedNodeQuery<>(service::bus, STATUS_MAX_AGE, System::nanoTime))
+        new FailureDetectorStatusResource(vertx, statuses).addTo(resources);
+        new EventBusTopologyResource(new CachedNodeQuery<>(service::bus, STATUS_MAX_AGE, System::nanoTime))
                 .addTo(resources);
         new MapStatusResource(new CachedNodeQuery<>(service::clusterManagerStatus, STATUS_MAX_AGE, System::nanoTime))
                 .addTo(resources);

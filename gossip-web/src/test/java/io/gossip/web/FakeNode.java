@@ -26,8 +26,8 @@ import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
 import io.gossip.eventbus.WriteReply;
-import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
-import io.gossip.eventbus.internal.inprocess.InProcessMemberRegistry;
+import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
+import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.vertx.core.Future;
@@ -76,7 +76,7 @@ public final class FakeNode {
     private final List<MemberSnapshot> members = new CopyOnWriteArrayList<>();
     private final AtomicLong sequence = new AtomicLong();
     private volatile @Nullable Rejection rejection;
-    private volatile @Nullable InProcessMemberHandle serving;
+    private volatile @Nullable LocalMemberRegistryEntry serving;
     private volatile boolean skipped;
 
     public FakeNode(Vertx vertx) {
@@ -113,7 +113,7 @@ public final class FakeNode {
     }
 
     public Future<Void> serve() {
-        InProcessMemberHandle member = InProcessMemberRegistry.claim(vertx, addresses);
+        LocalMemberRegistryEntry member = VertxLocalMemberRegistry.claim(vertx, addresses);
         member.setService((GossipService) Proxy.newProxyInstance(
                 FakeNode.class.getClassLoader(), new Class<?>[] {GossipService.class}, this::invoke));
         member.snapshots().reset(picture());
@@ -122,7 +122,7 @@ public final class FakeNode {
     }
 
     public Future<Void> stopServing() {
-        InProcessMemberRegistry.release(vertx, Objects.requireNonNull(serving));
+        VertxLocalMemberRegistry.release(vertx, Objects.requireNonNull(serving));
         return Future.succeededFuture();
     }
 
@@ -131,7 +131,7 @@ public final class FakeNode {
         KeyChange change = new KeyChange(key, value, version, KeyChange.Kind.SET);
         KeysPublication publication =
                 new KeysPublication(sequence.incrementAndGet(), "c", SELF, false, version, 0, List.of(change));
-        InProcessMemberHandle member = Objects.requireNonNull(serving);
+        LocalMemberRegistryEntry member = Objects.requireNonNull(serving);
         if (skipped) {
             skipped = false;
             member.snapshots().reset(picture());

@@ -16,7 +16,7 @@ public final class DiagnosticCheckRunner {
             PeerConnectivityAnalyzer::seedNodes,
             PeerConnectivityAnalyzer::reachability,
             PeerConnectivityAnalyzer::fragments,
-            SignatureFailureCheck::run,
+            MemberStateSignatureCheck::run,
             ExaminedNodeChecks::duplicates,
             ClockSkewCheck::run,
             ExaminedNodeChecks::digest,

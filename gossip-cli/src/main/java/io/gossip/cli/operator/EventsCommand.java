@@ -29,7 +29,7 @@ public final class EventsCommand extends AbstractHttpApiCommand {
 
     @Override
     int run(NodeHttpClient node) {
-        RetryingCommandLoop loop = new RetryingCommandLoop(streams);
+        WatchModeRetryLoop loop = new WatchModeRetryLoop(streams);
         return loop.run(() -> {
             follow(node).ifPresent(loop::setDelay);
             loop.pause();

@@ -36,7 +36,7 @@ public final class GetKeyCommand extends AbstractHttpApiCommand {
             if (failure.isRetryable()) {
                 throw failure;
             }
-            throw UntrustedMemberKeysHint.explain(node, nodeId)
+            throw UntrustedSignatureHint.explain(node, nodeId)
                     .map(why -> new CommandException(why, failure))
                     .orElse(failure);
         }

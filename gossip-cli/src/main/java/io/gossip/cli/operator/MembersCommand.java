@@ -47,7 +47,7 @@ public final class MembersCommand extends AbstractHttpApiCommand {
     private int watch(NodeHttpClient node, Map<String, String> parameters) {
         parameters.put("wait", WAIT.toSeconds() + "s");
         String[] known = {"", ""};
-        return new RetryingCommandLoop(streams)
+        return new WatchModeRetryLoop(streams)
                 .run(() -> node.await(PATH, parameters, known[0], WAIT).ifPresent(response -> {
                     known[0] = response.tag();
                     String shown = json ? response.json().path("members").toString() : table(response.json());

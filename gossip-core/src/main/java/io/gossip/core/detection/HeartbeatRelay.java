@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
-import io.gossip.core.internal.heartbeat.OutgoingHeartbeatRiseLimiter;
+import io.gossip.core.internal.heartbeat.HeartbeatForwardingRiseLimiter;
 import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
 import java.util.Arrays;
 
@@ -16,7 +16,7 @@ import java.util.Arrays;
  */
 @Deprecated(since = "0.3.0")
 public final class HeartbeatRelay {
-    private final OutgoingHeartbeatRiseLimiter heartbeats = new OutgoingHeartbeatRiseLimiter();
+    private final HeartbeatForwardingRiseLimiter heartbeats = new HeartbeatForwardingRiseLimiter();
     private long[] told = {};
 
     /** Creates a relay without members. */

@@ -31,8 +31,8 @@ final class GossipHandshakeHandler {
     private final SolicitedResponseFilter solicited;
     private final ProtocolVersionNegotiator versions;
     private final CatchUpDriver catchUp;
-    private final AddressDeduplicator otherClusters = new AddressDeduplicator(256);
-    private final AddressDeduplicator sentSynInReturn = new AddressDeduplicator(1_024);
+    private final OncePerAddressFilter otherClusters = new OncePerAddressFilter(256);
+    private final OncePerAddressFilter sentSynInReturn = new OncePerAddressFilter(1_024);
 
     GossipHandshakeHandler(
             MemberLifecycleRegistry members,

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterState {
     private static final int DEFAULT_CACHE_SLOTS = 512;
 
-    private final NodeStateBackingStorage storage;
+    private final SharedNodeStateStorage storage;
     private final List<NodeState> sorted = new ArrayList<>();
     private final BitSet slots = new BitSet();
     private final TombstoneAndTtlGcQueue deferredOwnEntries = new TombstoneAndTtlGcQueue();
@@ -38,7 +38,7 @@ public final class ClusterState {
      * @param shared the cache that deduplicates identities and entries; several nodes may use the same one
      */
     public ClusterState(SharedInstances shared) {
-        this.storage = NodeStateBackingStorage.with(shared);
+        this.storage = SharedNodeStateStorage.with(shared);
     }
 
     /**

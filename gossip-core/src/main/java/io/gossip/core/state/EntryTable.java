@@ -15,14 +15,14 @@ final class EntryTable {
     private final NodeState owner;
     private final SortedKeyIndex byKey = new SortedKeyIndex();
     private final VersionIndex byVersion = new VersionIndex();
-    private NodeStateBackingStorage storage;
+    private SharedNodeStateStorage storage;
     private int visible;
     private long bytes;
     private long controlFootprint;
     private long busAddressFootprint;
     private @Nullable List<KeyMutation> sortedMutations;
 
-    EntryTable(NodeState owner, NodeStateBackingStorage storage) {
+    EntryTable(NodeState owner, SharedNodeStateStorage storage) {
         this.owner = owner;
         this.storage = storage;
     }
@@ -114,7 +114,7 @@ final class EntryTable {
     /**
      * Removes the entries from the expiry queue, and moves their size counts and all later writes to {@code others}.
      */
-    void moveTo(NodeStateBackingStorage target) {
+    void moveTo(SharedNodeStateStorage target) {
         cancelExpiry();
         storage.size().add(-size(), -bytes);
         target.size().add(size(), bytes);

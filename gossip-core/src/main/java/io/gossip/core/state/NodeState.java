@@ -36,10 +36,10 @@ public final class NodeState {
 
     /** Creates an empty node state that belongs to no cluster state. */
     public NodeState(NodeIdentity identity) {
-        this(identity, 0, NodeStateBackingStorage.ofOne());
+        this(identity, 0, SharedNodeStateStorage.ofOne());
     }
 
-    NodeState(NodeIdentity identity, int slot, NodeStateBackingStorage storage) {
+    NodeState(NodeIdentity identity, int slot, SharedNodeStateStorage storage) {
         this.identity = identity;
         this.slot = slot;
         this.entries = new EntryTable(this, storage);
@@ -405,8 +405,8 @@ public final class NodeState {
     }
 
     /** Detaches this state from the storage of its cluster state, so that its slot can be reused. */
-    void detachFrom(NodeStateBackingStorage storage) {
-        NodeStateBackingStorage own = storage.detach(slot);
+    void detachFrom(SharedNodeStateStorage storage) {
+        SharedNodeStateStorage own = storage.detach(slot);
         entries.moveTo(own);
         numbers = own.numbers();
         row = 0;

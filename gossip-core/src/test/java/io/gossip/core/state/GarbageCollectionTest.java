@@ -126,7 +126,7 @@ class GarbageCollectionTest {
 
     @Test
     void repeatedlyDeletedKeyIsQueuedOnlyOnce() {
-        NodeStateBackingStorage storage = NodeStateBackingStorage.ofOne();
+        SharedNodeStateStorage storage = SharedNodeStateStorage.ofOne();
         TombstoneAndTtlGcQueue queue = storage.expiry();
         NodeState node = new NodeState(identity("node"), 0, storage);
         for (int i = 0; i < 1_000; i++) {

@@ -14,13 +14,13 @@ import java.util.stream.IntStream;
 final class ModelDigestBucketBuilder {
     private static final int BUCKET_MEMBERS = Bucket.MOST_MEMBERS;
 
-    private final ModelledHeartbeatMatrix model;
+    private final ModelledMemberStateMatrix model;
     private final long[] fingerprints;
 
     /** Each member's position in the hash space in the high half and its number in the low half, in ascending order. */
     private final long[] byPlace;
 
-    ModelDigestBucketBuilder(ModelledHeartbeatMatrix model) {
+    ModelDigestBucketBuilder(ModelledMemberStateMatrix model) {
         this.model = model;
         this.fingerprints =
                 model.identities.stream().mapToLong(NodeIdentity::fingerprint).toArray();

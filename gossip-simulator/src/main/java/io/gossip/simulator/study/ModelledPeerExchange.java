@@ -37,7 +37,7 @@ final class ModelledPeerExchange {
     private static final int BUCKET_BYTES = 16;
     private static final int NUMBERS_BYTES = 5;
 
-    private final ModelledHeartbeatMatrix model;
+    private final ModelledMemberStateMatrix model;
     private final ModelDigestBucketBuilder buckets;
     private final DatagramWriter writer;
     private final int sender;
@@ -54,7 +54,7 @@ final class ModelledPeerExchange {
     private boolean isUnsure;
 
     ModelledPeerExchange(
-            ModelledHeartbeatMatrix model,
+            ModelledMemberStateMatrix model,
             ModelDigestBucketBuilder buckets,
             DatagramWriter writer,
             int sender,

@@ -38,7 +38,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * A running cluster of {@linkplain ModelledHeartbeatMatrix modelled} members that a few real engines join, in virtual time and
+ * A running cluster of {@linkplain ModelledMemberStateMatrix modelled} members that a few real engines join, in virtual time and
  * without loss.
  */
 final class PartlyModelledCluster {
@@ -51,7 +51,7 @@ final class PartlyModelledCluster {
 
     private record Task(long atNanos, long order, Runnable work) {}
 
-    final ModelledHeartbeatMatrix model;
+    final ModelledMemberStateMatrix model;
     final BitSet crashed = new BitSet();
     long nowNanos;
 
@@ -77,7 +77,7 @@ final class PartlyModelledCluster {
                 .mapToObj(i -> identity(i, nodeIdBytes))
                 .toList();
         this.settings = config(identities.get(0));
-        this.model = new ModelledHeartbeatMatrix(identities, realEngines, history(settings));
+        this.model = new ModelledMemberStateMatrix(identities, realEngines, history(settings));
         this.buckets = new ModelDigestBucketBuilder(model);
         this.codec = new MessageCodec(settings.maxStreamBytes(), new IdentityTable());
         this.cpuNanos = cpuNanos;

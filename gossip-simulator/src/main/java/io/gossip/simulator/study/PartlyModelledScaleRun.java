@@ -27,7 +27,7 @@ final class PartlyModelledScaleRun {
     private static final long POLL_NANOS = 1_000_000;
 
     private final PartlyModelledCluster cluster;
-    private final ModelledHeartbeatMatrix model;
+    private final ModelledMemberStateMatrix model;
     private final int members;
     private final int engines;
     private final int nodeIdBytes;

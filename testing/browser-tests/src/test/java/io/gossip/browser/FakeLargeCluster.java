@@ -23,8 +23,8 @@ import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
-import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
-import io.gossip.eventbus.internal.inprocess.InProcessMemberRegistry;
+import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
+import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.gossip.web.GossipWebOptions;
@@ -54,7 +54,7 @@ final class FakeLargeCluster implements AutoCloseable {
     private final EngineStats stats;
     private final NodeIdentity self;
     private final long[] versions;
-    private final InProcessMemberHandle member;
+    private final LocalMemberRegistryEntry member;
     private long sequence;
 
     FakeLargeCluster(int memberCount, int keyCount) {
@@ -89,7 +89,7 @@ final class FakeLargeCluster implements AutoCloseable {
                 members.stream().mapToLong(member -> member.node().maxVersion()).toArray();
         Gossiper engine = new Gossiper(GossipConfig.builder(this.self, "large").build(), Map.of(), new Random(1), 0);
         stats = Objects.requireNonNull(engine.withState(ClusterAccess::stats, 0).value());
-        member = InProcessMemberRegistry.claim(vertx, addresses);
+        member = VertxLocalMemberRegistry.claim(vertx, addresses);
         member.setService((GossipService) Proxy.newProxyInstance(
                 FakeLargeCluster.class.getClassLoader(), new Class<?>[] {GossipService.class}, this::invoke));
         member.snapshots().reset(picture());

@@ -68,7 +68,7 @@ public final class EventBusMemberAndConsumerRegistry {
     private final String ownNodeId;
     private final Map<NodeIdentity, Member> members = new TreeMap<>();
     private final Map<String, Set<Member>> byAddress = new HashMap<>();
-    private final LocalConsumerSequenceTable localOnly = new LocalConsumerSequenceTable();
+    private final LocalConsumerIdTable localOnly = new LocalConsumerIdTable();
     private final Set<String> changedAddresses = new LinkedHashSet<>();
     private final List<Runnable> membershipNotifications = new ArrayList<>();
     private boolean isAcknowledgementDue;

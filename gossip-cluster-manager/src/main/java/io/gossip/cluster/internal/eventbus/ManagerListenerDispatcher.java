@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.eventbus;
 
-import io.gossip.cluster.internal.logging.ClusterManagerLogger;
+import io.gossip.cluster.internal.logging.ClusterManagerLoggerHolder;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> thread-safe.
  */
 public final class ManagerListenerDispatcher implements NodeListener, RegistrationListener {
-    private static final Logger LOG = ClusterManagerLogger.LOG;
+    private static final Logger LOG = ClusterManagerLoggerHolder.LOG;
     private static final AtomicInteger NEXT_THREAD = new AtomicInteger();
     private static final long IDLE_SECONDS = 60;
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
-import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
+import io.gossip.cluster.internal.health.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
 import io.gossip.cluster.internal.maps.MapHealthCheck;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  */
 record ClusterManagerStatusCollector(
         MapReplicationRuntime maps,
-        ClusterManagerHealthMonitor monitor,
+        ClusterManagerStatusRecorder monitor,
         List<Supplier<Optional<Problem>>> checks,
         List<StateVersionAckTracker> registrations,
         StateVersionAckTracker fallbackWrites)

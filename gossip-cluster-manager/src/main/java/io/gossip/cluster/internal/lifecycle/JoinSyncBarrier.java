@@ -3,11 +3,11 @@ package io.gossip.cluster.internal.lifecycle;
 
 import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.JoinAcknowledgement;
-import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
+import io.gossip.cluster.internal.health.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
 import io.gossip.cluster.internal.maps.MapHealthCheck;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
-import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
+import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
@@ -70,7 +70,7 @@ final class JoinSyncBarrier {
     private final GossipNode node;
     private final EventBusMemberAndConsumerRegistry members;
     private final MapReplicationRuntime maps;
-    private final ClusterManagerHealthMonitor monitor;
+    private final ClusterManagerStatusRecorder monitor;
     private final SameHostDiscovery local;
     private final Promise<Void> passed = Promise.promise();
     private final Set<NodeIdentity> ignoredBy = new HashSet<>();
@@ -88,7 +88,7 @@ final class JoinSyncBarrier {
             GossipNode node,
             EventBusMemberAndConsumerRegistry members,
             MapReplicationRuntime maps,
-            ClusterManagerHealthMonitor monitor) {
+            ClusterManagerStatusRecorder monitor) {
         this.context = context;
         this.node = node;
         this.members = members;
@@ -232,11 +232,11 @@ final class JoinSyncBarrier {
                     + maps.store().limitBytes() + " bytes. Raise max-map-bytes, or the heap, of this member");
         }
         boolean hasFullCopy = maps.replica().hasFullCopy();
-        List<ReplicationPeerStatus> peers = maps.replica().status().unsynchronizedPeers().stream()
+        List<GossipedReplicationPeerInfo> peers = maps.replica().status().unsynchronizedPeers().stream()
                 .map(maps::member)
                 .filter(Objects::nonNull)
                 .toList();
-        for (ReplicationPeerStatus peer : peers) {
+        for (GossipedReplicationPeerInfo peer : peers) {
             String name = "member " + peer.identity().nodeId();
             if (maps.fallback().isServedBy(peer)) {
                 if (peer.hasOmittedEntries() && !hasFullCopy) {

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
-import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
+import io.gossip.cluster.internal.health.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
 import io.gossip.cluster.internal.maps.MapHealthCheck;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
+import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
-import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
@@ -38,12 +38,12 @@ final class LeaveMapHandoverBarrier {
     private final Context context;
     private final GossipNode node;
     private final MapReplicationRuntime maps;
-    private final ClusterManagerHealthMonitor monitor;
+    private final ClusterManagerStatusRecorder monitor;
     private final Promise<Void> passed = Promise.promise();
     private final long startMillis;
 
     private LeaveMapHandoverBarrier(
-            Context context, GossipNode node, MapReplicationRuntime maps, ClusterManagerHealthMonitor monitor) {
+            Context context, GossipNode node, MapReplicationRuntime maps, ClusterManagerStatusRecorder monitor) {
         this.context = context;
         this.node = node;
         this.maps = maps;
@@ -53,7 +53,7 @@ final class LeaveMapHandoverBarrier {
 
     /** {@return completes when the member may stop; fails with a {@link TimeoutException} if entries may be lost} */
     static Future<Void> await(
-            Context context, GossipNode node, MapReplicationRuntime maps, ClusterManagerHealthMonitor monitor) {
+            Context context, GossipNode node, MapReplicationRuntime maps, ClusterManagerStatusRecorder monitor) {
         LeaveMapHandoverBarrier barrier = new LeaveMapHandoverBarrier(context, node, maps, monitor);
         barrier.poll();
         return barrier.passed.future();
@@ -62,8 +62,8 @@ final class LeaveMapHandoverBarrier {
     private void poll() {
         MapReplicator replica = maps.replica();
         List<NodeIdentity> others = maps.others().stream()
-                .filter(ReplicationPeerStatus::isPresent)
-                .map(ReplicationPeerStatus::identity)
+                .filter(GossipedReplicationPeerInfo::isPresent)
+                .map(GossipedReplicationPeerInfo::identity)
                 .toList();
         long now = replica.runningMillis();
         boolean hasNothingToLose = !maps.isReady() || maps.store().seen().isEmpty();

@@ -2,7 +2,7 @@
 package io.gossip.cluster.internal.maps;
 
 import io.gossip.cluster.MapFullException;
-import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
+import io.gossip.cluster.internal.health.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.maps.fallback.FallbackBudgetExceededException;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.WriteReplicationOutcome;
@@ -49,7 +49,7 @@ public final class LocalReplicaMapAccess {
     private final Context context;
     private final MapReplicationRuntime maps;
     private final StateVersionAckTracker fallbackWrites;
-    private final ClusterManagerHealthMonitor monitor;
+    private final ClusterManagerStatusRecorder monitor;
     private final AtomicIntegerArray queuedWrites = new AtomicIntegerArray(LocalMapEntryStore.BUCKETS);
 
     /** The operations that wait for this member to catch up after a pause, for a few seconds at most. */
@@ -63,7 +63,7 @@ public final class LocalReplicaMapAccess {
             Context context,
             MapReplicationRuntime maps,
             StateVersionAckTracker fallbackWrites,
-            ClusterManagerHealthMonitor monitor) {
+            ClusterManagerStatusRecorder monitor) {
         this.node = node;
         this.callbacks = NodeInternals.of(node).callbacks();
         this.context = context;

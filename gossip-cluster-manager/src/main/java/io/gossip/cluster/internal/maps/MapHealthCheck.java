@@ -2,8 +2,8 @@
 package io.gossip.cluster.internal.maps;
 
 import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
+import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
-import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.identity.NodeIdentity;
@@ -74,7 +74,7 @@ public final class MapHealthCheck {
                 .collect(Collectors.joining(". "));
     }
 
-    public static String peerPort(ReplicationPeerStatus member) {
+    public static String peerPort(GossipedReplicationPeerInfo member) {
         return "TCP port " + member.port() + " of "
                 + member.identity().gossipAddress().host();
     }

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps;
 
-import io.gossip.cluster.internal.health.ClusterManagerHealthMonitor;
+import io.gossip.cluster.internal.health.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
 import io.gossip.cluster.internal.maps.fallback.MapToGossipFallbackCoordinator;
+import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
 import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
-import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.propagation.ControlKeyWriter;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
@@ -46,15 +46,15 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private final GossipNode node;
     private final Context context;
     private final ControlKeyWriter controlKeys;
-    private final ClusterManagerHealthMonitor monitor;
+    private final ClusterManagerStatusRecorder monitor;
     private final Runnable onTick;
     private final long startNanos = System.nanoTime();
-    private final Map<NodeIdentity, ReplicationPeerStatus> others = new HashMap<>();
+    private final Map<NodeIdentity, GossipedReplicationPeerInfo> others = new HashMap<>();
     private final LocalMapEntryStore store;
     private final MapReplicator replica;
     private final MapToGossipFallbackCoordinator fallback;
-    private final MapMembershipChangeForwarder membership;
-    private final ReplicationTransport connections;
+    private final MapClusterEventForwarder membership;
+    private final PeerPortReplicationConnector connections;
 
     private TimerHandle ticker = TimerHandle.NONE;
     private long fallbackBudgetBytes;
@@ -70,7 +70,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
             GossipNode node,
             Context context,
             ControlKeyWriter controlKeys,
-            ClusterManagerHealthMonitor monitor,
+            ClusterManagerStatusRecorder monitor,
             Runnable onTick) {
         this.node = node;
         this.context = context;
@@ -86,8 +86,9 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         replica = new MapReplicator(node.self(), store, this, new SplittableRandom(new SecureRandom().nextLong()));
         fallback = new MapToGossipFallbackCoordinator(
                 node.self(), others.values(), store, replica, this, this::fallbackBudgetBytes);
-        membership = new MapMembershipChangeForwarder(node.self(), others, replica, fallback);
-        connections = new ReplicationTransport(context, replica, others::get, keys, this::nowMillis, monitor.log());
+        membership = new MapClusterEventForwarder(node.self(), others, replica, fallback);
+        connections =
+                new PeerPortReplicationConnector(context, replica, others::get, keys, this::nowMillis, monitor.log());
     }
 
     /** Accepts connections and announces them. This must precede the key with which the member joins the bus. */
@@ -209,7 +210,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         upToDateUntilMillis = replica.upToDateUntilMillis();
     }
 
-    private static boolean isOldRelease(ReplicationPeerStatus member) {
+    private static boolean isOldRelease(GossipedReplicationPeerInfo member) {
         return member.isPresent() && !member.replicates();
     }
 
@@ -256,12 +257,12 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         return fallback;
     }
 
-    public Collection<ReplicationPeerStatus> others() {
+    public Collection<GossipedReplicationPeerInfo> others() {
         return others.values();
     }
 
     @Nullable
-    public ReplicationPeerStatus member(NodeIdentity identity) {
+    public GossipedReplicationPeerInfo member(NodeIdentity identity) {
         return others.get(identity);
     }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.vertx;
 
-import io.gossip.cluster.internal.logging.ClusterManagerLogger;
+import io.gossip.cluster.internal.logging.ClusterManagerLoggerHolder;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.PlainDatagrams;
@@ -35,7 +35,7 @@ import javax.net.ssl.SSLException;
  * mistaken for a protected one.
  */
 public final class EventBusSharedSecretTls {
-    private static final Logger LOG = ClusterManagerLogger.LOG;
+    private static final Logger LOG = ClusterManagerLoggerHolder.LOG;
 
     private final RateLimitedLog warnings = new RateLimitedLog(LOG, System::nanoTime, TimeUnit.MINUTES.toNanos(1));
     private final Vertx vertx;

@@ -54,7 +54,7 @@ public record DecimalType(double exclusiveMin, double max) implements ScalarType
 
     @Override
     public boolean accepts(JsonToken token, String text) {
-        return NumberTokenCheck.isNumber(token, text);
+        return NumberTokenClassifier.isNumber(token, text);
     }
 
     private String range() {

@@ -103,9 +103,9 @@ public record IntegerQuantityType<T extends Number>(Unit unit, long min, long ma
     @Override
     public boolean accepts(JsonToken token, String text) {
         return switch (unit) {
-            case NONE -> NumberTokenCheck.isInteger(token, text);
+            case NONE -> NumberTokenClassifier.isInteger(token, text);
             case MILLIS -> token == JsonToken.VALUE_STRING || text.equals("0");
-            case BYTES -> token == JsonToken.VALUE_STRING || NumberTokenCheck.isInteger(token, text);
+            case BYTES -> token == JsonToken.VALUE_STRING || NumberTokenClassifier.isInteger(token, text);
         };
     }
 

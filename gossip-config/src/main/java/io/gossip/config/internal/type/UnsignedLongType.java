@@ -56,7 +56,7 @@ public record UnsignedLongType() implements ScalarType<Long> {
 
     @Override
     public boolean accepts(JsonToken token, String text) {
-        return NumberTokenCheck.isInteger(token, text);
+        return NumberTokenClassifier.isInteger(token, text);
     }
 
     /** {@return a number that JSON encodes as the unsigned value of the given bits} */

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.bootstrap;
 
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.PaxosBallot;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
 import io.gossip.consistent.internal.voters.VoterSpreadScorer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ final class InitialVotersPaxos {
     private final int majority;
     private final int voters;
     private final VoterSpreadScorer placement;
-    private final BiConsumer<String, RaftMemberProtocolMessage> sender;
+    private final BiConsumer<String, ConsistentDataMessage> sender;
 
     private PaxosBallot promised = PaxosBallot.NONE;
     private PaxosBallot accepted = PaxosBallot.NONE;
@@ -45,7 +45,7 @@ final class InitialVotersPaxos {
             int expectedMembers,
             int voters,
             VoterSpreadScorer placement,
-            BiConsumer<String, RaftMemberProtocolMessage> sender) {
+            BiConsumer<String, ConsistentDataMessage> sender) {
         this.placement = placement;
         this.self = self;
         this.majority = expectedMembers / 2 + 1;
@@ -73,17 +73,17 @@ final class InitialVotersPaxos {
         promisers.clear();
         acceptors.clear();
         PaxosBallot ballot = ownBallot;
-        List.copyOf(members).forEach(member -> sender.accept(member, new RaftMemberProtocolMessage.Prepare(ballot)));
+        List.copyOf(members).forEach(member -> sender.accept(member, new ConsistentDataMessage.Prepare(ballot)));
     }
 
-    void onPrepare(String from, RaftMemberProtocolMessage.Prepare prepare) {
+    void onPrepare(String from, ConsistentDataMessage.Prepare prepare) {
         if (prepare.ballot().compareTo(promised) > 0) {
             promised = prepare.ballot();
-            sender.accept(from, new RaftMemberProtocolMessage.Promise(promised, accepted, acceptedVoters));
+            sender.accept(from, new ConsistentDataMessage.Promise(promised, accepted, acceptedVoters));
         }
     }
 
-    void onPromise(String from, RaftMemberProtocolMessage.Promise promise) {
+    void onPromise(String from, ConsistentDataMessage.Promise promise) {
         InitialRaftGroupConfiguration current = proposal;
         if (current == null || !promise.ballot().equals(ownBallot) || promisers.size() >= majority) {
             return;
@@ -99,7 +99,7 @@ final class InitialVotersPaxos {
         }
         proposal = current;
         if (promisers.size() >= majority) {
-            RaftMemberProtocolMessage accept = new RaftMemberProtocolMessage.Accept(ownBallot, current);
+            ConsistentDataMessage accept = new ConsistentDataMessage.Accept(ownBallot, current);
             List.copyOf(promisers).forEach(member -> sender.accept(member, accept));
         }
     }
@@ -121,18 +121,18 @@ final class InitialVotersPaxos {
         return chosen.stream().sorted().toList();
     }
 
-    void onAccept(String from, RaftMemberProtocolMessage.Accept accept) {
+    void onAccept(String from, ConsistentDataMessage.Accept accept) {
         if (accept.ballot().compareTo(promised) >= 0) {
             promised = accept.ballot();
             accepted = accept.ballot();
             acceptedVoters = accept.initialVoters();
-            sender.accept(from, new RaftMemberProtocolMessage.Accepted(accepted));
+            sender.accept(from, new ConsistentDataMessage.Accepted(accepted));
         }
     }
 
     /** {@return the chosen value if this message completes the majority, otherwise null} */
     @Nullable
-    InitialRaftGroupConfiguration onAccepted(String from, RaftMemberProtocolMessage.Accepted response) {
+    InitialRaftGroupConfiguration onAccepted(String from, ConsistentDataMessage.Accepted response) {
         boolean isNew = response.ballot().equals(ownBallot) && acceptors.add(from);
         return isNew && acceptors.size() == majority ? proposal : null;
     }

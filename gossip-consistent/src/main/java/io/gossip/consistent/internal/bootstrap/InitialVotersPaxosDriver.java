@@ -5,8 +5,8 @@ import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
 import io.gossip.consistent.internal.voters.VoterSpreadScorer;
 import java.util.SortedSet;
 import java.util.function.BiConsumer;
@@ -40,7 +40,7 @@ public final class InitialVotersPaxosDriver {
             String self,
             RaftMemberSettings settings,
             RaftMemberEnvironment environment,
-            BiConsumer<String, RaftMemberProtocolMessage> sender) {
+            BiConsumer<String, ConsistentDataMessage> sender) {
         this.self = self;
         this.settings = settings;
         this.environment = environment;
@@ -76,18 +76,18 @@ public final class InitialVotersPaxosDriver {
      * Handles a bootstrap message. Returns the initial voters if the message completes this member's proposal,
      * otherwise null.
      */
-    public @Nullable InitialRaftGroupConfiguration received(String from, RaftMemberProtocolMessage message) {
+    public @Nullable InitialRaftGroupConfiguration received(String from, ConsistentDataMessage message) {
         if (gate.obstacle() != null) {
             return null;
         }
         gate.warnIfOverridden();
-        if (message instanceof RaftMemberProtocolMessage.Prepare prepare) {
+        if (message instanceof ConsistentDataMessage.Prepare prepare) {
             paxos.onPrepare(from, prepare);
-        } else if (message instanceof RaftMemberProtocolMessage.Promise promise) {
+        } else if (message instanceof ConsistentDataMessage.Promise promise) {
             paxos.onPromise(from, promise);
-        } else if (message instanceof RaftMemberProtocolMessage.Accept accept) {
+        } else if (message instanceof ConsistentDataMessage.Accept accept) {
             paxos.onAccept(from, accept);
-        } else if (message instanceof RaftMemberProtocolMessage.Accepted response) {
+        } else if (message instanceof ConsistentDataMessage.Accepted response) {
             return paxos.onAccepted(from, response);
         }
         return null;

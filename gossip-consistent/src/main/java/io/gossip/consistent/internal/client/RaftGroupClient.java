@@ -5,8 +5,8 @@ import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage.Outcome;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Outcome;
 import io.gossip.consistent.internal.routing.RaftMessageRoute;
 import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.StateMachineOperation;
@@ -112,7 +112,7 @@ public final class RaftGroupClient {
 
     private final String self;
     private final RaftMemberEnvironment environment;
-    private final BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> sender;
+    private final BiConsumer<RaftMessageRoute, ConsistentDataMessage> sender;
     private final ClientSessionLease lease;
     private final LongConsumer sessionListener;
     private final Supplier<String> bootstrapStatus;
@@ -141,7 +141,7 @@ public final class RaftGroupClient {
     public RaftGroupClient(
             String self,
             RaftMemberEnvironment environment,
-            BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> sender,
+            BiConsumer<RaftMessageRoute, ConsistentDataMessage> sender,
             ClientSessionLease lease,
             LongConsumer sessionListener,
             Supplier<String> bootstrapStatus) {
@@ -156,7 +156,7 @@ public final class RaftGroupClient {
                 environment,
                 route -> sender.accept(
                         route,
-                        new RaftMemberProtocolMessage.Call(
+                        new ConsistentDataMessage.Call(
                                 group, new ClientRequest(0, ClientRequest.PROBE_NUMBER, 0, PROBE))));
     }
 
@@ -293,7 +293,7 @@ public final class RaftGroupClient {
         call.isDue = false;
         call.openAttempts++;
         ClientRequest request = new ClientRequest(sessionToSend, call.number, inFlight.firstKey(), call.command);
-        sender.accept(route, new RaftMemberProtocolMessage.Call(group, request));
+        sender.accept(route, new ConsistentDataMessage.Call(group, request));
     }
 
     private void openSession() {
@@ -323,7 +323,7 @@ public final class RaftGroupClient {
         return call.route != null && call.route.member().equals(route.member());
     }
 
-    public void replied(RaftMessageRoute from, RaftMemberProtocolMessage.Reply reply) {
+    public void replied(RaftMessageRoute from, ConsistentDataMessage.Reply reply) {
         Call call = inFlight.get(reply.number());
         boolean isProbe = reply.number() == ClientRequest.PROBE_NUMBER;
         if (call == null && !isProbe) {
@@ -352,7 +352,7 @@ public final class RaftGroupClient {
         fillWindow();
     }
 
-    private void settle(Call call, RaftMessageRoute from, RaftMemberProtocolMessage.Reply reply) {
+    private void settle(Call call, RaftMessageRoute from, ConsistentDataMessage.Reply reply) {
         StateMachineResponse response = reply.response();
         switch (reply.outcome()) {
             case SUCCESS -> {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.group;
 
-import io.gossip.common.internal.keys.RaftMemberRoleAnnouncement;
+import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ public record PeerRaftRoleTable(Map<String, String> live, Set<String> gone) {
     /** {@return the groups that the live members belong to} */
     public List<String> groups() {
         return live.values().stream()
-                .map(RaftMemberRoleAnnouncement::groupOf)
+                .map(RaftGroupMembershipAnnouncement::groupOf)
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .toList();
@@ -45,7 +45,7 @@ public record PeerRaftRoleTable(Map<String, String> live, Set<String> gone) {
 
     /** {@return a member that announces that it leads a group, or null if none does} */
     public @Nullable String leader(@Nullable String group) {
-        return announcing(group, RaftMemberRoleAnnouncement.LEADER).stream()
+        return announcing(group, RaftGroupMembershipAnnouncement.LEADER).stream()
                 .findFirst()
                 .orElse(null);
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
-import io.gossip.common.internal.keys.RaftMemberRoleAnnouncement;
+import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.consistent.internal.bootstrap.InitialVotersPaxosDriver;
 import io.gossip.consistent.internal.client.ClientSessionLease;
 import io.gossip.consistent.internal.client.PagedMapReader;
@@ -13,11 +13,11 @@ import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.locks.HeldLock;
-import io.gossip.consistent.internal.locks.LockRequestTracker;
+import io.gossip.consistent.internal.locks.LockAcquireReleaseTracker;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Outcome;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage.Outcome;
-import io.gossip.consistent.internal.message.VoterEndpoint;
+import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.recovery.QuorumRecoveryPolicy;
 import io.gossip.consistent.internal.routing.RaftMessageRoute;
 import io.gossip.consistent.internal.routing.RelayingRaftMessageRouter;
@@ -60,7 +60,7 @@ public final class RaftGroupMember {
     private final QuorumRecoveryPolicy recovery;
     private final ClientSessionLease lease;
     private final RaftGroupClient client;
-    private final LockRequestTracker locks;
+    private final LockAcquireReleaseTracker locks;
     private PeerRaftRoleTable peers = new PeerRaftRoleTable(Map.of(), Set.of());
     private @Nullable String group;
     private @Nullable String otherGroup;
@@ -93,7 +93,7 @@ public final class RaftGroupMember {
         this.lease = new ClientSessionLease(settings.leaseMillis(), environment.nanoTime());
         this.client =
                 new RaftGroupClient(self, environment, this::send, lease, this::sessionEnded, bootstrap::describeWait);
-        this.locks = new LockRequestTracker(client, lease, environment);
+        this.locks = new LockAcquireReleaseTracker(client, lease, environment);
     }
 
     private void sessionEnded(long session) {
@@ -157,34 +157,34 @@ public final class RaftGroupMember {
         }
     }
 
-    private void received(RaftMessageRoute from, RaftMemberProtocolMessage message) {
+    private void received(RaftMessageRoute from, ConsistentDataMessage message) {
         RaftReplicaServer node = voter;
-        if (message instanceof RaftMemberProtocolMessage.Raft raft) {
+        if (message instanceof ConsistentDataMessage.Raft raft) {
             if (node != null
                     && node.self().admission() == raft.admission()
                     && raft.message().getGroupId().equals(group)) {
                 node.receive(raft.message());
             }
-        } else if (message instanceof RaftMemberProtocolMessage.Call call) {
+        } else if (message instanceof ConsistentDataMessage.Call call) {
             if (node != null && call.group().equals(group)) {
                 node.serve(from, call.request());
             } else {
-                send(from, new RaftMemberProtocolMessage.Reply(call.request().number(), Outcome.RETRY, null, null));
+                send(from, new ConsistentDataMessage.Reply(call.request().number(), Outcome.RETRY, null, null));
             }
-        } else if (message instanceof RaftMemberProtocolMessage.Reply reply) {
+        } else if (message instanceof ConsistentDataMessage.Reply reply) {
             client.replied(from, reply);
-        } else if (message instanceof RaftMemberProtocolMessage.LockGranted granted) {
+        } else if (message instanceof ConsistentDataMessage.LockGranted granted) {
             locks.granted(granted.session(), granted.requestId(), granted.token());
-        } else if (message instanceof RaftMemberProtocolMessage.StartReplica start) {
+        } else if (message instanceof ConsistentDataMessage.StartReplica start) {
             becomeVoter(start.initialVoters(), start.admission(), List.of());
-        } else if (message instanceof RaftMemberProtocolMessage.GroupExists existing) {
+        } else if (message instanceof ConsistentDataMessage.GroupExists existing) {
             joinGroup(existing.group());
         } else {
             receivedBootstrap(from.member(), message);
         }
     }
 
-    private void receivedBootstrap(String from, RaftMemberProtocolMessage message) {
+    private void receivedBootstrap(String from, ConsistentDataMessage message) {
         String known = group;
         if (known == null) {
             InitialRaftGroupConfiguration initialVoters = bootstrap.received(from, message);
@@ -192,11 +192,11 @@ public final class RaftGroupMember {
                 joinGroup(initialVoters.group());
                 initialVoters
                         .members()
-                        .forEach(member -> send(member, new RaftMemberProtocolMessage.StartReplica(initialVoters, 0)));
+                        .forEach(member -> send(member, new ConsistentDataMessage.StartReplica(initialVoters, 0)));
             }
-        } else if (message instanceof RaftMemberProtocolMessage.Prepare
-                || message instanceof RaftMemberProtocolMessage.Accept) {
-            send(from, new RaftMemberProtocolMessage.GroupExists(known));
+        } else if (message instanceof ConsistentDataMessage.Prepare
+                || message instanceof ConsistentDataMessage.Accept) {
+            send(from, new ConsistentDataMessage.GroupExists(known));
         }
     }
 
@@ -275,8 +275,8 @@ public final class RaftGroupMember {
         }
         lastAdmission = admission;
         stopVoting();
-        RaftReplicaServer node = new RaftReplicaServer(
-                initialVoters, new VoterEndpoint(self, admission), settings, environment, this::send);
+        RaftReplicaServer node =
+                new RaftReplicaServer(initialVoters, new VoterId(self, admission), settings, environment, this::send);
         node.start(exportedState);
         voter = node;
         publish();
@@ -295,7 +295,9 @@ public final class RaftGroupMember {
         RaftReplicaServer node = voter;
         String role = node == null || !node.votes()
                 ? ""
-                : self.equals(node.leader()) ? RaftMemberRoleAnnouncement.LEADER : RaftMemberRoleAnnouncement.VOTER;
+                : self.equals(node.leader())
+                        ? RaftGroupMembershipAnnouncement.LEADER
+                        : RaftGroupMembershipAnnouncement.VOTER;
         String text = group == null ? "" : group + role;
         if (!text.equals(published)) {
             published = text;
@@ -374,11 +376,11 @@ public final class RaftGroupMember {
                 });
     }
 
-    private void send(String member, RaftMemberProtocolMessage message) {
+    private void send(String member, ConsistentDataMessage message) {
         send(RaftMessageRoute.direct(member), message);
     }
 
-    private void send(RaftMessageRoute route, RaftMemberProtocolMessage message) {
+    private void send(RaftMessageRoute route, ConsistentDataMessage message) {
         if (!isStopped) {
             router.send(route, message);
         }

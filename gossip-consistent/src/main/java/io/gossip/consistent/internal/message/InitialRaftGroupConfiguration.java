@@ -15,7 +15,7 @@ public record InitialRaftGroupConfiguration(String group, List<String> members) 
     }
 
     /** {@return the initial voters as Raft endpoints} */
-    public List<VoterEndpoint> voters() {
-        return members.stream().map(member -> new VoterEndpoint(member, 0)).toList();
+    public List<VoterId> voters() {
+        return members.stream().map(member -> new VoterId(member, 0)).toList();
     }
 }

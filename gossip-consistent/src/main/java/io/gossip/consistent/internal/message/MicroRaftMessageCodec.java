@@ -108,7 +108,7 @@ final class MicroRaftMessageCodec {
     static RaftMessage read(RaftWireReader in) {
         int code = in.code();
         String group = in.text();
-        VoterEndpoint sender = readVoter(in);
+        VoterId sender = readVoter(in);
         int term = in.smallNumber();
         return switch (code) {
             case 0 ->
@@ -210,13 +210,13 @@ final class MicroRaftMessageCodec {
     }
 
     private static void writeVoter(RaftWireWriter out, RaftEndpoint endpoint) {
-        VoterEndpoint voter = (VoterEndpoint) endpoint;
+        VoterId voter = (VoterId) endpoint;
         out.text(voter.member());
         out.number(voter.admission());
     }
 
-    private static VoterEndpoint readVoter(RaftWireReader in) {
-        return new VoterEndpoint(in.text(), in.number());
+    private static VoterId readVoter(RaftWireReader in) {
+        return new VoterId(in.text(), in.number());
     }
 
     private static void writeVoters(RaftWireWriter out, Collection<RaftEndpoint> voters) {

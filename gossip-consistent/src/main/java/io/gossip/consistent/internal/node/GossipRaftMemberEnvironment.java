@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
-import io.gossip.common.internal.keys.RaftMemberRoleAnnouncement;
+import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
@@ -52,7 +52,7 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     private final RateLimitedLog rateLimitedLog =
             new RateLimitedLog(LOG, System::nanoTime, TimeUnit.MINUTES.toNanos(1));
     private final @Nullable SeedlessDuplicateBootstrapGuard seedless;
-    private final UnreachableSeedCheck seeds;
+    private final BootstrapSeedReachabilityCheck seeds;
     private final boolean requiresSignatures;
     private @Nullable BestEffortPeerChannel channel;
     private boolean isLeaving;
@@ -63,7 +63,7 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
         this.requiresSignatures = !node.options().getTrustedSigners().isEmpty();
         this.membership = new GossipRaftMemberTracker(node.self());
         this.seedless = settings.expectedMembers() == 1 ? new SeedlessDuplicateBootstrapGuard(node, membership) : null;
-        this.seeds = new UnreachableSeedCheck(node, context, membership);
+        this.seeds = new BootstrapSeedReachabilityCheck(node, context, membership);
         this.member = new RaftGroupMember(node.self().toString(), settings, this);
     }
 
@@ -254,8 +254,9 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
 
     @Override
     public void publish(String text) {
-        String value =
-                new RaftMemberRoleAnnouncement(Objects.requireNonNull(channel).port(), text).write();
+        String value = new RaftGroupMembershipAnnouncement(
+                        Objects.requireNonNull(channel).port(), text)
+                .write();
         node.withState(access -> access.setReserved(ReservedKeys.GROUP, Optional.of(value)))
                 .onFailure(failure -> {
                     if (failure instanceof RefusedWriteException) { // otherwise the node is closed

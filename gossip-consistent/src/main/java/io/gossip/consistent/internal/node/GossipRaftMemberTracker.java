@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
-import io.gossip.common.internal.keys.RaftMemberRoleAnnouncement;
+import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
@@ -159,7 +159,7 @@ final class GossipRaftMemberTracker {
             return true;
         }
         if (key.equals(ReservedKeys.GROUP)) {
-            RaftMemberRoleAnnouncement.read(value).ifPresent(announced -> {
+            RaftGroupMembershipAnnouncement.read(value).ifPresent(announced -> {
                 member.port = announced.port();
                 member.announcement = announced.text();
             });

@@ -33,7 +33,7 @@ final class SeedlessDuplicateBootstrapGuard {
     private final List<GossipAddress> lowerPorts;
     private final GossipRaftMemberTracker membership;
     private final boolean hasLifeLine;
-    private final LocalDiscoveryBootstrapDelay turn = new LocalDiscoveryBootstrapDelay();
+    private final LocalBootstrapTurnTimer turn = new LocalBootstrapTurnTimer();
     private int steps;
 
     SeedlessDuplicateBootstrapGuard(GossipNode node, GossipRaftMemberTracker membership) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
-import io.gossip.consistent.internal.singleton.SingletonPlacementCoordinator;
+import io.gossip.consistent.internal.singleton.SingletonCandidacyManager;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.transport.GossipNode;
@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Connects a member's {@link SingletonPlacementCoordinator} to gossip. Confined to the node's context, except for {@link #execute}. */
+/** Connects a member's {@link SingletonCandidacyManager} to gossip. Confined to the node's context, except for {@link #execute}. */
 public final class SingletonGossipAdapter {
     private final GossipNode node;
     private final GossipRaftMemberEnvironment environment;
-    private final SingletonPlacementCoordinator coordinator;
+    private final SingletonCandidacyManager coordinator;
     private boolean isObserving;
     private boolean isRefreshDue;
 
@@ -22,11 +22,11 @@ public final class SingletonGossipAdapter {
         this.node = node;
         this.environment = environment;
         this.coordinator =
-                new SingletonPlacementCoordinator(node.self(), environment.member(), environment, this::announce);
+                new SingletonCandidacyManager(node.self(), environment.member(), environment, this::announce);
     }
 
     /** {@return the coordinator, which follows gossip from the first call on} */
-    public SingletonPlacementCoordinator coordinator() {
+    public SingletonCandidacyManager coordinator() {
         if (!isObserving) {
             isObserving = true;
             node.observe(first -> refresh(), changes -> {

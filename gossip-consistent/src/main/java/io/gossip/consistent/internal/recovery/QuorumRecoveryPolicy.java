@@ -8,7 +8,7 @@ import io.gossip.consistent.internal.group.RaftGroupNameFormat;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.server.RaftReplicaServer;
-import io.gossip.consistent.internal.voters.VoterChangeRules;
+import io.gossip.consistent.internal.voters.VoterChangePlanner;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Lossless recovery</b> applies if the other one of two voters was restarted. Every commit needed both, so this
  * member's log has every acknowledged write. No third member appears in the log, and one of two voters is removed only
- * at its own request ({@link VoterChangeRules}), so no other side can have a quorum. 0.2.0 does not follow that rule, so the
+ * at its own request ({@link VoterChangePlanner}), so no other side can have a quorum. 0.2.0 does not follow that rule, so the
  * lost voter must not have run 0.2.0.
  *
  * <p><b>Lossy recovery</b> requires {@code quorum-recovery=available}. It applies if no leader has been seen for a

@@ -2,8 +2,8 @@
 package io.gossip.consistent.internal.routing;
 
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessageCodec;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
+import io.gossip.consistent.internal.message.ConsistentDataMessageCodec;
 import java.util.function.BiConsumer;
 
 /**
@@ -12,48 +12,46 @@ import java.util.function.BiConsumer;
 public final class RelayingRaftMessageRouter {
     private final String self;
     private final RaftMemberEnvironment environment;
-    private final BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> receiver;
+    private final BiConsumer<RaftMessageRoute, ConsistentDataMessage> receiver;
 
     /** Creates a router. {@code receiver} is given each message for this member, with the route back to its sender. */
     public RelayingRaftMessageRouter(
             String self,
             RaftMemberEnvironment environment,
-            BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> receiver) {
+            BiConsumer<RaftMessageRoute, ConsistentDataMessage> receiver) {
         this.self = self;
         this.environment = environment;
         this.receiver = receiver;
     }
 
     /** Sends a message. One for this member is delivered before the call returns. */
-    public void send(RaftMessageRoute route, RaftMemberProtocolMessage message) {
+    public void send(RaftMessageRoute route, ConsistentDataMessage message) {
         String relay = route.relay();
         if (route.member().equals(self)) {
             receiver.accept(RaftMessageRoute.direct(self), message);
         } else if (relay == null) {
-            environment.send(route.member(), RaftMemberProtocolMessageCodec.write(message));
+            environment.send(route.member(), ConsistentDataMessageCodec.write(message));
         } else {
             environment.send(
                     relay,
-                    RaftMemberProtocolMessageCodec.write(
-                            new RaftMemberProtocolMessage.Forward(route.member(), message)));
+                    ConsistentDataMessageCodec.write(new ConsistentDataMessage.Forward(route.member(), message)));
         }
     }
 
     /** Decodes a message from another member, and delivers or forwards it. Reports and drops malformed ones. */
     public void received(String from, byte[] bytes) {
-        RaftMemberProtocolMessage message;
+        ConsistentDataMessage message;
         try {
-            message = RaftMemberProtocolMessageCodec.read(bytes);
+            message = ConsistentDataMessageCodec.read(bytes);
         } catch (IllegalArgumentException malformed) {
             environment.malformedMessage(from, String.valueOf(malformed.getMessage()));
             return;
         }
-        if (message instanceof RaftMemberProtocolMessage.Forward forward) {
+        if (message instanceof ConsistentDataMessage.Forward forward) {
             environment.send(
                     forward.target(),
-                    RaftMemberProtocolMessageCodec.write(
-                            new RaftMemberProtocolMessage.Forwarded(from, forward.message())));
-        } else if (message instanceof RaftMemberProtocolMessage.Forwarded forwarded) {
+                    ConsistentDataMessageCodec.write(new ConsistentDataMessage.Forwarded(from, forward.message())));
+        } else if (message instanceof ConsistentDataMessage.Forwarded forwarded) {
             receiver.accept(new RaftMessageRoute(forwarded.origin(), from), forwarded.message());
         } else {
             receiver.accept(RaftMessageRoute.direct(from), message);

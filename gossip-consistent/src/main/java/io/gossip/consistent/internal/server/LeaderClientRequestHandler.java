@@ -3,9 +3,9 @@ package io.gossip.consistent.internal.server;
 
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage.Outcome;
-import io.gossip.consistent.internal.message.VoterEndpoint;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Outcome;
+import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.microraft.PatchedMicroRaftNode;
 import io.gossip.consistent.internal.routing.RaftMessageRoute;
 import io.gossip.consistent.internal.state.ClientRequest;
@@ -53,7 +53,7 @@ final class LeaderClientRequestHandler {
     private final EntryExpiryClock clock;
     private final RaftMemberSettings settings;
     private final RaftMemberEnvironment environment;
-    private final BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> sender;
+    private final BiConsumer<RaftMessageRoute, ConsistentDataMessage> sender;
     private final Supplier<@Nullable String> leader;
     private final BooleanSupplier isElected;
     private final SessionExpiryTracker expiry;
@@ -72,7 +72,7 @@ final class LeaderClientRequestHandler {
             EntryExpiryClock clock,
             RaftMemberSettings settings,
             RaftMemberEnvironment environment,
-            BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> sender,
+            BiConsumer<RaftMessageRoute, ConsistentDataMessage> sender,
             Supplier<@Nullable String> leader,
             BooleanSupplier isElected) {
         this.raft = raft;
@@ -130,7 +130,7 @@ final class LeaderClientRequestHandler {
     void notifyGranted(String member, long session, long requestId, long token) {
         sender.accept(
                 relayedMembers.getOrDefault(member, RaftMessageRoute.direct(member)),
-                new RaftMemberProtocolMessage.LockGranted(session, requestId, token));
+                new ConsistentDataMessage.LockGranted(session, requestId, token));
     }
 
     void serve(RaftMessageRoute from, ClientRequest request) {
@@ -262,12 +262,12 @@ final class LeaderClientRequestHandler {
             return pager.next(command);
         }
         StateMachineResponse response = state.read(request);
-        return command.verb() == Verb.KEEP_ALIVE && isInGroup(new VoterEndpoint(command.name(), command.number()))
+        return command.verb() == Verb.KEEP_ALIVE && isInGroup(new VoterId(command.name(), command.number()))
                 ? new StateMachineResponse(response.isDone(), 1, null, response.entries())
                 : response;
     }
 
-    private boolean isInGroup(VoterEndpoint voter) {
+    private boolean isInGroup(VoterId voter) {
         return raft.node().getCommittedMembers().getMembers().contains(voter)
                 || raft.node().getEffectiveMembers().getMembers().contains(voter);
     }
@@ -301,6 +301,6 @@ final class LeaderClientRequestHandler {
 
     private void reply(
             RaftMessageRoute to, ClientRequest request, Outcome outcome, @Nullable StateMachineResponse response) {
-        sender.accept(to, new RaftMemberProtocolMessage.Reply(request.number(), outcome, leader.get(), response));
+        sender.accept(to, new ConsistentDataMessage.Reply(request.number(), outcome, leader.get(), response));
     }
 }

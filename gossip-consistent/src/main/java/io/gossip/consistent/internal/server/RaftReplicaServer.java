@@ -3,17 +3,17 @@ package io.gossip.consistent.internal.server;
 
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
-import io.gossip.consistent.internal.message.VoterEndpoint;
+import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.microraft.PatchedMicroRaftNode;
 import io.gossip.consistent.internal.routing.RaftMessageRoute;
 import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.RaftStateMachine;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.gossip.consistent.internal.voters.VoterChangeExecutor;
-import io.gossip.consistent.internal.voters.VoterChangeRules;
-import io.gossip.consistent.internal.voters.VoterChangeRules.ReplicaStatus;
+import io.gossip.consistent.internal.voters.VoterChangePlanner;
+import io.gossip.consistent.internal.voters.VoterChangePlanner.ReplicaStatus;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNodeStatus;
 import io.microraft.model.message.RaftMessage;
@@ -37,9 +37,9 @@ public final class RaftReplicaServer {
     private static final long SECOND_VOTER_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     private final InitialRaftGroupConfiguration initialVoters;
-    private final VoterEndpoint self;
+    private final VoterId self;
     private final RaftMemberEnvironment environment;
-    private final BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> sender;
+    private final BiConsumer<RaftMessageRoute, ConsistentDataMessage> sender;
     private final EntryExpiryClock clock;
     private final RaftStateMachine state;
     private final PatchedMicroRaftNode raft;
@@ -58,10 +58,10 @@ public final class RaftReplicaServer {
 
     public RaftReplicaServer(
             InitialRaftGroupConfiguration initialVoters,
-            VoterEndpoint self,
+            VoterId self,
             RaftMemberSettings settings,
             RaftMemberEnvironment environment,
-            BiConsumer<RaftMessageRoute, RaftMemberProtocolMessage> sender) {
+            BiConsumer<RaftMessageRoute, ConsistentDataMessage> sender) {
         this.initialVoters = initialVoters;
         this.self = self;
         this.environment = environment;
@@ -120,7 +120,7 @@ public final class RaftReplicaServer {
         return state.tokenBound();
     }
 
-    public VoterEndpoint self() {
+    public VoterId self() {
         return self;
     }
 
@@ -142,13 +142,13 @@ public final class RaftReplicaServer {
     /** {@return the leader, as far as this replica knows} */
     public @Nullable String leader() {
         RaftEndpoint leader = raft.node().getTerm().getLeaderEndpoint();
-        return leader == null || (leader.equals(self) && !serves()) ? null : ((VoterEndpoint) leader).member();
+        return leader == null || (leader.equals(self) && !serves()) ? null : ((VoterId) leader).member();
     }
 
     /** {@return the voters of the last committed configuration that this replica knows} */
     public List<String> voters() {
         return raft.node().getCommittedMembers().getVotingMembers().stream()
-                .map(voter -> ((VoterEndpoint) voter).member())
+                .map(voter -> ((VoterId) voter).member())
                 .sorted()
                 .toList();
     }
@@ -162,7 +162,7 @@ public final class RaftReplicaServer {
                 && voters.containsAll(raft.node().getCommittedMembers().getMembers());
         return voters.stream()
                 .filter(voter -> isPair && !voter.equals(self))
-                .map(voter -> ((VoterEndpoint) voter).member())
+                .map(voter -> ((VoterId) voter).member())
                 .findFirst()
                 .orElse(null);
     }
@@ -186,10 +186,9 @@ public final class RaftReplicaServer {
     }
 
     private void send(RaftEndpoint target, RaftMessage message) {
-        VoterEndpoint voter = (VoterEndpoint) target;
+        VoterId voter = (VoterId) target;
         sender.accept(
-                RaftMessageRoute.direct(voter.member()),
-                new RaftMemberProtocolMessage.Raft(voter.admission(), message));
+                RaftMessageRoute.direct(voter.member()), new ConsistentDataMessage.Raft(voter.admission(), message));
     }
 
     public void receive(RaftMessage message) {
@@ -218,8 +217,7 @@ public final class RaftReplicaServer {
             initialVoters.members().stream()
                     .filter(member -> !member.equals(self.member()))
                     .forEach(member -> sender.accept(
-                            RaftMessageRoute.direct(member),
-                            new RaftMemberProtocolMessage.StartReplica(initialVoters, 0)));
+                            RaftMessageRoute.direct(member), new ConsistentDataMessage.StartReplica(initialVoters, 0)));
         }
     }
 
@@ -229,7 +227,7 @@ public final class RaftReplicaServer {
             return;
         }
         List<ReplicaStatus> group = progress.stream().map(this::replica).toList();
-        leads = VoterChangeRules.hasQuorum(
+        leads = VoterChangePlanner.hasQuorum(
                 group.stream().filter(ReplicaStatus::votes).toList());
         awaitsSecondVoter =
                 awaitsSecondVoter && voters().size() == 1 && environment.nanoTime() - startNanos < SECOND_VOTER_NANOS;
@@ -239,12 +237,12 @@ public final class RaftReplicaServer {
     }
 
     private ReplicaStatus replica(PatchedMicroRaftNode.Progress progress) {
-        VoterEndpoint voter = (VoterEndpoint) progress.member();
+        VoterId voter = (VoterId) progress.member();
         if (!progress.hasAcknowledged()) {
             // It may not know yet that it was added. If it does, it ignores this.
             sender.accept(
                     RaftMessageRoute.direct(voter.member()),
-                    new RaftMemberProtocolMessage.StartReplica(initialVoters, voter.admission()));
+                    new ConsistentDataMessage.StartReplica(initialVoters, voter.admission()));
         }
         boolean hasEnded = environment.describe(voter.member()).wasRestarted();
         return new ReplicaStatus(

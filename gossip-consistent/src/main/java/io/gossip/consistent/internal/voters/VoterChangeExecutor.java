@@ -2,11 +2,11 @@
 package io.gossip.consistent.internal.voters;
 
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
-import io.gossip.consistent.internal.message.VoterEndpoint;
+import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.microraft.MembershipChangeStarter;
 import io.gossip.consistent.internal.microraft.PatchedMicroRaftNode;
-import io.gossip.consistent.internal.voters.VoterChangeRules.Change;
-import io.gossip.consistent.internal.voters.VoterChangeRules.ReplicaStatus;
+import io.gossip.consistent.internal.voters.VoterChangePlanner.Change;
+import io.gossip.consistent.internal.voters.VoterChangePlanner.ReplicaStatus;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out the membership changes that {@link VoterChangeRules} decide on the leader, one at a time. Not thread-safe. */
+/** Carries out the membership changes that {@link VoterChangePlanner} decide on the leader, one at a time. Not thread-safe. */
 public final class VoterChangeExecutor {
     private static final long LEARNER_POLL_MILLIS = 20;
 
@@ -27,7 +27,7 @@ public final class VoterChangeExecutor {
     private final PatchedMicroRaftNode raft;
     private final MembershipChangeStarter changes;
     private final RaftMemberEnvironment environment;
-    private final VoterChangeRules rules;
+    private final VoterChangePlanner rules;
     private final Runnable review;
     private final Set<String> leaving = new HashSet<>();
     private final Map<String, Long> liveSinceNanos = new HashMap<>();
@@ -52,10 +52,8 @@ public final class VoterChangeExecutor {
             reviewAfter(1);
         });
         this.environment = environment;
-        this.rules = new VoterChangeRules(
-                (VoterEndpoint) raft.node().getLocalEndpoint(),
-                wantedVoters,
-                new VoterSpreadScorer(environment::describe));
+        this.rules = new VoterChangePlanner(
+                (VoterId) raft.node().getLocalEndpoint(), wantedVoters, new VoterSpreadScorer(environment::describe));
         this.review = review;
     }
 
@@ -78,10 +76,10 @@ public final class VoterChangeExecutor {
         if (changes.isPending() || isConfirmingQuorum) {
             return;
         }
-        VoterChangeRules.Members members = members(group, gone);
+        VoterChangePlanner.Members members = members(group, gone);
         // The admission is greater than every earlier one, because each of them moved the index.
         Change change = rules.next(group, members, changes.index() + 1);
-        VoterEndpoint voter = change.voter();
+        VoterId voter = change.voter();
         if (voter == null) {
             return;
         }
@@ -114,12 +112,12 @@ public final class VoterChangeExecutor {
         });
     }
 
-    private VoterChangeRules.Members members(List<ReplicaStatus> group, Set<String> gone) {
+    private VoterChangePlanner.Members members(List<ReplicaStatus> group, Set<String> gone) {
         long nowNanos = environment.nanoTime();
         leaving.removeIf(member -> !liveSinceNanos.containsKey(member)
                 && group.stream().noneMatch(replica -> replica.member().equals(member)));
         for (ReplicaStatus replica : group) {
-            if (replica.silentMillis() >= VoterChangeRules.SILENCE_MILLIS
+            if (replica.silentMillis() >= VoterChangePlanner.SILENCE_MILLIS
                     && liveSinceNanos.containsKey(replica.member())) {
                 unreachableSinceNanos.put(replica.member(), nowNanos);
             }
@@ -134,11 +132,11 @@ public final class VoterChangeExecutor {
                 }
             }
         });
-        return new VoterChangeRules.Members(staying, stable, unreachableSinceNanos.keySet(), gone, leaving);
+        return new VoterChangePlanner.Members(staying, stable, unreachableSinceNanos.keySet(), gone, leaving);
     }
 
-    private static @Nullable VoterEndpoint successorOf(
-            VoterEndpoint voter, List<ReplicaStatus> group, VoterChangeRules.Members members) {
+    private static @Nullable VoterId successorOf(
+            VoterId voter, List<ReplicaStatus> group, VoterChangePlanner.Members members) {
         return group.stream()
                 .filter(other -> other.votes() && other.responds() && other.hasCaughtUp() && members.isLive(other))
                 .map(ReplicaStatus::voter)

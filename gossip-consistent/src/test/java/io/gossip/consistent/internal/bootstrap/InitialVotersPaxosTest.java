@@ -4,9 +4,9 @@ package io.gossip.consistent.internal.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.PaxosBallot;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
 import io.gossip.consistent.internal.voters.VoterSpreadScorer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ class InitialVotersPaxosTest {
     private static final VoterSpreadScorer ANYWHERE =
             new VoterSpreadScorer(member -> new ObservedRaftMemberAttributes("", member, true, false));
 
-    private record Envelope(String from, String to, RaftMemberProtocolMessage message) {}
+    private record Envelope(String from, String to, ConsistentDataMessage message) {}
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
@@ -46,12 +46,12 @@ class InitialVotersPaxosTest {
         paxos.startRound(Set.of("a", "b", "c"), "group");
         PaxosBallot ballot = new PaxosBallot(1, "a");
         for (String member : List.of("a", "b")) {
-            paxos.onPromise(member, new RaftMemberProtocolMessage.Promise(ballot, PaxosBallot.NONE, null));
+            paxos.onPromise(member, new ConsistentDataMessage.Promise(ballot, PaxosBallot.NONE, null));
         }
 
-        assertThat(paxos.onAccepted("a", new RaftMemberProtocolMessage.Accepted(ballot)))
+        assertThat(paxos.onAccepted("a", new ConsistentDataMessage.Accepted(ballot)))
                 .isNull();
-        assertThat(paxos.onAccepted("b", new RaftMemberProtocolMessage.Accepted(ballot)))
+        assertThat(paxos.onAccepted("b", new ConsistentDataMessage.Accepted(ballot)))
                 .isEqualTo(new InitialRaftGroupConfiguration("group", List.of("a", "b", "c")));
     }
 
@@ -92,13 +92,13 @@ class InitialVotersPaxosTest {
     }
 
     private static @Nullable InitialRaftGroupConfiguration deliver(InitialVotersPaxos receiver, Envelope envelope) {
-        if (envelope.message instanceof RaftMemberProtocolMessage.Prepare prepare) {
+        if (envelope.message instanceof ConsistentDataMessage.Prepare prepare) {
             receiver.onPrepare(envelope.from, prepare);
-        } else if (envelope.message instanceof RaftMemberProtocolMessage.Promise promise) {
+        } else if (envelope.message instanceof ConsistentDataMessage.Promise promise) {
             receiver.onPromise(envelope.from, promise);
-        } else if (envelope.message instanceof RaftMemberProtocolMessage.Accept propose) {
+        } else if (envelope.message instanceof ConsistentDataMessage.Accept propose) {
             receiver.onAccept(envelope.from, propose);
-        } else if (envelope.message instanceof RaftMemberProtocolMessage.Accepted agree) {
+        } else if (envelope.message instanceof ConsistentDataMessage.Accepted agree) {
             return receiver.onAccepted(envelope.from, agree);
         }
         return null;

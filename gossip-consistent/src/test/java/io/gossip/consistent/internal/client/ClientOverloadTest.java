@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.locks.HeldLock;
-import io.gossip.consistent.internal.locks.LockRequestTracker;
+import io.gossip.consistent.internal.locks.LockAcquireReleaseTracker;
 import io.gossip.consistent.internal.member.RaftGroupMember;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.state.StateMachineOperation;
@@ -27,7 +27,7 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
     private void countCallsOf(Machine machine) {
         calls = 0;
         world.beforeSend((sender, message) ->
-                calls += sender == machine && message instanceof RaftMemberProtocolMessage.Call ? 1 : 0);
+                calls += sender == machine && message instanceof ConsistentDataMessage.Call ? 1 : 0);
     }
 
     @Test
@@ -133,7 +133,7 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
     @Test
     void limitsTheWaitingLockRequests() {
         Machine alone = world.start("alone");
-        IntStream.range(0, LockRequestTracker.MAX_WAITING).forEach(i -> alone.member.acquire("lock", 60_000));
+        IntStream.range(0, LockAcquireReleaseTracker.MAX_WAITING).forEach(i -> alone.member.acquire("lock", 60_000));
 
         assertThat(rejectionOf(alone.member.acquire("lock", 60_000)))
                 .isEqualTo(RejectedOperationException.Kind.OVERLOAD);

@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.microraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.internal.message.VoterEndpoint;
+import io.gossip.consistent.internal.message.VoterId;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.RaftModelFactory;
 import io.microraft.model.impl.DefaultRaftModelFactory;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class EvenVoterQuorumWorkaroundTest {
     private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
     private static final List<RaftEndpoint> FOUR = Stream.of("leader", "a", "b", "c")
-            .<RaftEndpoint>map(member -> new VoterEndpoint(member, 0))
+            .<RaftEndpoint>map(member -> new VoterId(member, 0))
             .toList();
 
     private final EvenVoterQuorumWorkaround quorum = new EvenVoterQuorumWorkaround();
@@ -47,7 +47,7 @@ class EvenVoterQuorumWorkaroundTest {
     void doesNotLetOneRejectionConfirmARead() {
         RaftMessage rejection = MODEL.createAppendEntriesFailureResponseBuilder()
                 .setGroupId("group")
-                .setSender(new VoterEndpoint("a", 0))
+                .setSender(new VoterId("a", 0))
                 .setTerm(1)
                 .setExpectedNextIndex(7)
                 .setQuerySequenceNumber(3)
@@ -64,14 +64,14 @@ class EvenVoterQuorumWorkaroundTest {
     private List<String> acknowledge(String sender, int term, long index, long round, List<RaftEndpoint> voters) {
         RaftMessage response = MODEL.createAppendEntriesSuccessResponseBuilder()
                 .setGroupId("group")
-                .setSender(new VoterEndpoint(sender, 0))
+                .setSender(new VoterId(sender, 0))
                 .setTerm(term)
                 .setLastLogIndex(index)
                 .setQuerySequenceNumber(round)
                 .build();
         return quorum.filter(response, term, voters).stream()
                 .map(AppendEntriesSuccessResponse.class::cast)
-                .map(passed -> ((VoterEndpoint) passed.getSender()).member() + " " + passed.getLastLogIndex() + " "
+                .map(passed -> ((VoterId) passed.getSender()).member() + " " + passed.getLastLogIndex() + " "
                         + passed.getQuerySequenceNumber())
                 .toList();
     }

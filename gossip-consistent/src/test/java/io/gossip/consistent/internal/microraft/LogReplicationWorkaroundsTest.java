@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.microraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.internal.message.VoterEndpoint;
+import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.microraft.model.RaftModelFactory;
@@ -35,7 +35,7 @@ class LogReplicationWorkaroundsTest {
                 .toList();
         return MODEL.createAppendEntriesRequestBuilder()
                 .setGroupId("group")
-                .setSender(new VoterEndpoint("a", 0))
+                .setSender(new VoterId("a", 0))
                 .setTerm(2)
                 .setPreviousLogTerm(1)
                 .setPreviousLogIndex(100)

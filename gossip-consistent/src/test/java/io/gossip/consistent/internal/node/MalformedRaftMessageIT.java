@@ -3,8 +3,8 @@ package io.gossip.consistent.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessageCodec;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
+import io.gossip.consistent.internal.message.ConsistentDataMessageCodec;
 import io.gossip.consistent.internal.simulation.TestSettings;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MalformedRaftMessageIT {
     private static final NodeIdentity SENDER = new NodeIdentity("sender", 1, GossipAddress.parse("127.0.0.1:1"));
     private static final byte[] VALID =
-            RaftMemberProtocolMessageCodec.write(new RaftMemberProtocolMessage.LockGranted(1, 2, 3));
+            ConsistentDataMessageCodec.write(new ConsistentDataMessage.LockGranted(1, 2, 3));
 
     private final Vertx vertx = Vertx.vertx();
     private final CapturedWarnings warnings = new CapturedWarnings("io.gossip.consistent");

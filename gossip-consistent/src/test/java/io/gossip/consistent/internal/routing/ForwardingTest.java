@@ -4,7 +4,7 @@ package io.gossip.consistent.internal.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.locks.HeldLock;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import java.util.ArrayList;
@@ -46,9 +46,9 @@ class ForwardingTest extends SimulatedGroupTestBase {
     void returnsToTheDirectLinkWhenItWorksAgain() {
         start(1, settings(3), 3);
         Machine voter = follower();
-        List<RaftMemberProtocolMessage> forwarded = new ArrayList<>();
+        List<ConsistentDataMessage> forwarded = new ArrayList<>();
         world.beforeSend((sender, message) -> {
-            if (message instanceof RaftMemberProtocolMessage.Forward) {
+            if (message instanceof ConsistentDataMessage.Forward) {
                 forwarded.add(message);
             }
         });

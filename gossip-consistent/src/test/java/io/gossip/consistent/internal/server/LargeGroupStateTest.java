@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessageCodec;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
+import io.gossip.consistent.internal.message.ConsistentDataMessageCodec;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
@@ -91,7 +91,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
             await(put(machines.get(0), "hot", LARGE));
         }
         long[] sent = {0};
-        world.beforeSend((sender, message) -> sent[0] += RaftMemberProtocolMessageCodec.write(message).length);
+        world.beforeSend((sender, message) -> sent[0] += ConsistentDataMessageCodec.write(message).length);
 
         world.start("new");
         awaitVoters(3);
@@ -130,7 +130,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         IntStream.range(0, 4).forEach(i -> keepOverwriting(leader));
         boolean[] hasCaughtUp = {false};
         world.beforeSend((sender, message) -> hasCaughtUp[0] |= sender == behind
-                && message instanceof RaftMemberProtocolMessage.Raft raft
+                && message instanceof ConsistentDataMessage.Raft raft
                 && raft.message() instanceof AppendEntriesSuccessResponse response
                 && response.getLastLogIndex() > 200);
 
@@ -158,7 +158,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         fill(client, 30, LARGE);
         int[] largest = {0};
         world.beforeSend((sender, message) ->
-                largest[0] = Math.max(largest[0], RaftMemberProtocolMessageCodec.write(message).length));
+                largest[0] = Math.max(largest[0], ConsistentDataMessageCodec.write(message).length));
 
         CompletableFuture<Map<String, String>> entries = client.member.entries("map", false);
         put(client, "later", "value").thenRun(() -> put(client, "key 29", null));
@@ -210,7 +210,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         IntStream.range(0, 30).forEach(i -> increment(machines.get(0)));
         int[] chunks = {0};
         world.beforeSend((sender, message) -> {
-            if (message instanceof RaftMemberProtocolMessage.Raft raft
+            if (message instanceof ConsistentDataMessage.Raft raft
                     && raft.message() instanceof InstallSnapshotRequest request) {
                 chunks[0] = request.getTotalSnapshotChunkCount();
             }

@@ -4,7 +4,7 @@ package io.gossip.consistent.internal.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.group.RaftMemberSettings;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.state.StateMachineOperation;
@@ -51,7 +51,7 @@ class LeaderChangeTest {
         List<Machine> senders = new ArrayList<>();
         world.beforeSend((sender, message) -> {
             if (senders.isEmpty()
-                    && message instanceof RaftMemberProtocolMessage.Raft raft
+                    && message instanceof ConsistentDataMessage.Raft raft
                     && condition.test(sender, raft.message())) {
                 senders.add(sender);
                 action.accept(sender);

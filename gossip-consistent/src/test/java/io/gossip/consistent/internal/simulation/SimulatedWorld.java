@@ -5,8 +5,8 @@ import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.RaftGroupMember;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessageCodec;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
+import io.gossip.consistent.internal.message.ConsistentDataMessageCodec;
 import io.gossip.transport.internal.timer.TimerHandle;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,7 +62,7 @@ public final class SimulatedWorld {
     public final List<Throwable> bugs = new ArrayList<>();
     public final List<String> warnings = new ArrayList<>();
     public final List<String> errors = new ArrayList<>();
-    private @Nullable BiConsumer<Machine, RaftMemberProtocolMessage> sendObserver;
+    private @Nullable BiConsumer<Machine, ConsistentDataMessage> sendObserver;
     private long bytesPerSecond = Long.MAX_VALUE;
     private boolean isPartitioned;
     private boolean isRejecting;
@@ -132,7 +132,7 @@ public final class SimulatedWorld {
         @Override
         public void send(String target, byte[] message) {
             if (sendObserver != null) {
-                sendObserver.accept(this, RaftMemberProtocolMessageCodec.read(message));
+                sendObserver.accept(this, ConsistentDataMessageCodec.read(message));
             }
             Machine receiver = machines.get(target);
             if (receiver == null || !reaches(receiver) || isMuted) {
@@ -455,7 +455,7 @@ public final class SimulatedWorld {
     }
 
     /** Shows each message and its sender to an observer, which can partition the network before the message leaves. */
-    public void beforeSend(BiConsumer<Machine, RaftMemberProtocolMessage> observer) {
+    public void beforeSend(BiConsumer<Machine, ConsistentDataMessage> observer) {
         sendObserver = observer;
     }
 

@@ -3,8 +3,8 @@ package io.gossip.consistent.internal.simulation;
 
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
 import io.gossip.consistent.internal.member.LocalRaftGroupView;
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
-import io.gossip.consistent.internal.message.VoterEndpoint;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
+import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
@@ -47,13 +47,13 @@ final class VoterChangeObserver {
         this.listener = listener;
     }
 
-    void sent(Machine sender, RaftMemberProtocolMessage message) {
-        if (message instanceof RaftMemberProtocolMessage.Accept propose && group.isEmpty()) {
+    void sent(Machine sender, ConsistentDataMessage message) {
+        if (message instanceof ConsistentDataMessage.Accept propose && group.isEmpty()) {
             uncommitted.add(new Configuration(1, propose.initialVoters().members()));
             notifyOnce("proposal " + propose.ballot(), Moment.BOOTSTRAP, sender);
-        } else if (message instanceof RaftMemberProtocolMessage.StartReplica vote && vote.admission() == 0) {
+        } else if (message instanceof ConsistentDataMessage.StartReplica vote && vote.admission() == 0) {
             notifyOnce("start " + vote.initialVoters().group(), Moment.BOOTSTRAP, sender);
-        } else if (message instanceof RaftMemberProtocolMessage.Raft raft
+        } else if (message instanceof ConsistentDataMessage.Raft raft
                 && raft.message() instanceof AppendEntriesRequest request) {
             appended(sender, request);
         }
@@ -95,7 +95,7 @@ final class VoterChangeObserver {
     }
 
     private static List<String> names(Collection<RaftEndpoint> members) {
-        return members.stream().map(member -> ((VoterEndpoint) member).member()).toList();
+        return members.stream().map(member -> ((VoterId) member).member()).toList();
     }
 
     /** {@return whether these members are a quorum of every set of voters that is in force, or about to be} */

@@ -44,7 +44,7 @@ final class SingletonCluster {
 
     final class Host {
         final Machine machine;
-        final SingletonPlacementCoordinator coordinator;
+        final SingletonCandidacyManager coordinator;
         private final Map<String, SingletonCandidateAnnouncement> keys = new TreeMap<>();
         long stopMillis = LIMITS.marginMillis();
         boolean failsToStart;
@@ -56,7 +56,7 @@ final class SingletonCluster {
 
         Host(Machine machine, NodeIdentity identity) {
             this.machine = machine;
-            this.coordinator = new SingletonPlacementCoordinator(identity, machine.member, machine, (name, value) -> {
+            this.coordinator = new SingletonCandidacyManager(identity, machine.member, machine, (name, value) -> {
                 keys.remove(name);
                 value.flatMap(text ->
                                 SingletonCandidateAnnouncement.read(identity, ReservedKeys.SINGLETONS + name, text))

@@ -3,8 +3,8 @@ package io.gossip.consistent.internal.voters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.internal.message.RaftMemberProtocolMessage;
-import io.gossip.consistent.internal.message.VoterEndpoint;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
+import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
@@ -72,8 +72,8 @@ class VoterReplacementTest {
         assertThat(world.bugs).isEmpty();
     }
 
-    private void partition(SimulatedWorld world, Machine sender, RaftMemberProtocolMessage message) {
-        if (!(message instanceof RaftMemberProtocolMessage.Raft raft
+    private void partition(SimulatedWorld world, Machine sender, ConsistentDataMessage message) {
+        if (!(message instanceof ConsistentDataMessage.Raft raft
                 && raft.message() instanceof AppendEntriesRequest request)) {
             return;
         }
@@ -81,7 +81,7 @@ class VoterReplacementTest {
             request.getLogEntries().forEach(entry -> {
                 if (entry.getOperation() instanceof UpdateRaftGroupMembersOp change
                         && change.getMode() == MembershipChangeMode.REMOVE_MEMBER) {
-                    change.getVotingMembers().forEach(voter -> remainingVoters.add(((VoterEndpoint) voter).member()));
+                    change.getVotingMembers().forEach(voter -> remainingVoters.add(((VoterId) voter).member()));
                     leaders.add(sender);
                     world.partition(List.of(sender));
                 }

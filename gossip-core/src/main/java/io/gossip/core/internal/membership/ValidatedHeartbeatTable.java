@@ -2,9 +2,9 @@
 package io.gossip.core.internal.membership;
 
 import io.gossip.core.engine.GossipConfig;
+import io.gossip.core.internal.heartbeat.HeartbeatForwardingRiseLimiter;
 import io.gossip.core.internal.heartbeat.HeartbeatValidator;
 import io.gossip.core.internal.heartbeat.HeartbeatValidator.Verdict;
-import io.gossip.core.internal.heartbeat.OutgoingHeartbeatRiseLimiter;
 import io.gossip.core.state.ClusterState;
 import java.util.List;
 
@@ -19,7 +19,7 @@ public final class ValidatedHeartbeatTable {
 
     private final ClusterState cluster;
     private final HeartbeatValidator accepted;
-    private final OutgoingHeartbeatRiseLimiter riseLimiter = new OutgoingHeartbeatRiseLimiter();
+    private final HeartbeatForwardingRiseLimiter riseLimiter = new HeartbeatForwardingRiseLimiter();
     private boolean isAuthenticated;
 
     /** The heartbeat rate to assume for a member whose own rate is not known yet. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.metrics;
 
-import io.gossip.common.internal.keys.RaftMemberRoleAnnouncement;
+import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.common.internal.status.ClusterManagerMeters;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.core.engine.ClusterAccess;
@@ -76,16 +76,16 @@ public final class NodeMeters {
             long publications,
             double[] phis,
             boolean ready,
-            List<RaftMemberRoleAnnouncement> group) {
+            List<RaftGroupMembershipAnnouncement> group) {
         public static Sample of(ClusterAccess access, long publications, boolean ready) {
             double[] phis = access.vitals().stream()
                     .filter(member -> member.state() == MemberState.LIVE)
                     .flatMapToDouble(member -> member.phi().stream())
                     .sorted()
                     .toArray();
-            List<RaftMemberRoleAnnouncement> group = access.liveNodes().stream()
+            List<RaftGroupMembershipAnnouncement> group = access.liveNodes().stream()
                     .flatMap(member -> access.getVersioned(member, ReservedKeys.GROUP).stream())
-                    .flatMap(entry -> RaftMemberRoleAnnouncement.read(entry.value()).stream())
+                    .flatMap(entry -> RaftGroupMembershipAnnouncement.read(entry.value()).stream())
                     .toList();
             return new Sample(access.stats(), publications, phis, ready, group);
         }
@@ -221,14 +221,14 @@ public final class NodeMeters {
                 "Live Raft voters",
                 null,
                 it -> it.sample.group().stream()
-                        .filter(RaftMemberRoleAnnouncement::votes)
+                        .filter(RaftGroupMembershipAnnouncement::votes)
                         .count());
         gauge(
                 "gossip.consistent.leaders",
                 "Live Raft leaders, normally one",
                 null,
                 it -> it.sample.group().stream()
-                        .filter(RaftMemberRoleAnnouncement::leads)
+                        .filter(RaftGroupMembershipAnnouncement::leads)
                         .count());
     }
 

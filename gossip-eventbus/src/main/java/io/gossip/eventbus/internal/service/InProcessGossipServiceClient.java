@@ -14,8 +14,8 @@ import io.gossip.eventbus.MemberList;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.WriteCondition;
 import io.gossip.eventbus.WriteReply;
-import io.gossip.eventbus.internal.inprocess.InProcessMemberRegistry;
 import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
+import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
@@ -229,7 +229,8 @@ public final class InProcessGossipServiceClient implements GossipService {
     private <T> Future<T> call(
             Function<GossipService, Future<T>> localCall, String action, UnaryOperator<JsonObject> addFields) {
         Context caller = vertx.getOrCreateContext();
-        GossipService member = InProcessMemberRegistry.service(vertx, addresses).orElse(null);
+        GossipService member =
+                VertxLocalMemberRegistry.service(vertx, addresses).orElse(null);
         Future<T> result = member == null ? request(action, addFields) : localCall.apply(member.onlyIf(condition));
         long seconds = TIMEOUT_SECONDS + (action.equals("awaitKnown") ? MAX_AWAIT_TIMEOUT.toSeconds() : 0);
         return Future.fromCompletionStage(

@@ -26,11 +26,11 @@ import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.ServiceInfo;
 import io.gossip.eventbus.WriteCondition;
 import io.gossip.eventbus.WriteReply;
-import io.gossip.eventbus.internal.inprocess.InProcessMemberHandle;
+import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.eventbus.internal.lifecycle.ReconfigurableMember;
 import io.gossip.eventbus.internal.metrics.NodeMeters;
-import io.gossip.eventbus.internal.snapshot.ImmutableSortedKeyTable;
+import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.group.GroupPart;
@@ -61,15 +61,15 @@ public final class LocalGossipService implements GossipService {
     private final Vertx vertx;
     private final ReconfigurableMember running;
     private final GossipNode node;
-    private final InProcessMemberHandle local;
+    private final LocalMemberRegistryEntry local;
     private final WriteCondition condition;
 
-    public LocalGossipService(Vertx vertx, ReconfigurableMember running, InProcessMemberHandle local) {
+    public LocalGossipService(Vertx vertx, ReconfigurableMember running, LocalMemberRegistryEntry local) {
         this(vertx, running, local, WriteCondition.NONE);
     }
 
     private LocalGossipService(
-            Vertx vertx, ReconfigurableMember running, InProcessMemberHandle local, WriteCondition condition) {
+            Vertx vertx, ReconfigurableMember running, LocalMemberRegistryEntry local, WriteCondition condition) {
         this.vertx = vertx;
         this.running = running;
         this.node = running.node();
@@ -177,7 +177,7 @@ public final class LocalGossipService implements GossipService {
             requireKey(key);
             MemberPicture member = member(nodeId);
             KeyMutation entry = member.entry(key)
-                    .filter(found -> ImmutableSortedKeyTable.isVisible(found, true))
+                    .filter(found -> ImmutableMemberEntryTable.isVisible(found, true))
                     .orElseThrow(() -> ReplyExceptionFactory.notFound("member " + member.identity() + " has no key '"
                             + key + "'; check the name, or retry if another member has just written it"));
             return new KeyList(member.identity(), List.of(entry));
@@ -199,7 +199,7 @@ public final class LocalGossipService implements GossipService {
         return call(access -> {
             MemberPicture member = member(nodeId);
             List<KeyMutation> visible = member.entries(prefix == null ? "" : prefix).stream()
-                    .filter(entry -> ImmutableSortedKeyTable.isVisible(entry, reserved))
+                    .filter(entry -> ImmutableMemberEntryTable.isVisible(entry, reserved))
                     .toList();
             return new KeyList(member.identity(), visible);
         });

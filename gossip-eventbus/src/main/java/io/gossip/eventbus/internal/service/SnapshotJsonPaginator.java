@@ -9,7 +9,7 @@ import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.MemberSummary;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.eventbus.internal.json.SnapshotJsonWriter;
-import io.gossip.eventbus.internal.snapshot.ImmutableSortedKeyTable;
+import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -132,7 +132,7 @@ final class SnapshotJsonPaginator {
         List<KeyMutation> entries = member.entries(prefix);
         for (; page.entry < entries.size() && !page.isFull(); page.entry++) {
             KeyMutation entry = entries.get(page.entry);
-            if (ImmutableSortedKeyTable.isVisible(entry, reserved)) {
+            if (ImmutableMemberEntryTable.isVisible(entry, reserved)) {
                 keys.add(entry);
             }
             page.take(bytes(entry)); // skipped entries also take time

@@ -9,9 +9,9 @@ import io.gossip.eventbus.KeyEvent;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.Registration;
-import io.gossip.eventbus.internal.inprocess.InProcessMemberRegistry;
 import io.gossip.eventbus.internal.inprocess.InProcessSnapshotPublisher;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
+import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.eventbus.internal.vertx.ConsumerDiscardHandlerInstaller;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -46,7 +46,7 @@ public final class DefaultClusterView implements ClusterView {
     private final PendingAwaitTracker conditions;
     private final Promise<ClusterView> first = Promise.promise();
     private @Nullable MessageConsumer<SnapshotUpdate> updates;
-    private @Nullable EventBusClusterViewSynchronizer fallbackSynchronizer;
+    private @Nullable FallbackClusterViewSynchronizer fallbackSynchronizer;
     private volatile @Nullable SnapshotUpdate latest;
     private volatile boolean catchUpScheduled;
     private boolean closed;
@@ -99,12 +99,12 @@ public final class DefaultClusterView implements ClusterView {
     private void begin() {
         catchUp();
         if (latest == null && !closed) {
-            fallbackSynchronizer = new EventBusClusterViewSynchronizer(vertx, addresses, this::onUpdate);
+            fallbackSynchronizer = new FallbackClusterViewSynchronizer(vertx, addresses, this::onUpdate);
         }
     }
 
     private void catchUp() {
-        InProcessMemberRegistry.latest(vertx, addresses).ifPresent(this::onUpdate);
+        VertxLocalMemberRegistry.latest(vertx, addresses).ifPresent(this::onUpdate);
     }
 
     private void onUpdate(SnapshotUpdate next) {

@@ -47,7 +47,7 @@ public final class FrameConnection {
     private final FrameReader reader = new FrameReader();
     private final Listener listener;
     private final Supplier<MessagingLimitsSnapshot> limits;
-    private final OutgoingFrameBuffer batch = new OutgoingFrameBuffer();
+    private final OutgoingFrameBatcher batch = new OutgoingFrameBatcher();
     private TimerHandle aliveTimer = TimerHandle.NONE;
     private boolean isFlushDue;
     private long waitingBytes;

@@ -3,7 +3,7 @@ package io.gossip.messaging.internal.connection;
 
 import io.gossip.transport.ByteStream;
 import io.gossip.transport.HostPort;
-import io.gossip.transport.internal.security.HandshakeReportingSslEngineOptions;
+import io.gossip.transport.internal.security.FailureReportingSslEngineOptions;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -29,7 +29,7 @@ public final class TcpStreamProvider implements ByteStreamProvider {
         security = keys == null ? memberSecurity : ConnectionSecurity.NONE;
         NetServerOptions options = serverOptions(keys);
         if (keys != null) { // otherwise memberSecurity logs its own rejections
-            options.setSslEngineOptions(new HandshakeReportingSslEngineOptions((address, cause) -> rejections.warn(
+            options.setSslEngineOptions(new FailureReportingSslEngineOptions((address, cause) -> rejections.warn(
                     RejectedConnectionLog.Kind.TLS_HANDSHAKE,
                     address,
                     cause + "; check that both members set the option tls, and that each has a valid certificate"

@@ -32,10 +32,10 @@ public final class LinkTransmitter {
         PeerRetransmissionQueue queue(PeerId peer);
 
         /** Returns whether one frame with this predecessor is valid for all receivers of a broadcast. */
-        boolean canShareFrame(MessageDeliveryTracker message, long previous);
+        boolean canShareFrame(SingleMessageDeliveryState message, long previous);
 
         /** Returns the encoded broadcast frame without a target. */
-        Buffer broadcastFrame(MessageDeliveryTracker message, long previous);
+        Buffer broadcastFrame(SingleMessageDeliveryState message, long previous);
     }
 
     /** Creates a path without peers. */
@@ -112,7 +112,7 @@ public final class LinkTransmitter {
         long oldest = Long.MAX_VALUE;
         for (Iterator<PeerId> some = busy.iterator(); some.hasNext(); ) {
             PeerRetransmissionQueue queue = source.queue(some.next());
-            MessageDeliveryTracker message = queue == null ? null : queue.next();
+            SingleMessageDeliveryState message = queue == null ? null : queue.next();
             if (queue == null || message == null) {
                 some.remove();
             } else if (message.sequence() <= oldest) {
@@ -127,7 +127,7 @@ public final class LinkTransmitter {
     }
 
     private void send(List<PeerRetransmissionQueue> to, FrameConnection open) {
-        MessageDeliveryTracker message = to.get(0).next();
+        SingleMessageDeliveryState message = to.get(0).next();
         if (message == null) {
             return;
         }
@@ -141,7 +141,7 @@ public final class LinkTransmitter {
     }
 
     // A broadcast needs no target on a direct connection, so all direct receivers can share one encoded frame.
-    private void send(MessageDeliveryTracker message, PeerRetransmissionQueue queue, FrameConnection open) {
+    private void send(SingleMessageDeliveryState message, PeerRetransmissionQueue queue, FrameConnection open) {
         long previous = queue.predecessorOf(message.sequence());
         if (message.isBroadcast() && open.peer().equals(queue.peer())) {
             open.send(source.broadcastFrame(message, previous));

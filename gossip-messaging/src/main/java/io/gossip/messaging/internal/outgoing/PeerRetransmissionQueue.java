@@ -26,7 +26,7 @@ public final class PeerRetransmissionQueue {
 
     private final PeerId peer;
     private final Supplier<MessagingLimitsSnapshot> limits;
-    private final TreeMap<Long, MessageDeliveryTracker> unconfirmed = new TreeMap<>();
+    private final TreeMap<Long, SingleMessageDeliveryState> unconfirmed = new TreeMap<>();
     private long bytes;
     private long lastAcknowledged;
     private long lastSent;
@@ -42,13 +42,13 @@ public final class PeerRetransmissionQueue {
     }
 
     /** Sets the largest payload that can reach the peer. Removes and returns the messages that exceed it. */
-    public List<MessageDeliveryTracker> setMaxPayloadBytes(int value) {
+    public List<SingleMessageDeliveryState> setMaxPayloadBytes(int value) {
         boolean isLowered = value < maxPayloadBytes;
         maxPayloadBytes = value;
         if (!isLowered) {
             return List.of();
         }
-        List<MessageDeliveryTracker> tooLarge = unconfirmed.values().stream()
+        List<SingleMessageDeliveryState> tooLarge = unconfirmed.values().stream()
                 .filter(message -> !accepts(message))
                 .toList();
         tooLarge.forEach(message -> remove(message.sequence()));
@@ -60,7 +60,7 @@ public final class PeerRetransmissionQueue {
     }
 
     /** Returns whether a message is small enough to reach the peer. */
-    public boolean accepts(MessageDeliveryTracker message) {
+    public boolean accepts(SingleMessageDeliveryState message) {
         return message.payloadBytes() <= maxPayloadBytes;
     }
 
@@ -72,7 +72,7 @@ public final class PeerRetransmissionQueue {
                         && bytes + messageBytes <= now.maxUnconfirmedBytes());
     }
 
-    public void add(MessageDeliveryTracker message) {
+    public void add(SingleMessageDeliveryState message) {
         if (unconfirmed.isEmpty()) {
             ticksWithoutProgress = 0;
         }
@@ -81,10 +81,10 @@ public final class PeerRetransmissionQueue {
     }
 
     /** Removes and returns the oldest messages until a message of this size fits. */
-    public List<MessageDeliveryTracker> evictFor(int messageBytes) {
-        List<MessageDeliveryTracker> dropped = List.of();
+    public List<SingleMessageDeliveryState> evictFor(int messageBytes) {
+        List<SingleMessageDeliveryState> dropped = List.of();
         while (!hasCapacityFor(messageBytes)) {
-            MessageDeliveryTracker oldest = unconfirmed.firstEntry().getValue();
+            SingleMessageDeliveryState oldest = unconfirmed.firstEntry().getValue();
             remove(oldest.sequence());
             dropped = dropped.isEmpty() ? new ArrayList<>() : dropped;
             dropped.add(oldest);
@@ -95,7 +95,7 @@ public final class PeerRetransmissionQueue {
     /** Removes a message that the peer acknowledged. Returns whether it was in the queue. */
     public boolean acknowledge(long sequence) {
         boolean oldest = !unconfirmed.isEmpty() && unconfirmed.firstKey() == sequence;
-        MessageDeliveryTracker message = remove(sequence);
+        SingleMessageDeliveryState message = remove(sequence);
         if (message == null) {
             return false;
         }
@@ -125,11 +125,11 @@ public final class PeerRetransmissionQueue {
     }
 
     /** Returns the next message to transmit, or null if there is none or the send window is full. */
-    public @Nullable MessageDeliveryTracker next() {
+    public @Nullable SingleMessageDeliveryState next() {
         if (inFlight >= window) {
             return null;
         }
-        Map.Entry<Long, MessageDeliveryTracker> next = unconfirmed.higherEntry(lastSent);
+        Map.Entry<Long, SingleMessageDeliveryState> next = unconfirmed.higherEntry(lastSent);
         return next == null ? null : next.getValue();
     }
 
@@ -159,13 +159,13 @@ public final class PeerRetransmissionQueue {
         return lower != null ? lower : lastAcknowledged < sequence ? lastAcknowledged : 0;
     }
 
-    public boolean holds(MessageDeliveryTracker message) {
+    public boolean holds(SingleMessageDeliveryState message) {
         return unconfirmed.containsKey(message.sequence());
     }
 
     /** Removes and returns all messages. */
-    public List<MessageDeliveryTracker> removeAll() {
-        List<MessageDeliveryTracker> all = new ArrayList<>(unconfirmed.values());
+    public List<SingleMessageDeliveryState> removeAll() {
+        List<SingleMessageDeliveryState> all = new ArrayList<>(unconfirmed.values());
         unconfirmed.clear();
         rewind();
         bytes = 0;
@@ -173,7 +173,7 @@ public final class PeerRetransmissionQueue {
     }
 
     /** Returns a live view of the messages, in sequence order. */
-    public Collection<MessageDeliveryTracker> messages() {
+    public Collection<SingleMessageDeliveryState> messages() {
         return Collections.unmodifiableCollection(unconfirmed.values());
     }
 
@@ -185,8 +185,8 @@ public final class PeerRetransmissionQueue {
         return bytes;
     }
 
-    private @Nullable MessageDeliveryTracker remove(long sequence) {
-        MessageDeliveryTracker message = unconfirmed.remove(sequence);
+    private @Nullable SingleMessageDeliveryState remove(long sequence) {
+        SingleMessageDeliveryState message = unconfirmed.remove(sequence);
         if (message != null) {
             bytes -= message.bytes();
             if (sequence <= lastSent) {

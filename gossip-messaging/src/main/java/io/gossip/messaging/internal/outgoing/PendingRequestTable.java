@@ -57,7 +57,7 @@ public final class PendingRequestTable {
      * @param asked the receivers of the request; those for which it fails are not waited for
      * @return the replies, once each receiver has replied or failed, or when the timeout expires; never fails
      */
-    public Future<Map<PeerId, Buffer>> await(MessageDeliveryTracker request, Set<PeerId> asked, Duration timeout) {
+    public Future<Map<PeerId, Buffer>> await(SingleMessageDeliveryState request, Set<PeerId> asked, Duration timeout) {
         Pending pending = new Pending(request.sequence(), asked, timeout);
         bySequence.put(request.sequence(), pending);
         request.outcome().onSuccess(settled -> {

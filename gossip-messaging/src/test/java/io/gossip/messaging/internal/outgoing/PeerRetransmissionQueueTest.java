@@ -24,10 +24,10 @@ class PeerRetransmissionQueueTest {
 
     @Test
     void evictionKeepsQueueWithinLimits() {
-        List<MessageDeliveryTracker> all = new ArrayList<>();
-        List<MessageDeliveryTracker> dropped = new ArrayList<>();
+        List<SingleMessageDeliveryState> all = new ArrayList<>();
+        List<SingleMessageDeliveryState> dropped = new ArrayList<>();
         for (int i = 1; i <= 10_000; i++) {
-            MessageDeliveryTracker message = message(i, i % 3 == 0 ? 5_000 : 10);
+            SingleMessageDeliveryState message = message(i, i % 3 == 0 ? 5_000 : 10);
             all.add(message);
             dropped.addAll(queue.evictFor(message.bytes()));
             queue.add(message);
@@ -42,7 +42,7 @@ class PeerRetransmissionQueueTest {
 
     @Test
     void emptyQueueAcceptsOversizedMessage() {
-        MessageDeliveryTracker large = message(1, 2 * MAX_BYTES);
+        SingleMessageDeliveryState large = message(1, 2 * MAX_BYTES);
 
         assertThat(queue.hasCapacityFor(large.bytes())).isTrue();
         queue.add(large);
@@ -68,9 +68,9 @@ class PeerRetransmissionQueueTest {
         assertThat(queue.accepts(message(5, 1_000))).isTrue();
     }
 
-    private static MessageDeliveryTracker message(long sequence, int bytes) {
+    private static SingleMessageDeliveryState message(long sequence, int bytes) {
         Frame.Data data = new Frame.Data(
                 SELF, PEER, false, sequence, 0, Frame.Kind.PLAIN, 0, 0, false, Buffer.buffer(new byte[bytes]));
-        return new MessageDeliveryTracker(data, Set.of(PEER));
+        return new SingleMessageDeliveryState(data, Set.of(PEER));
     }
 }

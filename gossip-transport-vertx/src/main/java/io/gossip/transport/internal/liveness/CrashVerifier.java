@@ -3,7 +3,7 @@ package io.gossip.transport.internal.liveness;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.peer.GreetingFrame;
+import io.gossip.transport.internal.peer.PeerIdentityFrame;
 import io.gossip.transport.internal.peer.PeerPortConnectionHandle;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.timer.TimerScheduler;
@@ -142,7 +142,7 @@ final class CrashVerifier {
             isOutdated = false;
             tries++;
             connectNanos = nanoTime.getAsLong();
-            connection = network.connect(address, GreetingFrame.Purpose.IDENTIFY, this);
+            connection = network.connect(address, PeerIdentityFrame.Purpose.IDENTIFY, this);
             timer = timers.setTimer(CONNECT_MILLIS, this::end);
         }
 

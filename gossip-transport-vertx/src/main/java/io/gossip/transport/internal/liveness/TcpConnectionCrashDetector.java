@@ -5,7 +5,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.peer.GreetingFrame;
+import io.gossip.transport.internal.peer.PeerIdentityFrame;
 import io.gossip.transport.internal.peer.PeerPortConnectionHandle;
 import io.gossip.transport.internal.timer.ExponentialBackoff;
 import io.gossip.transport.internal.timer.TimerHandle;
@@ -215,7 +215,7 @@ public final class TcpConnectionCrashDetector {
         private void connect() {
             GossipAddress target = ring.livenessAddressOf(neighbour);
             if (target != null) {
-                connection = network.connect(target, GreetingFrame.Purpose.LIVENESS, this);
+                connection = network.connect(target, PeerIdentityFrame.Purpose.LIVENESS, this);
             }
         }
 

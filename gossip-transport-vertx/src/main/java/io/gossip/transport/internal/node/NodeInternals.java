@@ -4,7 +4,7 @@ package io.gossip.transport.internal.node;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupPart;
-import io.gossip.transport.internal.address.NodeAddressSelectionInputs;
+import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.PeerStreamEndpoint;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
@@ -33,7 +33,7 @@ public abstract class NodeInternals {
         NodeInternals of(GossipNode node);
 
         Future<GossipNode> startEmbedded(
-                Vertx vertx, GossipNodeOptions options, NodeAddressSelectionInputs addressHints);
+                Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressHints);
 
         long maxStateBytes(GossipNodeOptions options);
 
@@ -58,7 +58,7 @@ public abstract class NodeInternals {
 
     /** Starts a node over UDP, without initial keys, in an environment that affects the choice of its address. */
     public static Future<GossipNode> startEmbedded(
-            Vertx vertx, GossipNodeOptions options, NodeAddressSelectionInputs addressHints) {
+            Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressHints) {
         return initializedProvider().startEmbedded(vertx, options, addressHints);
     }
 

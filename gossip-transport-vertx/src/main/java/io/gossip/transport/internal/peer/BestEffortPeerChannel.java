@@ -94,7 +94,7 @@ public final class BestEffortPeerChannel {
             outbox = new Outbox(target, nowNanos);
             outboxes.put(target, outbox);
             GossipAddress address = GossipAddress.of(target.gossipAddress().ip(), targetPort);
-            outbox.connection = network.connect(address, GreetingFrame.Purpose.CHANNEL, outbox);
+            outbox.connection = network.connect(address, PeerIdentityFrame.Purpose.CHANNEL, outbox);
         }
         outbox.send(message);
     }

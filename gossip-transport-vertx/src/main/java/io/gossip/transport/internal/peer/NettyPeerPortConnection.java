@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf> implements PeerPortConnectionHandle {
     /** Takes over a channel on which another protocol follows the greeting. */
     interface Upgrade {
-        void take(GreetingFrame.Purpose purpose, Channel channel, NodeIdentity peer);
+        void take(PeerIdentityFrame.Purpose purpose, Channel channel, NodeIdentity peer);
     }
 
     /** Longer than any round trip. */
@@ -91,7 +91,7 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
         channel = opened;
         opened.pipeline()
                 .addLast(new LengthFieldBasedFrameDecoder(
-                        GreetingFrame.MAX_BYTES, GreetingFrame.LENGTH_OFFSET, GreetingFrame.LENGTH_BYTES))
+                        PeerIdentityFrame.MAX_BYTES, PeerIdentityFrame.LENGTH_OFFSET, PeerIdentityFrame.LENGTH_BYTES))
                 .addLast(this);
     }
 
@@ -110,7 +110,7 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
     }
 
     /** Handles the result of the connection attempt. {@code failure} is null on success. */
-    void attempted(@Nullable Throwable failure, GreetingFrame.Purpose purpose) {
+    void attempted(@Nullable Throwable failure, PeerIdentityFrame.Purpose purpose) {
         Channel connected = channel;
         if (failure == null && connected != null) {
             connected.writeAndFlush(greeting(purpose));
@@ -127,39 +127,39 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
 
     @Override
     protected void channelRead0(ChannelHandlerContext handler, ByteBuf bytes) {
-        GreetingFrame frame = GreetingFrame.read(bytes);
+        PeerIdentityFrame frame = PeerIdentityFrame.read(bytes);
         if (frame == null) {
             handler.close();
-        } else if (frame.isFor(GreetingFrame.Purpose.RELEASE)) {
+        } else if (frame.isFor(PeerIdentityFrame.Purpose.RELEASE)) {
             closeReason = End.RELEASED;
-        } else if (acceptor == null && frame.isFor(GreetingFrame.Purpose.STREAM)) {
-            handOver(handler, GreetingFrame.Purpose.STREAM, frame.sender());
+        } else if (acceptor == null && frame.isFor(PeerIdentityFrame.Purpose.STREAM)) {
+            handOver(handler, PeerIdentityFrame.Purpose.STREAM, frame.sender());
         } else if (acceptor == null) {
             awaitsKeepAlive = false;
             identified(frame.sender());
-        } else if (frame.isFor(GreetingFrame.Purpose.IDENTIFY)) {
-            handler.writeAndFlush(greeting(GreetingFrame.Purpose.IDENTIFY));
+        } else if (frame.isFor(PeerIdentityFrame.Purpose.IDENTIFY)) {
+            handler.writeAndFlush(greeting(PeerIdentityFrame.Purpose.IDENTIFY));
             if (listener != null) {
                 answeredKeepAliveNanos = System.nanoTime();
                 identified(frame.sender());
             }
-        } else if (frame.isFor(GreetingFrame.Purpose.LIVENESS) && listener == null) {
-            handler.writeAndFlush(greeting(GreetingFrame.Purpose.LIVENESS));
+        } else if (frame.isFor(PeerIdentityFrame.Purpose.LIVENESS) && listener == null) {
+            handler.writeAndFlush(greeting(PeerIdentityFrame.Purpose.LIVENESS));
             listener = acceptor.apply(this);
             identified(frame.sender());
-        } else if (frame.isFor(GreetingFrame.Purpose.CHANNEL) && listener == null) {
-            handler.writeAndFlush(greeting(GreetingFrame.Purpose.CHANNEL));
-            handOver(handler, GreetingFrame.Purpose.CHANNEL, frame.sender());
-        } else if (frame.isFor(GreetingFrame.Purpose.STREAM) && listener == null) {
-            handler.writeAndFlush(greeting(GreetingFrame.Purpose.STREAM));
-            handOver(handler, GreetingFrame.Purpose.STREAM, frame.sender());
+        } else if (frame.isFor(PeerIdentityFrame.Purpose.CHANNEL) && listener == null) {
+            handler.writeAndFlush(greeting(PeerIdentityFrame.Purpose.CHANNEL));
+            handOver(handler, PeerIdentityFrame.Purpose.CHANNEL, frame.sender());
+        } else if (frame.isFor(PeerIdentityFrame.Purpose.STREAM) && listener == null) {
+            handler.writeAndFlush(greeting(PeerIdentityFrame.Purpose.STREAM));
+            handOver(handler, PeerIdentityFrame.Purpose.STREAM, frame.sender());
         } else {
             handler.close();
         }
     }
 
     // The decoder goes last, because it passes the bytes that followed the greeting to whatever comes after it.
-    private void handOver(ChannelHandlerContext handler, GreetingFrame.Purpose purpose, NodeIdentity peer) {
+    private void handOver(ChannelHandlerContext handler, PeerIdentityFrame.Purpose purpose, NodeIdentity peer) {
         LengthFieldBasedFrameDecoder decoder = handler.pipeline().get(LengthFieldBasedFrameDecoder.class);
         upgrade.take(purpose, handler.channel(), peer);
         if (handler.channel().isActive()) {
@@ -182,8 +182,8 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
         handler.close(); // a reset, or bytes of another protocol
     }
 
-    private ByteBuf greeting(GreetingFrame.Purpose purpose) {
-        return GreetingFrame.write(purpose, self);
+    private ByteBuf greeting(PeerIdentityFrame.Purpose purpose) {
+        return PeerIdentityFrame.write(purpose, self);
     }
 
     private void identified(NodeIdentity other) {
@@ -226,7 +226,7 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
     public void keepAlive() {
         if (channel != null) {
             awaitsKeepAlive = true;
-            channel.writeAndFlush(greeting(GreetingFrame.Purpose.IDENTIFY));
+            channel.writeAndFlush(greeting(PeerIdentityFrame.Purpose.IDENTIFY));
         }
     }
 
@@ -235,7 +235,7 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
         listener = null;
         Channel open = channel;
         if (open != null && open.isActive()) {
-            open.writeAndFlush(greeting(GreetingFrame.Purpose.RELEASE)).addListener(ChannelFutureListener.CLOSE);
+            open.writeAndFlush(greeting(PeerIdentityFrame.Purpose.RELEASE)).addListener(ChannelFutureListener.CLOSE);
         } else if (open != null) {
             open.close();
         }

@@ -56,7 +56,7 @@ public interface PeerPortConnectionHandle {
         /**
          * Connects asynchronously and sends the greeting. The listener is never called before this method has returned.
          */
-        PeerPortConnectionHandle connect(GossipAddress target, GreetingFrame.Purpose purpose, Listener listener);
+        PeerPortConnectionHandle connect(GossipAddress target, PeerIdentityFrame.Purpose purpose, Listener listener);
 
         /** Starts a test of a UDP port. The caller must finish it. */
         PortProbe probe(GossipAddress target);

@@ -138,17 +138,17 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
                 attempt.begin(open(
                         NettyPeerPortConnection.outgoing(context, self, attempt, attempt),
                         target,
-                        GreetingFrame.Purpose.STREAM));
+                        PeerIdentityFrame.Purpose.STREAM));
             }
         };
     }
 
-    private void receive(GreetingFrame.Purpose purpose, Channel channel, NodeIdentity sender) {
+    private void receive(PeerIdentityFrame.Purpose purpose, Channel channel, NodeIdentity sender) {
         PeerStreamEndpoint.Acceptor streamAcceptor = streams;
-        if (purpose == GreetingFrame.Purpose.CHANNEL && messages != null) {
+        if (purpose == PeerIdentityFrame.Purpose.CHANNEL && messages != null) {
             accepted.remove(channel);
             messages.receive(channel, sender);
-        } else if (purpose == GreetingFrame.Purpose.STREAM && streamAcceptor != null) {
+        } else if (purpose == PeerIdentityFrame.Purpose.STREAM && streamAcceptor != null) {
             accepted.remove(channel);
             context.dispatch(
                     new PeerPortMessageStream(channel, context),
@@ -206,7 +206,7 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
 
     @Override
     public PeerPortConnectionHandle connect(
-            GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnectionHandle.Listener listener) {
+            GossipAddress target, PeerIdentityFrame.Purpose purpose, PeerPortConnectionHandle.Listener listener) {
         return open(
                 NettyPeerPortConnection.outgoing(context, self, listener, (other, channel, peer) -> channel.close()),
                 target,
@@ -219,7 +219,7 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
     }
 
     private PeerPortConnectionHandle open(
-            NettyPeerPortConnection connection, GossipAddress target, GreetingFrame.Purpose purpose) {
+            NettyPeerPortConnection connection, GossipAddress target, PeerIdentityFrame.Purpose purpose) {
         new Bootstrap()
                 .group(context.eventLoop())
                 .channelFactory(context.tcpChannelFactory())

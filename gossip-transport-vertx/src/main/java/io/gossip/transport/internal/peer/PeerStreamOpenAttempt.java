@@ -32,7 +32,7 @@ final class PeerStreamOpenAttempt implements PeerPortConnectionHandle.Listener, 
     }
 
     @Override
-    public void take(GreetingFrame.Purpose purpose, Channel channel, NodeIdentity peer) {
+    public void take(PeerIdentityFrame.Purpose purpose, Channel channel, NodeIdentity peer) {
         if (isOver || !peer.equals(target)) {
             channel.close(); // a later process has the address; closing ends the attempt
             return;

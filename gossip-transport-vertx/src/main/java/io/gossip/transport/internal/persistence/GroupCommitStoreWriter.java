@@ -66,7 +66,7 @@ public final class GroupCommitStoreWriter {
     private final Logger logger;
     private final RateLimitedLog rateLimitedLog;
     private final Limits limits;
-    private final CoalescingMemberRecordBuffer waiting;
+    private final CoalescingStateChangeBuffer waiting;
     private Supplier<List<MemberMemory.Key>> allKeys = List::of;
     private @Nullable Future<Void> batchInProgress;
     private long batchBytes;
@@ -87,7 +87,7 @@ public final class GroupCommitStoreWriter {
         this.logger = logger;
         this.rateLimitedLog = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
         this.limits = limits;
-        this.waiting = new CoalescingMemberRecordBuffer(limits.waitingBytes(), () -> allKeys.get());
+        this.waiting = new CoalescingStateChangeBuffer(limits.waitingBytes(), () -> allKeys.get());
         this.next = context.promise();
     }
 

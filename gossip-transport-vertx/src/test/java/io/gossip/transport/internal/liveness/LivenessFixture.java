@@ -6,7 +6,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
-import io.gossip.transport.internal.peer.GreetingFrame;
+import io.gossip.transport.internal.peer.PeerIdentityFrame;
 import io.gossip.transport.internal.peer.PeerPortConnectionHandle;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.timer.TimerScheduler;
@@ -23,7 +23,10 @@ final class LivenessFixture
         implements PeerPortConnectionHandle.Network, TimerScheduler, TcpConnectionCrashDetector.Node {
     /** One connection attempt. */
     record Attempt(
-            GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnectionHandle.Listener listener, End end) {}
+            GossipAddress target,
+            PeerIdentityFrame.Purpose purpose,
+            PeerPortConnectionHandle.Listener listener,
+            End end) {}
 
     /** Records what the monitor did with a connection. */
     static final class End implements PeerPortConnectionHandle {
@@ -95,7 +98,7 @@ final class LivenessFixture
     /** Refuses the latest connection attempt, as the operating system does for a process that has ended. */
     void failsToConnect(NodeIdentity member) {
         Attempt attempt = last();
-        if (attempt.purpose() != GreetingFrame.Purpose.IDENTIFY
+        if (attempt.purpose() != PeerIdentityFrame.Purpose.IDENTIFY
                 || !attempt.target().equals(livenessAddressOf(member))) {
             throw new AssertionError(member + " was not asked, but " + attempt);
         }
@@ -121,7 +124,7 @@ final class LivenessFixture
 
     @Override
     public PeerPortConnectionHandle connect(
-            GossipAddress target, GreetingFrame.Purpose purpose, PeerPortConnectionHandle.Listener listener) {
+            GossipAddress target, PeerIdentityFrame.Purpose purpose, PeerPortConnectionHandle.Listener listener) {
         End end = new End();
         attempts.add(new Attempt(target, purpose, listener, end));
         return end;

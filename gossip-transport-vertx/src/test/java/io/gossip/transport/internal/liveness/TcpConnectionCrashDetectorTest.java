@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.peer.GreetingFrame;
+import io.gossip.transport.internal.peer.PeerIdentityFrame;
 import io.gossip.transport.internal.peer.PeerPortConnectionHandle;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class TcpConnectionCrashDetectorTest {
 
         assertThat(fixture.attempts)
                 .extracting(LivenessFixture.Attempt::purpose)
-                .containsOnly(GreetingFrame.Purpose.LIVENESS);
+                .containsOnly(PeerIdentityFrame.Purpose.LIVENESS);
         assertThat(fixture.attempts)
                 .filteredOn(attempt -> !attempt.end().released)
                 .extracting(LivenessFixture.Attempt::target)
@@ -156,7 +156,7 @@ class TcpConnectionCrashDetectorTest {
 
         assertThat(fixture.attempts)
                 .extracting(LivenessFixture.Attempt::purpose)
-                .containsOnly(GreetingFrame.Purpose.LIVENESS);
+                .containsOnly(PeerIdentityFrame.Purpose.LIVENESS);
         assertThat(fixture.gone).doesNotContain(p);
     }
 
@@ -216,7 +216,7 @@ class TcpConnectionCrashDetectorTest {
 
         fixture.advance(20);
 
-        assertThat(fixture.last().purpose()).isEqualTo(GreetingFrame.Purpose.IDENTIFY);
+        assertThat(fixture.last().purpose()).isEqualTo(PeerIdentityFrame.Purpose.IDENTIFY);
         assertThat(fixture.last().target()).isEqualTo(LivenessFixture.livenessAddressOf(q));
     }
 
@@ -229,7 +229,7 @@ class TcpConnectionCrashDetectorTest {
 
         assertThat(fixture.attempts)
                 .extracting(LivenessFixture.Attempt::purpose)
-                .containsOnly(GreetingFrame.Purpose.LIVENESS);
+                .containsOnly(PeerIdentityFrame.Purpose.LIVENESS);
     }
 
     @Test
@@ -405,7 +405,7 @@ class TcpConnectionCrashDetectorTest {
         assertThat(line.end().released).isTrue();
         assertThat(fixture.attempts)
                 .extracting(LivenessFixture.Attempt::purpose)
-                .containsExactly(GreetingFrame.Purpose.LIVENESS, GreetingFrame.Purpose.LIVENESS);
+                .containsExactly(PeerIdentityFrame.Purpose.LIVENESS, PeerIdentityFrame.Purpose.LIVENESS);
         assertThat(fixture.gone).isEmpty();
     }
 }

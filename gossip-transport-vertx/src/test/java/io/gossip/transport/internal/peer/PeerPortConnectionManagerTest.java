@@ -62,7 +62,7 @@ class PeerPortConnectionManagerTest {
             RecordingListener incoming = accepting();
             RecordingListener outgoing = new RecordingListener();
 
-            PeerPortConnectionHandle connection = connect(port.number(), GreetingFrame.Purpose.LIVENESS, outgoing);
+            PeerPortConnectionHandle connection = connect(port.number(), PeerIdentityFrame.Purpose.LIVENESS, outgoing);
             assertThat(outgoing.next()).isEqualTo(called);
             assertThat(incoming.next()).isEqualTo(caller);
 
@@ -74,7 +74,7 @@ class PeerPortConnectionManagerTest {
         void bothEndsSeeKeepAlive() {
             RecordingListener incoming = accepting();
             RecordingListener outgoing = new RecordingListener();
-            PeerPortConnectionHandle connection = connect(port.number(), GreetingFrame.Purpose.LIVENESS, outgoing);
+            PeerPortConnectionHandle connection = connect(port.number(), PeerIdentityFrame.Purpose.LIVENESS, outgoing);
             assertThat(outgoing.next()).isEqualTo(called);
             assertThat(incoming.next()).isEqualTo(caller);
 
@@ -92,10 +92,10 @@ class PeerPortConnectionManagerTest {
             RecordingListener outgoing = new RecordingListener();
             try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 GossipAddress target = GossipAddress.parse("127.0.0.1:" + server.getLocalPort());
-                PeerPortConnectionHandle connection = get(onLoop(
-                        () -> Future.succeededFuture(plain.connect(target, GreetingFrame.Purpose.LIVENESS, outgoing))));
+                PeerPortConnectionHandle connection = get(onLoop(() ->
+                        Future.succeededFuture(plain.connect(target, PeerIdentityFrame.Purpose.LIVENESS, outgoing))));
                 try (Socket socket = server.accept()) {
-                    int frameBytes = GreetingFrame.HEAD_BYTES + caller.wireLength();
+                    int frameBytes = PeerIdentityFrame.HEAD_BYTES + caller.wireLength();
                     socket.getInputStream().readNBytes(frameBytes);
                     vertx.runOnContext(ignored -> connection.keepAlive());
                     socket.getInputStream().readNBytes(frameBytes);
@@ -123,7 +123,7 @@ class PeerPortConnectionManagerTest {
         void peerSeesDeliberateRelease() {
             RecordingListener incoming = accepting();
             RecordingListener outgoing = new RecordingListener();
-            PeerPortConnectionHandle connection = connect(port.number(), GreetingFrame.Purpose.LIVENESS, outgoing);
+            PeerPortConnectionHandle connection = connect(port.number(), PeerIdentityFrame.Purpose.LIVENESS, outgoing);
             assertThat(outgoing.next()).isEqualTo(called);
 
             vertx.runOnContext(ignored -> connection.release());
@@ -137,7 +137,7 @@ class PeerPortConnectionManagerTest {
             RecordingListener incoming = accepting();
             RecordingListener probe = new RecordingListener();
 
-            connect(port.number(), GreetingFrame.Purpose.IDENTIFY, probe);
+            connect(port.number(), PeerIdentityFrame.Purpose.IDENTIFY, probe);
 
             assertThat(probe.next()).isEqualTo(called);
             assertThat(incoming.events).isEmpty();
@@ -152,7 +152,7 @@ class PeerPortConnectionManagerTest {
             }));
             RecordingListener outgoing = new RecordingListener();
 
-            connect(number, GreetingFrame.Purpose.LIVENESS, outgoing);
+            connect(number, PeerIdentityFrame.Purpose.LIVENESS, outgoing);
 
             assertThat(outgoing.next()).isEqualTo(PeerPortConnectionHandle.End.REFUSED);
         }
@@ -198,8 +198,8 @@ class PeerPortConnectionManagerTest {
             NetSocket socket = get(vertx.createNetClient().connect(port.number(), "127.0.0.1"));
             socket.closeHandler(closed -> events.add("closed"));
             socket.handler(answer -> socket.write(Buffer.buffer().appendInt(BestEffortPeerChannel.MAX_BYTES + 1)));
-            socket.write(
-                    Buffer.buffer(ByteBufUtil.getBytes(GreetingFrame.write(GreetingFrame.Purpose.CHANNEL, caller))));
+            socket.write(Buffer.buffer(
+                    ByteBufUtil.getBytes(PeerIdentityFrame.write(PeerIdentityFrame.Purpose.CHANNEL, caller))));
             assertThat(take(events)).isEqualTo("closed");
         }
 
@@ -219,7 +219,7 @@ class PeerPortConnectionManagerTest {
         void evictsIdleSocketsButNoLivenessConnection() throws IOException {
             RecordingListener incoming = accepting();
             PeerPortConnectionHandle first =
-                    connect(port.number(), GreetingFrame.Purpose.LIVENESS, new RecordingListener());
+                    connect(port.number(), PeerIdentityFrame.Purpose.LIVENESS, new RecordingListener());
             assertThat(incoming.next()).isEqualTo(caller);
             List<Socket> silent = new ArrayList<>();
             try {
@@ -227,7 +227,7 @@ class PeerPortConnectionManagerTest {
                     silent.add(new Socket(InetAddress.getByAddress(ANY_PORT.ip()), port.number()));
                 }
                 RecordingListener probe = new RecordingListener();
-                connect(port.number(), GreetingFrame.Purpose.IDENTIFY, probe);
+                connect(port.number(), PeerIdentityFrame.Purpose.IDENTIFY, probe);
                 assertThat(probe.next()).isEqualTo(called);
 
                 vertx.runOnContext(ignored -> first.release());
@@ -250,7 +250,7 @@ class PeerPortConnectionManagerTest {
         }
 
         private PeerPortConnectionHandle connect(
-                int number, GreetingFrame.Purpose purpose, PeerPortConnectionHandle.Listener listener) {
+                int number, PeerIdentityFrame.Purpose purpose, PeerPortConnectionHandle.Listener listener) {
             PeerPortConnectionManager from = open(caller);
             GossipAddress target = GossipAddress.parse("127.0.0.1:" + number);
             return get(onLoop(() -> Future.succeededFuture(from.connect(target, purpose, listener))));

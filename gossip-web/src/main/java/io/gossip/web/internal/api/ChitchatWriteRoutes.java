@@ -2,7 +2,7 @@
 package io.gossip.web.internal.api;
 
 import io.gossip.eventbus.WriteReply;
-import io.gossip.web.internal.cluster.ConditionalKeyWriter;
+import io.gossip.web.internal.cluster.KeyWritePreconditions;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.FormBodyReader;
 import io.gossip.web.internal.routing.HttpProblemException;
@@ -17,10 +17,10 @@ import java.util.Optional;
 
 /** Serves the chitchat-compatible writes {@code /set_kv} and {@code /update_service}, which change this member only. */
 public final class ChitchatWriteRoutes {
-    private final ConditionalKeyWriter writes;
+    private final KeyWritePreconditions writes;
     private final boolean setKeyByGet;
 
-    public ChitchatWriteRoutes(ConditionalKeyWriter writes, boolean setKeyByGet) {
+    public ChitchatWriteRoutes(KeyWritePreconditions writes, boolean setKeyByGet) {
         this.writes = writes;
         this.setKeyByGet = setKeyByGet;
     }

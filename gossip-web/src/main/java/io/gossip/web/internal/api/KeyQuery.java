@@ -4,7 +4,7 @@ package io.gossip.web.internal.api;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.MemberPicture;
-import io.gossip.eventbus.internal.snapshot.ImmutableSortedKeyTable;
+import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,7 +31,7 @@ record KeyQuery(String prefix, boolean reserved, Optional<String> after, int lim
     /** Returns the visible entries of a member that match this query. */
     Result in(MemberPicture member) {
         List<KeyMutation> found = member.entries(prefix).stream()
-                .filter(entry -> ImmutableSortedKeyTable.isVisible(entry, reserved))
+                .filter(entry -> ImmutableMemberEntryTable.isVisible(entry, reserved))
                 .filter(entry -> after.isEmpty() || Utf8.compare(entry.key(), after.get()) > 0)
                 .limit(limit + 1L)
                 .toList();

@@ -8,9 +8,9 @@ import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.WriteReply;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
-import io.gossip.eventbus.internal.snapshot.ImmutableSortedKeyTable;
-import io.gossip.web.internal.cluster.ConditionalKeyWriter;
+import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
+import io.gossip.web.internal.cluster.KeyWritePreconditions;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.QueryDocumentCache;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
@@ -38,14 +38,16 @@ public final class KeyResources {
     private static final int MAX_LIMIT = 10_000;
 
     private final ConditionalLongPollHandler reads;
-    private final ConditionalKeyWriter writes;
-    private final QueryDocumentCache<MemberQuery, KeyListRenderer.Source> lists;
+    private final KeyWritePreconditions writes;
+    private final QueryDocumentCache<MemberQuery, MemberKeyValuesRenderer.Source> lists;
 
-    public KeyResources(Vertx vertx, ConditionalLongPollHandler reads, ConditionalKeyWriter writes) {
+    public KeyResources(Vertx vertx, ConditionalLongPollHandler reads, KeyWritePreconditions writes) {
         this.reads = reads;
         this.writes = writes;
         lists = new QueryDocumentCache<>(
-                vertx, KeyListRenderer.Source::tag, memberQuery -> new KeyListRenderer(memberQuery.query()));
+                vertx,
+                MemberKeyValuesRenderer.Source::tag,
+                memberQuery -> new MemberKeyValuesRenderer(memberQuery.query()));
     }
 
     /** A query over the keys of one member. */
@@ -90,9 +92,9 @@ public final class KeyResources {
         reads.respond(context, wait, picture -> {
             MemberPicture member = member(picture, nodeId);
             MemberQuery memberQuery = new MemberQuery(member.identity().nodeId(), query);
-            EntityTag tag = EntityTag.of(picture, KeyListRenderer.REPRESENTATION);
+            EntityTag tag = EntityTag.of(picture, MemberKeyValuesRenderer.REPRESENTATION);
             return new ConditionalLongPollHandler.Selected(
-                    tag, () -> lists.of(memberQuery, new KeyListRenderer.Source(tag, member)));
+                    tag, () -> lists.of(memberQuery, new MemberKeyValuesRenderer.Source(tag, member)));
         });
     }
 
@@ -109,7 +111,7 @@ public final class KeyResources {
             ClusterPicture picture, Optional<String> nodeId, String key) {
         MemberPicture member = member(picture, nodeId);
         KeyMutation entry = member.entry(key)
-                .filter(found -> ImmutableSortedKeyTable.isVisible(found, true))
+                .filter(found -> ImmutableMemberEntryTable.isVisible(found, true))
                 .orElseThrow(() -> new HttpProblemException(404, missingKeyDetail(picture, member)));
         EntityTag tag = EntityTag.ofEntry(member.identity().generation(), entry.version());
         return new ConditionalLongPollHandler.Selected(

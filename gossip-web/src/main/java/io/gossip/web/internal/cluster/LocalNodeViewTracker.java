@@ -8,7 +8,7 @@ import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.NodeStatus;
-import io.gossip.eventbus.internal.inprocess.InProcessMemberRegistry;
+import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.Future;
@@ -34,7 +34,7 @@ public final class LocalNodeViewTracker {
     private final Vertx vertx;
     private final GossipAddresses addresses;
     private final CachedNodeQuery<NodeStatus> statuses;
-    private final List<SnapshotListener> listeners = new ArrayList<>();
+    private final List<LocalNodeViewListener> listeners = new ArrayList<>();
     private @Nullable ClusterView view;
     private ProtocolVersion protocolVersion = ProtocolVersion.V0;
     private List<GossipAddress> seedAddresses = List.of();
@@ -51,7 +51,7 @@ public final class LocalNodeViewTracker {
     }
 
     /** Adds a listener. Must be called before {@link #start()}. */
-    public LocalNodeViewTracker addListener(SnapshotListener listener) {
+    public LocalNodeViewTracker addListener(LocalNodeViewListener listener) {
         listeners.add(listener);
         return this;
     }
@@ -64,7 +64,7 @@ public final class LocalNodeViewTracker {
     /** Starts tracking the current or a future node. If a node is running, completes when its snapshot is available. */
     public Future<Void> start() {
         Future<Void> following = follow();
-        if (InProcessMemberRegistry.latest(vertx, addresses).isPresent()) {
+        if (VertxLocalMemberRegistry.latest(vertx, addresses).isPresent()) {
             return following;
         }
         LOGGER.log(
@@ -81,7 +81,7 @@ public final class LocalNodeViewTracker {
      */
     public ClusterPicture current() {
         ClusterView tracked = view;
-        if (tracked != null && InProcessMemberRegistry.latest(vertx, addresses).isEmpty()) {
+        if (tracked != null && VertxLocalMemberRegistry.latest(vertx, addresses).isEmpty()) {
             onNodeStopped(tracked);
             tracked = null;
         }
@@ -142,7 +142,7 @@ public final class LocalNodeViewTracker {
         protocolVersion = status.protocolVersion();
         seedAddresses = status.seedAddresses();
         if (!same) {
-            listeners.forEach(SnapshotListener::onSettingsChanged);
+            listeners.forEach(LocalNodeViewListener::onSettingsChanged);
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
  *
  * <p><b>Threads:</b> confined to one context.
  */
-public final class LongPollRegistry implements SnapshotListener {
+public final class LongPollRegistry implements LocalNodeViewListener {
     private final Vertx vertx;
     private int limit;
     private final Set<Poll> pending = new LinkedHashSet<>();

@@ -10,7 +10,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.MemberSummary;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
-import io.gossip.eventbus.internal.snapshot.ImmutableSortedKeyTable;
+import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -99,7 +99,7 @@ public final class ClusterViewDiffCalculator {
     private static NavigableMap<String, KeyMutation> visible(List<KeyMutation> entries) {
         NavigableMap<String, KeyMutation> byKey = new TreeMap<>(Utf8::compare);
         entries.stream()
-                .filter(entry -> ImmutableSortedKeyTable.isVisible(entry, true))
+                .filter(entry -> ImmutableMemberEntryTable.isVisible(entry, true))
                 .forEach(entry -> byKey.put(entry.key(), entry));
         return byKey;
     }

@@ -4,7 +4,7 @@ package io.gossip.web.internal.sse;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
-import io.gossip.web.internal.cluster.SnapshotListener;
+import io.gossip.web.internal.cluster.LocalNodeViewListener;
 import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.Vertx;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  *
  * <p><b>Threads:</b> confined to one context.
  */
-public final class EventStreamBroadcaster implements SnapshotListener {
+public final class EventStreamBroadcaster implements LocalNodeViewListener {
     private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(EventStreamBroadcaster.class);
     private static final int MAX_BATCH_SIZE = 256;
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.fallback;
 
+import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
 import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
-import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
@@ -37,12 +37,12 @@ public final class MapToGossipFallbackCoordinator {
     /** Writing a gossip key costs about as much as visiting this many entries. */
     private static final int VISITS_PER_WRITE = 10;
 
-    private final ReplicationPeerStatus self;
-    private final Collection<ReplicationPeerStatus> others;
+    private final GossipedReplicationPeerInfo self;
+    private final Collection<GossipedReplicationPeerInfo> others;
     private final LocalMapEntryStore store;
     private final MapReplicator replicator;
     private final MapReplicatorEnvironment clock;
-    private final MapEntryGossipReconciler entries;
+    private final MapStoreGossipSynchronizer entries;
 
     private Set<NodeIdentity> readers = Set.of();
     private Set<NodeIdentity> present = Set.of();
@@ -63,24 +63,24 @@ public final class MapToGossipFallbackCoordinator {
      */
     public MapToGossipFallbackCoordinator(
             NodeIdentity identity,
-            Collection<ReplicationPeerStatus> others,
+            Collection<GossipedReplicationPeerInfo> others,
             LocalMapEntryStore store,
             MapReplicator replicator,
             MapReplicatorEnvironment clock,
             LongSupplier budgetBytes) {
-        this.self = new ReplicationPeerStatus(identity, clock.nowMillis());
+        this.self = new GossipedReplicationPeerInfo(identity, clock.nowMillis());
         this.self.setLive(true, clock.nowMillis());
         this.others = others;
         this.store = store;
         this.replicator = replicator;
         this.clock = clock;
-        this.entries = new MapEntryGossipReconciler(self, store, replicator, clock, budgetBytes);
+        this.entries = new MapStoreGossipSynchronizer(self, store, replicator, clock, budgetBytes);
         // Members that cannot coordinate start at different buckets, and so mostly publish different entries.
         this.cursor = new QualifiedMapKey(identity.nodeId(), "").bucket();
     }
 
     /** Applies a change of any gossip key of another member. */
-    public void keyChanged(ReplicationPeerStatus publisher, String gossipKey, @Nullable String value) {
+    public void keyChanged(GossipedReplicationPeerInfo publisher, String gossipKey, @Nullable String value) {
         QualifiedMapKey key = GossipEncodedMapEntry.parseKey(gossipKey);
         if (key != null) {
             entries.changed(publisher, key, value);
@@ -96,12 +96,12 @@ public final class MapToGossipFallbackCoordinator {
     }
 
     /** Imports all entries that a member publishes. */
-    public void importAll(ReplicationPeerStatus publisher) {
+    public void importAll(GossipedReplicationPeerInfo publisher) {
         entries.importAll(publisher);
     }
 
     /** Forgets which entries a member publishes; the imported ones stay in the store. */
-    public void forget(ReplicationPeerStatus publisher) {
+    public void forget(GossipedReplicationPeerInfo publisher) {
         entries.forget(publisher);
     }
 
@@ -110,7 +110,7 @@ public final class MapToGossipFallbackCoordinator {
         List<NodeIdentity> unreachable = replicator.status().unreachablePeers();
         Set<NodeIdentity> nowPresent = new HashSet<>(Set.of(self.identity()));
         Set<NodeIdentity> nowReaders = new HashSet<>();
-        for (ReplicationPeerStatus member : others) {
+        for (GossipedReplicationPeerInfo member : others) {
             if (member.isPresent()) {
                 nowPresent.add(member.identity());
                 if (!member.replicates()
@@ -133,7 +133,7 @@ public final class MapToGossipFallbackCoordinator {
         readers = nowReaders;
         present = nowPresent;
         if (entries.retryRejectedImports()) {
-            others.stream().filter(ReplicationPeerStatus::isPresent).forEach(entries::importAll);
+            others.stream().filter(GossipedReplicationPeerInfo::isPresent).forEach(entries::importAll);
         }
     }
 
@@ -152,7 +152,7 @@ public final class MapToGossipFallbackCoordinator {
     }
 
     /** {@return whether this member has the share of the entries that an unreachable member could publish} */
-    public boolean isServedBy(ReplicationPeerStatus member) {
+    public boolean isServedBy(GossipedReplicationPeerInfo member) {
         return readers.contains(member.identity()) && member.hasPublishedFor(self.identity(), present);
     }
 
@@ -213,11 +213,11 @@ public final class MapToGossipFallbackCoordinator {
                 store.bucket(cursor).forEach(entry -> keys.add(entry.key()));
             }
             for (QualifiedMapKey key : keys) {
-                MapEntryGossipReconciler.Result result = isActive()
+                MapStoreGossipSynchronizer.Result result = isActive()
                         ? entries.reconcile(key, selector, isComplete, gossip)
                         : entries.withdraw(key, gossip);
-                omittedInScan += result == MapEntryGossipReconciler.Result.OMITTED ? 1 : 0;
-                work += result == MapEntryGossipReconciler.Result.UNCHANGED ? 1 : VISITS_PER_WRITE;
+                omittedInScan += result == MapStoreGossipSynchronizer.Result.OMITTED ? 1 : 0;
+                work += result == MapStoreGossipSynchronizer.Result.UNCHANGED ? 1 : VISITS_PER_WRITE;
             }
         }
         if (bucketsLeft == 0) {
@@ -230,7 +230,7 @@ public final class MapToGossipFallbackCoordinator {
 
     /** {@return the peers that are in sync with this member and serve one of its readers too} */
     private List<NodeIdentity> publishingPeers() {
-        Set<ReplicationPeerStatus> served = others.stream()
+        Set<GossipedReplicationPeerInfo> served = others.stream()
                 .filter(member -> readers.contains(member.identity()))
                 .collect(Collectors.toSet());
         return replicator.status().synchronizedPeers().stream()

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.fallback;
 
-import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
+import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.ReplicationHashFunctions;
 import io.gossip.core.identity.NodeIdentity;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param connected the members that have this member's entries and publish their share of them
  */
 record OrphanedEntryPublisherSelector(
-        NodeIdentity self, Collection<ReplicationPeerStatus> others, List<NodeIdentity> connected) {
+        NodeIdentity self, Collection<GossipedReplicationPeerInfo> others, List<NodeIdentity> connected) {
     boolean isOwner(QualifiedMapKey key) {
         long own = score(self, key);
         return connected.stream().allMatch(other -> score(other, key) < own);
@@ -32,12 +32,12 @@ record OrphanedEntryPublisherSelector(
                 member.generation() + ReplicationHashFunctions.mix(key.hashCode()), member.nodeId());
     }
 
-    boolean isSuccessorOf(ReplicationPeerStatus gone) {
+    boolean isSuccessorOf(GossipedReplicationPeerInfo gone) {
         NodeIdentity former = gone.identity();
         Comparator<NodeIdentity> ring = Comparator.comparing((NodeIdentity member) -> member.compareTo(former) < 0)
                 .thenComparing(Comparator.naturalOrder());
         Stream<NodeIdentity> candidates =
-                others.stream().filter(member -> canInherit(member, gone)).map(ReplicationPeerStatus::identity);
+                others.stream().filter(member -> canInherit(member, gone)).map(GossipedReplicationPeerInfo::identity);
         return candidates.allMatch(candidate -> ring.compare(self, candidate) < 0);
     }
 
@@ -45,7 +45,7 @@ record OrphanedEntryPublisherSelector(
      * A member that joined later may not have the entries, and a restarted one is not sent the keys of its earlier
      * generation.
      */
-    private static boolean canInherit(ReplicationPeerStatus member, ReplicationPeerStatus gone) {
+    private static boolean canInherit(GossipedReplicationPeerInfo member, GossipedReplicationPeerInfo gone) {
         return member.isPresent()
                 && member.changedAtMillis() <= gone.changedAtMillis()
                 && !member.identity().nodeId().equals(gone.identity().nodeId())

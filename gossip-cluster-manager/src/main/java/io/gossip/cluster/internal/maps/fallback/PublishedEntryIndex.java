@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.fallback;
 
-import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
+import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.core.identity.Utf8;
@@ -18,10 +18,10 @@ final class PublishedEntryIndex {
     /** The overhead that the gossip state counts for an entry, plus the fixed part of its key. */
     private static final int OVERHEAD_BYTES = 128 + 16;
 
-    record Copy(ReplicationPeerStatus publisher, GossipEncodedMapEntry entry) {}
+    record Copy(GossipedReplicationPeerInfo publisher, GossipEncodedMapEntry entry) {}
 
     private final Map<Integer, Map<QualifiedMapKey, List<Copy>>> buckets = new HashMap<>();
-    private final Map<ReplicationPeerStatus, Long> bytesByPublisher = new HashMap<>();
+    private final Map<GossipedReplicationPeerInfo, Long> bytesByPublisher = new HashMap<>();
 
     static long bytesOf(QualifiedMapKey key, GossipEncodedMapEntry entry) {
         return (long) OVERHEAD_BYTES + Utf8.length(key.map()) + Utf8.length(key.key()) + Utf8.length(entry.text());
@@ -33,7 +33,7 @@ final class PublishedEntryIndex {
     }
 
     @Nullable
-    GossipEncodedMapEntry of(QualifiedMapKey key, ReplicationPeerStatus publisher) {
+    GossipEncodedMapEntry of(QualifiedMapKey key, GossipedReplicationPeerInfo publisher) {
         for (Copy copy : of(key)) {
             if (copy.publisher().equals(publisher)) {
                 return copy.entry();
@@ -48,7 +48,7 @@ final class PublishedEntryIndex {
     }
 
     /** Sets what a member publishes for a key; null for nothing. */
-    void set(QualifiedMapKey key, ReplicationPeerStatus publisher, @Nullable GossipEncodedMapEntry entry) {
+    void set(QualifiedMapKey key, GossipedReplicationPeerInfo publisher, @Nullable GossipEncodedMapEntry entry) {
         List<Copy> copies = new ArrayList<>();
         long change = 0;
         for (Copy copy : of(key)) {
@@ -74,12 +74,12 @@ final class PublishedEntryIndex {
         }
     }
 
-    boolean isPublisher(ReplicationPeerStatus member) {
+    boolean isPublisher(GossipedReplicationPeerInfo member) {
         return bytesByPublisher.containsKey(member);
     }
 
     /** Visits what a member publishes. The action may modify this index. */
-    void forEach(ReplicationPeerStatus publisher, BiConsumer<QualifiedMapKey, GossipEncodedMapEntry> action) {
+    void forEach(GossipedReplicationPeerInfo publisher, BiConsumer<QualifiedMapKey, GossipEncodedMapEntry> action) {
         for (int bucket = 0; bucket < LocalMapEntryStore.BUCKETS && isPublisher(publisher); bucket++) {
             for (QualifiedMapKey key : keys(bucket)) {
                 GossipEncodedMapEntry entry = of(key, publisher);
@@ -93,7 +93,7 @@ final class PublishedEntryIndex {
     /** {@return the size of what live members publish; the gossip state evicts the rest when it needs the capacity} */
     long liveBytes() {
         long bytes = 0;
-        for (Map.Entry<ReplicationPeerStatus, Long> publisher : bytesByPublisher.entrySet()) {
+        for (Map.Entry<GossipedReplicationPeerInfo, Long> publisher : bytesByPublisher.entrySet()) {
             bytes += publisher.getKey().isLive() ? publisher.getValue() : 0;
         }
         return bytes;

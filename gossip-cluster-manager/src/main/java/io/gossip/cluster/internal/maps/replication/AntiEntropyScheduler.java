@@ -24,23 +24,23 @@ final class AntiEntropyScheduler {
         this.nextBackgroundMillis = nowMillis + BACKGROUND_INTERVAL_MILLIS;
     }
 
-    void startDue(List<ReplicationConnectionState> links, long nowMillis) {
+    void startDue(List<ReplicationProtocolHandler> links, long nowMillis) {
         if (links.stream().anyMatch(link -> link.isSyncingSince(nowMillis - STALL_MILLIS))) {
             return;
         }
-        List<ReplicationConnectionState> idle =
-                links.stream().filter(ReplicationConnectionState::canStartSync).toList();
-        ReplicationConnectionState next = idle.stream()
-                .filter(ReplicationConnectionState::isSyncRequested)
-                .max(Comparator.comparing(ReplicationConnectionState::lacksPeerWrites)
-                        .thenComparing(ReplicationConnectionState::isPeerReady))
+        List<ReplicationProtocolHandler> idle =
+                links.stream().filter(ReplicationProtocolHandler::canStartSync).toList();
+        ReplicationProtocolHandler next = idle.stream()
+                .filter(ReplicationProtocolHandler::isSyncRequested)
+                .max(Comparator.comparing(ReplicationProtocolHandler::lacksPeerWrites)
+                        .thenComparing(ReplicationProtocolHandler::isPeerReady))
                 .orElse(null);
         if (next == null && nowMillis >= nextBackgroundMillis && !idle.isEmpty()) {
             nextBackgroundMillis = nowMillis + BACKGROUND_INTERVAL_MILLIS;
-            List<ReplicationConnectionState> incomplete = idle.stream()
-                    .filter(ReplicationConnectionState::isOverCapacity)
+            List<ReplicationProtocolHandler> incomplete = idle.stream()
+                    .filter(ReplicationProtocolHandler::isOverCapacity)
                     .toList();
-            List<ReplicationConnectionState> candidates = incomplete.isEmpty() ? idle : incomplete;
+            List<ReplicationProtocolHandler> candidates = incomplete.isEmpty() ? idle : incomplete;
             next = candidates.get(random.nextInt(candidates.size()));
         }
         if (next != null) {

@@ -123,7 +123,7 @@ public final class MapReplicator {
         lastWriteSequence = entry.sequence();
         store.seen().advance(writeOrigin, lastWriteSequence);
         for (PeerAckAndBackoffState peer : peers.values()) {
-            ReplicationConnectionState link = peer.link();
+            ReplicationProtocolHandler link = peer.link();
             if (link != null) {
                 link.queue().addWrite(entry);
             }
@@ -173,7 +173,7 @@ public final class MapReplicator {
         } else if (peer.link() == null) {
             peers.remove(peer.identity());
             // Its last writes may have reached only some of the others.
-            status.links().forEach(ReplicationConnectionState::requestSync);
+            status.links().forEach(ReplicationProtocolHandler::requestSync);
         }
     }
 
@@ -189,8 +189,8 @@ public final class MapReplicator {
             return;
         }
         closeLink(peer);
-        ReplicationConnectionState link =
-                new ReplicationConnectionState(store, connection, isOutgoing, lastWriteSequence, now);
+        ReplicationProtocolHandler link =
+                new ReplicationProtocolHandler(store, connection, isOutgoing, lastWriteSequence, now);
         peer.attach(link);
         connection.send(new ReplicationMessage.Hello(
                 isReady, store.limitBytes(), store.seen().toMap()));
@@ -199,7 +199,7 @@ public final class MapReplicator {
 
     /** When both ends connect at once, both keep the connection that the smaller identity opened. */
     private boolean replaces(PeerAckAndBackoffState peer, boolean isOutgoing, long now) {
-        ReplicationConnectionState current = peer.link();
+        ReplicationProtocolHandler current = peer.link();
         return current == null
                 || current.isOutgoing() == isOutgoing
                 || now - current.openedAtMillis() > SIMULTANEOUS_MILLIS
@@ -215,7 +215,7 @@ public final class MapReplicator {
 
     public void closed(NodeIdentity identity, ReplicationConnection connection) {
         PeerAckAndBackoffState peer = peers.get(identity);
-        ReplicationConnectionState link = peer == null ? null : peer.link();
+        ReplicationProtocolHandler link = peer == null ? null : peer.link();
         if (peer != null && link != null && link.connection().equals(connection)) {
             dropLink(peer);
         }
@@ -228,7 +228,7 @@ public final class MapReplicator {
     }
 
     private void closeLink(PeerAckAndBackoffState peer) {
-        ReplicationConnectionState link = peer.link();
+        ReplicationProtocolHandler link = peer.link();
         if (link != null) {
             peer.detach(runningMillis());
             link.connection().close();
@@ -242,7 +242,7 @@ public final class MapReplicator {
      */
     public void received(NodeIdentity identity, ReplicationConnection connection, ReplicationMessage message) {
         PeerAckAndBackoffState peer = peers.get(identity);
-        ReplicationConnectionState link = peer == null ? null : peer.link();
+        ReplicationProtocolHandler link = peer == null ? null : peer.link();
         if (peer == null || link == null || !link.connection().equals(connection)) {
             return;
         }
@@ -278,7 +278,7 @@ public final class MapReplicator {
     public void flush() {
         isFlushScheduled = false;
         for (PeerAckAndBackoffState peer : peers.values()) {
-            ReplicationConnectionState link = peer.link();
+            ReplicationProtocolHandler link = peer.link();
             if (link != null) {
                 link.flush();
             }
@@ -292,7 +292,7 @@ public final class MapReplicator {
         if (isReady && environment.nowMillis() - lastTickMillis > PAUSE_MILLIS) {
             isResyncing = true;
             resumedAtMillis = now;
-            status.links().forEach(ReplicationConnectionState::requestSync);
+            status.links().forEach(ReplicationProtocolHandler::requestSync);
         }
         runningAtTickMillis = now;
         lastTickMillis = environment.nowMillis();
@@ -300,7 +300,7 @@ public final class MapReplicator {
         store.sweep(lastTickMillis, SWEPT_ENTRIES_PER_TICK);
         pending.enforceDeadlines(now, peer -> environment.peerTimedOut(peer.identity()));
         for (PeerAckAndBackoffState peer : List.copyOf(peers.values())) {
-            ReplicationConnectionState link = peer.link();
+            ReplicationProtocolHandler link = peer.link();
             if (link != null && !peer.isAwaited() && link.queue().backlogBytes() > maxBacklogBytes(link)) {
                 closeLink(peer);
             }
@@ -332,7 +332,7 @@ public final class MapReplicator {
     }
 
     /** Disconnecting a peer that is still synchronizing would only make it start again. */
-    private long maxBacklogBytes(ReplicationConnectionState link) {
+    private long maxBacklogBytes(ReplicationProtocolHandler link) {
         return link.isPeerSynced() ? MAX_BACKLOG_BYTES : Math.max(MAX_BACKLOG_BYTES, store.limitBytes() / 4);
     }
 
@@ -372,7 +372,7 @@ public final class MapReplicator {
     private long peerLimitBytes() {
         long limit = Long.MAX_VALUE;
         for (PeerAckAndBackoffState peer : peers.values()) {
-            ReplicationConnectionState link = peer.link();
+            ReplicationProtocolHandler link = peer.link();
             limit = link == null ? limit : Math.min(limit, link.peerLimitBytes());
         }
         return limit;
@@ -397,8 +397,8 @@ public final class MapReplicator {
         if (!pending.isEmpty()) {
             return false;
         }
-        List<ReplicationConnectionState> links = status.links();
-        links.forEach(ReplicationConnectionState::requestHandover);
-        return links.stream().anyMatch(ReplicationConnectionState::isHandedOver);
+        List<ReplicationProtocolHandler> links = status.links();
+        links.forEach(ReplicationProtocolHandler::requestHandover);
+        return links.stream().anyMatch(ReplicationProtocolHandler::isHandedOver);
     }
 }

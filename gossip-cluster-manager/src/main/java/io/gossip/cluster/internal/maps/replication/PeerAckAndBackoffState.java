@@ -10,7 +10,7 @@ final class PeerAckAndBackoffState {
     private static final long MAX_RETRY_MILLIS = 1_000;
 
     private final NodeIdentity identity;
-    private @Nullable ReplicationConnectionState link;
+    private @Nullable ReplicationProtocolHandler link;
     private boolean isLive = true;
     private boolean isConnecting;
     private long retryMillis = FIRST_RETRY_MILLIS;
@@ -33,7 +33,7 @@ final class PeerAckAndBackoffState {
     }
 
     @Nullable
-    ReplicationConnectionState link() {
+    ReplicationProtocolHandler link() {
         return link;
     }
 
@@ -60,7 +60,7 @@ final class PeerAckAndBackoffState {
         retryMillis = Math.min(MAX_RETRY_MILLIS, 2 * retryMillis);
     }
 
-    void attach(ReplicationConnectionState opened) {
+    void attach(ReplicationProtocolHandler opened) {
         link = opened;
     }
 
@@ -98,7 +98,7 @@ final class PeerAckAndBackoffState {
     }
 
     /** Records an acknowledgement, or the end of the peer's synchronization. */
-    void madeProgress(ReplicationConnectionState current, boolean hasJustSynced, long nowMillis) {
+    void madeProgress(ReplicationProtocolHandler current, boolean hasJustSynced, long nowMillis) {
         if (current.isPeerSynced()) {
             confirmedSequence = current.queue().ackedSequence();
             progressMillis = nowMillis;

@@ -35,12 +35,12 @@ public final class PeerSyncStatusView {
 
     /** {@return the live peers that a joining member still has to synchronize with} */
     public List<NodeIdentity> unsynchronizedPeers() {
-        return select(peer -> peer.isLive() && !linkIs(peer, ReplicationConnectionState::isComplete));
+        return select(peer -> peer.isLive() && !linkIs(peer, ReplicationProtocolHandler::isComplete));
     }
 
     /** {@return the peers that have this member's data and whose data this member has} */
     public List<NodeIdentity> synchronizedPeers() {
-        return select(peer -> peer.isLive() && linkIs(peer, ReplicationConnectionState::isInSync));
+        return select(peer -> peer.isLive() && linkIs(peer, ReplicationProtocolHandler::isInSync));
     }
 
     /** {@return the live peers without a connection for {@link #UNREACHABLE_MILLIS}} */
@@ -54,7 +54,7 @@ public final class PeerSyncStatusView {
         long now = runningMillis.getAsLong();
         return select(peer -> {
             if (!peer.wasAwaited()) {
-                return linkIs(peer, ReplicationConnectionState::isPeerReady)
+                return linkIs(peer, ReplicationProtocolHandler::isPeerReady)
                         || peer.disconnectedForMillis(now) >= SILENT_PEER_MILLIS;
             }
             boolean isJoining = linkIs(peer, link -> link.hasReceivedHello() && !link.isPeerReady());
@@ -76,7 +76,7 @@ public final class PeerSyncStatusView {
     public Map<NodeIdentity, Long> clockSkewMillis() {
         Map<NodeIdentity, Long> skews = new LinkedHashMap<>();
         for (PeerAckAndBackoffState peer : peers) {
-            ReplicationConnectionState link = peer.link();
+            ReplicationProtocolHandler link = peer.link();
             if (link != null) {
                 skews.put(peer.identity(), link.clockSkewMillis());
             }
@@ -86,22 +86,22 @@ public final class PeerSyncStatusView {
 
     /** {@return whether this member has dropped entries of its peers for lack of capacity} */
     public boolean isOverCapacity() {
-        return links().stream().anyMatch(ReplicationConnectionState::isOverCapacity);
+        return links().stream().anyMatch(ReplicationProtocolHandler::isOverCapacity);
     }
 
     /** {@return the {@linkplain MapReplicator#runningMillis running time} at which a synchronization last made progress} */
     public long lastTransferMillis() {
         return links().stream()
-                .mapToLong(ReplicationConnectionState::transferMillis)
+                .mapToLong(ReplicationProtocolHandler::transferMillis)
                 .max()
                 .orElse(0);
     }
 
     /** {@return the links of all connected peers} */
-    List<ReplicationConnectionState> links() {
-        List<ReplicationConnectionState> links = new ArrayList<>(peers.size());
+    List<ReplicationProtocolHandler> links() {
+        List<ReplicationProtocolHandler> links = new ArrayList<>(peers.size());
         for (PeerAckAndBackoffState peer : peers) {
-            ReplicationConnectionState link = peer.link();
+            ReplicationProtocolHandler link = peer.link();
             if (link != null) {
                 links.add(link);
             }
@@ -116,8 +116,8 @@ public final class PeerSyncStatusView {
                 .toList();
     }
 
-    private static boolean linkIs(PeerAckAndBackoffState peer, Predicate<ReplicationConnectionState> condition) {
-        ReplicationConnectionState link = peer.link();
+    private static boolean linkIs(PeerAckAndBackoffState peer, Predicate<ReplicationProtocolHandler> condition) {
+        ReplicationProtocolHandler link = peer.link();
         return link != null && condition.test(link);
     }
 }

@@ -4,11 +4,11 @@ package io.gossip.cluster.internal.maps.fallback;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
 import io.gossip.cluster.internal.maps.replication.PeerSyncStatusView;
 import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
-import io.gossip.cluster.internal.maps.replication.ReplicationPeerStatus;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
@@ -37,7 +37,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     private static final String GOSSIP_KEY = "gossip:map/1/m/skey";
 
     private final Map<String, String> published = new HashMap<>();
-    private final List<ReplicationPeerStatus> others = new ArrayList<>();
+    private final List<GossipedReplicationPeerInfo> others = new ArrayList<>();
     private final LocalMapEntryStore store = new LocalMapEntryStore(1 << 20);
     private long now;
     private final MapReplicator replica = new MapReplicator(SELF, store, this, new SplittableRandom(1));
@@ -48,15 +48,15 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
         return new NodeIdentity(nodeId, generation, GossipAddress.of(new byte[] {127, 0, 0, 1}, port));
     }
 
-    private ReplicationPeerStatus listed(NodeIdentity identity) {
-        ReplicationPeerStatus member = new ReplicationPeerStatus(identity, now);
+    private GossipedReplicationPeerInfo listed(NodeIdentity identity) {
+        GossipedReplicationPeerInfo member = new GossipedReplicationPeerInfo(identity, now);
         member.keyChanged(EventBusReservedKeys.NODE, "{}");
         others.add(member);
         return member;
     }
 
-    private ReplicationPeerStatus old(String nodeId) {
-        ReplicationPeerStatus member = listed(identity(nodeId, 1, nodeId.charAt(0)));
+    private GossipedReplicationPeerInfo old(String nodeId) {
+        GossipedReplicationPeerInfo member = listed(identity(nodeId, 1, nodeId.charAt(0)));
         member.setLive(true, now);
         return member;
     }
@@ -89,7 +89,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
 
     @Test
     void importsTheLatestWriteOfAnyMember() {
-        ReplicationPeerStatus a = old("a");
+        GossipedReplicationPeerInfo a = old("a");
         fallback.keyChanged(old("c"), GOSSIP_KEY, "2  =slater");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =searlier");
         assertThat(value()).isEqualTo("later");
@@ -100,7 +100,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
 
     @Test
     void convertsTheExpiryInBothDirections() {
-        ReplicationPeerStatus a = old("a");
+        GossipedReplicationPeerInfo a = old("a");
         String text = "1 " + Long.toString(wallMillis() + 5_000, 36) + " =svalue";
         fallback.keyChanged(a, GOSSIP_KEY, text);
         old("A");
@@ -116,7 +116,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
 
     @Test
     void keepsAnEntryWhoseCopyIsDeleted() {
-        ReplicationPeerStatus a = old("a");
+        GossipedReplicationPeerInfo a = old("a");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =svalue");
         fallback.keyChanged(a, GOSSIP_KEY, null);
 
@@ -134,7 +134,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     @Test
     void publishesTheStoreForAnOldMemberAndDeletesItAfterwards() {
         VersionedMapEntry entry = write(KEY, "value");
-        ReplicationPeerStatus a = old("a");
+        GossipedReplicationPeerInfo a = old("a");
         fallback.review();
         assertThat(fallback.isBackfilling()).isTrue();
 
@@ -152,7 +152,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     @Test
     void servesAnUnreachableMemberOnlyAfterItHasReportedTheSame() {
         write(KEY, "value");
-        ReplicationPeerStatus a = old("a");
+        GossipedReplicationPeerInfo a = old("a");
         a.keyChanged(ReplicationGossipKeys.ENDPOINT_KEY, ReplicationGossipKeys.endpointValue(7_280, null));
         replica.setLivePeers(Set.of(a.identity()));
         run(2 * PeerSyncStatusView.UNREACHABLE_MILLIS);
@@ -197,7 +197,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     @ParameterizedTest
     @CsvSource({"a, c, true", "c, d, false", "d, a, false", "d, c, true"})
     void takesOverOnlyFromItsPredecessor(String gone, String staying, boolean takesOver) {
-        ReplicationPeerStatus writer = old(gone);
+        GossipedReplicationPeerInfo writer = old(gone);
         old(staying);
         fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
         run(1_000);
@@ -211,7 +211,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
 
     @Test
     void doesNotChooseTheRestartedWriterAsItsSuccessor() {
-        ReplicationPeerStatus writer = old("a");
+        GossipedReplicationPeerInfo writer = old("a");
         listed(identity("a", 2, 9)).setLive(true, now);
         fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
         writer.setLive(false, now);
@@ -223,7 +223,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
 
     @Test
     void takesOverWhenTheSuccessorDoesNot() {
-        ReplicationPeerStatus writer = old("c");
+        GossipedReplicationPeerInfo writer = old("c");
         old("d");
         fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
         writer.setLive(false, now);
@@ -235,7 +235,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
 
     @Test
     void dropsItsCopyWhenAnotherMemberPublishesTheSameOrALaterWrite() {
-        ReplicationPeerStatus a = old("a");
+        GossipedReplicationPeerInfo a = old("a");
         run(100);
         VersionedMapEntry entry = write(KEY, "value");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =searlier");
@@ -249,7 +249,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
 
     @Test
     void hidesADeadMembersValueThatWasRemovedLongAgoFromARolledBackMember() {
-        ReplicationPeerStatus a = old("a");
+        GossipedReplicationPeerInfo a = old("a");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =ssession");
         a.setLive(false, now);
         run(100);
@@ -257,7 +257,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
         run(2 * LocalMapEntryStore.TOMBSTONE_MILLIS);
         assertThat(store.get(KEY)).isNull();
 
-        ReplicationPeerStatus rolledBack = old("c");
+        GossipedReplicationPeerInfo rolledBack = old("c");
         run(100);
         fallback.keyChanged(rolledBack, GOSSIP_KEY, "1  =ssession");
 
@@ -297,7 +297,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "1 2", "1  ", "!  =svalue", "1 ! =svalue", "1  =b!"})
     void ignoresMalformedEntries(String text) {
-        ReplicationPeerStatus a = old("a");
+        GossipedReplicationPeerInfo a = old("a");
         fallback.keyChanged(a, GOSSIP_KEY, text);
         fallback.keyChanged(a, "gossip:map/" + text, "1  =svalue");
 

@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.common.internal.keys;
+
+import io.gossip.core.engine.ReservedKeys;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The value of {@link ReservedKeys#GROUP}, in which a member announces its Raft group and its role there.
+ *
+ * @param port the member's peer port
+ * @param text the name of the group, followed by a space and the role if the member is a voter; empty if it has no
+ *     group yet
+ */
+public record RaftGroupMembershipAnnouncement(int port, String text) {
+    /** The suffix of the text for a voter that is not the leader. */
+    public static final String VOTER = " voter";
+
+    /** The suffix of the text for the leader. */
+    public static final String LEADER = " leader";
+
+    private static final int MAX_PORT = 65_535;
+    private static final Pattern VALUE = Pattern.compile("([1-9][0-9]{0,4}) ([0-9a-z-]{0,40}(?: [a-z]{1,20})?)");
+
+    /** {@return the value of the key} */
+    public String write() {
+        return port + " " + text;
+    }
+
+    /** {@return the parsed value; empty if it is malformed} */
+    public static Optional<RaftGroupMembershipAnnouncement> read(String value) {
+        Matcher matcher = VALUE.matcher(value);
+        return matcher.matches()
+                ? Optional.of(new RaftGroupMembershipAnnouncement(Integer.parseInt(matcher.group(1)), matcher.group(2)))
+                        .filter(key -> key.port <= MAX_PORT)
+                : Optional.empty();
+    }
+
+    /** {@return the name of the member's group; empty if it has none yet} */
+    public String group() {
+        return groupOf(text);
+    }
+
+    /** {@return the name of the group in a {@link #text}} */
+    public static String groupOf(String text) {
+        int space = text.indexOf(' ');
+        return space < 0 ? text : text.substring(0, space);
+    }
+
+    public boolean votes() {
+        return text.indexOf(' ') >= 0;
+    }
+
+    public boolean leads() {
+        return text.endsWith(LEADER);
+    }
+}

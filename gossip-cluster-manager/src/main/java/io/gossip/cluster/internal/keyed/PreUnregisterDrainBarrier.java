@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.keyed;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.spi.cluster.ClusterManager;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Delays the unregistration of a consumer that has given up its keys until no member uses it. A fixed delay would lose
+ * requests whenever a sender or the handler is slow, so the consumer's member asks each sender instead. The response
+ * follows the sender's earlier messages on the same connection, so messages without a reply have arrived by then too.
+ *
+ * <p><b>Threads:</b> thread-safe. It works on a context that belongs to no verticle.
+ */
+public final class PreUnregisterDrainBarrier {
+    private static final String SENDER_PREFIX = "gossip.keyed-sender/";
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final long RESPONSE_TIMEOUT_MILLIS = 1_000;
+    private static final long POLL_MILLIS = 10;
+
+    private final Vertx vertx;
+    private final Context context;
+    private final ClusterManager manager;
+    private final KeyedBusRoutingRegistry routes;
+    private final AtomicBoolean responding = new AtomicBoolean();
+
+    PreUnregisterDrainBarrier(Context context, ClusterManager manager, KeyedBusRoutingRegistry routes) {
+        this.vertx = context.owner();
+        this.context = context;
+        this.manager = manager;
+        this.routes = routes;
+    }
+
+    /** Starts to respond to stopping consumers. Members that never call this send nothing, and are not waited for. */
+    public void startResponding() {
+        if (responding.compareAndSet(false, true)) {
+            context.runOnContext(now -> vertx.eventBus()
+                    .<String>consumer(
+                            SENDER_PREFIX + manager.getNodeId(), query -> query.reply(routes.uses(query.body()))));
+        }
+    }
+
+    /** {@return completes when no member uses the consumer; fails with {@link TimeoutException} after 5 s} */
+    public Future<Void> await(String consumerAddress) {
+        long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
+        Promise<Void> drained = Promise.promise();
+        context.runOnContext(now -> {
+            List<Future<Void>> senders = manager.getNodes().stream()
+                    .map(member -> Future.<Void>future(done -> poll(member, consumerAddress, deadlineNanos, done)))
+                    .toList();
+            Future.join(senders).<Void>mapEmpty().onComplete(drained);
+        });
+        return drained.future();
+    }
+
+    private void poll(String member, String consumerAddress, long deadlineNanos, Promise<Void> done) {
+        DeliveryOptions options = new DeliveryOptions().setSendTimeout(RESPONSE_TIMEOUT_MILLIS);
+        vertx.eventBus()
+                .request(SENDER_PREFIX + member, consumerAddress, options)
+                .onComplete(response -> {
+                    boolean unused = response.succeeded()
+                            ? Boolean.FALSE.equals(response.result().body())
+                            : isNoSender(response.cause());
+                    if (unused || !manager.getNodes().contains(member)) {
+                        done.complete();
+                    } else if (System.nanoTime() - deadlineNanos >= 0) {
+                        done.fail(new TimeoutException("Member " + member + " did not confirm within "
+                                + TIMEOUT.toSeconds() + " s that its requests to " + consumerAddress
+                                + " were answered. Check that the handler replies to every request,"
+                                + " and that the member is reachable on its event bus port"));
+                    } else {
+                        vertx.setTimer(POLL_MILLIS, timer -> poll(member, consumerAddress, deadlineNanos, done));
+                    }
+                });
+    }
+
+    private static boolean isNoSender(Throwable failure) {
+        return failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.NO_HANDLERS;
+    }
+}

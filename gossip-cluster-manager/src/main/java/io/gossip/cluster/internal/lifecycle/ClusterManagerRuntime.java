@@ -1,0 +1,274 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.lifecycle;
+
+import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
+import io.gossip.cluster.internal.eventbus.EventBusReconnectTrigger;
+import io.gossip.cluster.internal.eventbus.LocalConsumerIdTable;
+import io.gossip.cluster.internal.health.ClusterManagerStatusRecorder;
+import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
+import io.gossip.cluster.internal.maps.LocalReplicaMapAccess;
+import io.gossip.cluster.internal.maps.MapByteBudgetCalculator;
+import io.gossip.cluster.internal.maps.MapReplicationRuntime;
+import io.gossip.cluster.internal.maps.conflict.MapKindConflictDetector;
+import io.gossip.cluster.internal.propagation.ControlKeyWriter;
+import io.gossip.cluster.internal.propagation.StateVersionAckTracker;
+import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
+import io.gossip.cluster.internal.vertx.EventBusOptionsAccessor;
+import io.gossip.cluster.internal.vertx.EventBusReconnector;
+import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.status.ClusterManagerStatus.Operation;
+import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.identity.Utf8;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.address.ClusterManagerAddressHints;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.vertx.DedicatedEventLoop;
+import io.vertx.core.Closeable;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.spi.cluster.RegistrationInfo;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The gossip node of a cluster manager, with the event bus registrations and the maps that it carries.
+ *
+ * <p><b>Threads:</b> thread-safe. Its parts are used only on the event loop of the node, so lookups and updates of the
+ * event bus have one order.
+ */
+public final class ClusterManagerRuntime {
+    /** A member that does not acknowledge a change in time still receives it by gossip. */
+    private static final Duration ACKNOWLEDGEMENT_TIMEOUT = Duration.ofSeconds(1);
+
+    /**
+     * Longer, because requests from a member that has missed a consumer fail, and no HTTP response waits for a
+     * registration.
+     */
+    private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(5);
+
+    /** The time to wait for messages that were sent before their senders knew that this member is closing. */
+    private static final long DRAIN_MILLIS = 20;
+
+    private final Vertx vertx;
+    private final DedicatedEventLoop loop;
+    private final Context context = Objects.requireNonNull(Vertx.currentContext());
+    private final GossipNode node;
+    private final EventBusMemberAndConsumerRegistry members;
+    private final LocalConsumerIdTable consumers = new LocalConsumerIdTable();
+    private final ClusterManagerStatusRecorder monitor = new ClusterManagerStatusRecorder();
+    private final ControlKeyWriter controlKeys;
+    private final EventBusReconnectTrigger staleConnections;
+    private final MapReplicationRuntime maps;
+    private final LocalReplicaMapAccess mapOperations;
+    private final MapKindConflictDetector mapConflicts;
+    private final JoinSyncBarrier joinBarrier;
+    private final StateVersionAckTracker announcements;
+    private final StateVersionAckTracker registrations;
+    private final StateVersionAckTracker closing;
+    private final StateVersionAckTracker fallbackWrites;
+    /** Kept in a field, because Vert.x holds only weak references to its close hooks. */
+    private final Closeable closeHook = closed -> drain().onComplete(drained -> closed.succeed());
+
+    private ClusterManagerRuntime(
+            Vertx vertx, DedicatedEventLoop loop, GossipNode node, EventBusMemberAndConsumerRegistry members) {
+        this.loop = loop;
+        this.vertx = vertx;
+        this.node = node;
+        this.members = members;
+        controlKeys = new ControlKeyWriter(node, context);
+        staleConnections = new EventBusReconnectTrigger(
+                node.self(), new EventBusReconnector(vertx)::reconnect, controlKeys::setLater);
+        maps = new MapReplicationRuntime(node, context, controlKeys, monitor, this::onTick);
+        announcements = tracker(Operation.REGISTRATION, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
+        registrations = tracker(Operation.REGISTRATION, REGISTRATION_TIMEOUT, members::readers);
+        closing = tracker(Operation.LEAVE, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
+        fallbackWrites = tracker(Operation.WRITE, ACKNOWLEDGEMENT_TIMEOUT, maps.fallback()::readers);
+        mapOperations = new LocalReplicaMapAccess(node, context, maps, fallbackWrites, monitor);
+        mapConflicts = new MapKindConflictDetector(node.self());
+        joinBarrier = new JoinSyncBarrier(context, node, members, maps, monitor);
+    }
+
+    private StateVersionAckTracker tracker(Operation operation, Duration timeout, Supplier<Set<NodeIdentity>> readers) {
+        String change = switch (operation) {
+            case WRITE -> "a map write through the gossip fallback";
+            case LEAVE -> "the announcement that this member is closing";
+            case JOIN, REGISTRATION -> "a change of this member's event bus registrations";
+        };
+        return new StateVersionAckTracker(
+                (version, awaited) -> node.awaitKnown(version, awaited, timeout).map(members::onBus),
+                readers,
+                late -> monitor.timedOut(
+                        operation,
+                        () -> "No acknowledgement from " + MemberNamesAbbreviator.of(late) + " within "
+                                + timeout.toSeconds() + " s for " + change
+                                + ". Gossip keeps sending it, so act only if this repeats:"
+                                + " check for pauses or overload there, and for UDP packet loss"));
+    }
+
+    /**
+     * Starts the node of a cluster manager.
+     *
+     * @param onCreated receives the registry before it notifies any listener
+     * @return the running node, once it observes all changes of the cluster
+     */
+    public static Future<ClusterManagerRuntime> start(
+            Vertx vertx, GossipNodeOptions options, Consumer<EventBusMemberAndConsumerRegistry> onCreated) {
+        EventBusOptionsAccessor.usePort(vertx, options.getBusPort());
+        ClusterManagerAddressHints addressHints =
+                new ClusterManagerAddressHints(true, EventBusOptionsAccessor.clusterHost(vertx));
+        DedicatedEventLoop loop = new DedicatedEventLoop(vertx);
+        // A node has a peer port only if some option asks for one.
+        GossipNodeOptions withPeerPort = options.isLifeLine()
+                ? options
+                : new GossipNodeOptions(options).setMaxMapBytes(MapByteBudgetCalculator.mapBytes(options));
+        return loop.start(() -> NodeInternals.startEmbedded(vertx, withPeerPort, addressHints)
+                .compose(node -> Future.succeededFuture()
+                        .compose(started -> {
+                            EventBusMemberAndConsumerRegistry members =
+                                    new EventBusMemberAndConsumerRegistry(node.self());
+                            onCreated.accept(members);
+                            return new ClusterManagerRuntime(vertx, loop, node, members).observeCluster();
+                        })
+                        .recover(failure -> node.close().transform(closed -> Future.failedFuture(failure)))));
+    }
+
+    // Called on the loop, so the observer is called within each step of the node.
+    private Future<ClusterManagerRuntime> observeCluster() {
+        ClusterManagerVertxInternals.addCloseHook(vertx, closeHook);
+        NodeInternals.of(node).attach(ClusterManagerStatusSupplier.class, monitor);
+        node.termination().onComplete(ended -> maps.close());
+        return maps.start()
+                .compose(started -> node.observe(
+                        first -> {
+                            mapConflicts.begin(first);
+                            members.begin(first);
+                            maps.begin(first);
+                        },
+                        this::changed))
+                .map(this);
+    }
+
+    public GossipNode node() {
+        return node;
+    }
+
+    public LocalReplicaMapAccess mapOperations() {
+        return mapOperations;
+    }
+
+    public MapKindConflictDetector mapConflicts() {
+        return mapConflicts;
+    }
+
+    private void changed(List<ClusterEvent> events) {
+        mapConflicts.changed(events);
+        events.forEach(staleConnections::changed);
+        maps.changed(events);
+        members.changed(events);
+        acknowledgeJoins();
+    }
+
+    private void onTick() {
+        mapOperations.resume();
+        acknowledgeJoins();
+    }
+
+    /**
+     * A joining member of release 0.2 takes the acknowledgement to mean that it has all map entries, so they are
+     * published first.
+     */
+    private void acknowledgeJoins() {
+        if (!maps.fallback().isBackfilling()) {
+            members.takeAcknowledgement()
+                    .ifPresent(acknowledgement -> controlKeys.setLater(
+                            EventBusReservedKeys.JOIN_ACKNOWLEDGEMENT, Optional.of(acknowledgement.write())));
+        }
+    }
+
+    /** Announces the names of {@code setEventualMaps}. Call it before {@link #join}, which waits until the others know. */
+    public Future<Void> listEventualMaps(Set<String> names) {
+        return node.withState(access -> {
+                    names.stream()
+                            .filter(Utf8::isWellFormed)
+                            .forEach(name -> controlKeys.set(
+                                    access, MapKindConflictDetector.EVENTUAL_KEY_PREFIX + name, Optional.of("")));
+                    return names;
+                })
+                .mapEmpty();
+    }
+
+    /** Joins the event bus; completes when this member has the registrations and map entries of the others. */
+    public Future<Void> join() {
+        return runOnNode(access -> announce(access, EventBusReservedKeys.NODE, "{}", announcements)
+                .compose(announced -> joinBarrier.await())
+                .map(passed -> {
+                    maps.markReady();
+                    monitor.useSource(new ClusterManagerStatusCollector(
+                            maps,
+                            monitor,
+                            List.of(joinBarrier::problem, controlKeys::problem),
+                            List.of(announcements, registrations),
+                            fallbackWrites));
+                    return null;
+                }));
+    }
+
+    /** Runs a task on the context of the node, where it may use the registry. */
+    public <T extends @Nullable Object> Future<T> onContext(Supplier<T> task) {
+        return node.withState(access -> task.get());
+    }
+
+    /** Writes one of this member's control keys; completes when the other members have acknowledged it. */
+    public Future<Void> announce(String key, String value) {
+        return runOnNode(access -> announce(access, key, value, announcements));
+    }
+
+    private Future<Void> announce(ClusterAccess access, String key, String value, StateVersionAckTracker tracker) {
+        return tracker.await(controlKeys.set(access, key, Optional.of(value)));
+    }
+
+    /** Adds or removes a consumer; completes when the other members have acknowledged the change. */
+    public Future<Void> register(String address, RegistrationInfo consumer, boolean added) {
+        return runOnNode(access -> {
+            if (consumer.localOnly()) {
+                members.localOnly(address, consumer.seq(), added);
+                return Future.succeededFuture();
+            }
+            consumers.change(address, consumer.seq(), added);
+            long version = controlKeys.set(access, EventBusReservedKeys.CONSUMERS + address, consumers.value(address));
+            return (added ? registrations : announcements).await(version);
+        });
+    }
+
+    /** Starts an asynchronous task on the context of the node. The result completes on the caller's context. */
+    private <T extends @Nullable Object> Future<T> runOnNode(Function<ClusterAccess, Future<T>> task) {
+        return node.withState(task).compose(started -> started);
+    }
+
+    // Vert.x removes a consumer before it notifies the manager, so messages in flight would be lost. This runs earlier.
+    private Future<Void> drain() {
+        return runOnNode(access -> consumers.isEmpty() || members.present().size() < 2
+                ? Future.<Void>succeededFuture()
+                : announce(access, EventBusReservedKeys.CLOSING, "", closing)
+                        .compose(known -> vertx.timer(DRAIN_MILLIS)));
+    }
+
+    /** Hands over the map entries, leaves gracefully, and ends the event loop. It stops even if the handover fails. */
+    public Future<Void> leave() {
+        return runOnNode(access -> LeaveMapHandoverBarrier.await(context, node, maps, monitor))
+                .eventually(node::close)
+                .eventually(loop::close);
+    }
+}

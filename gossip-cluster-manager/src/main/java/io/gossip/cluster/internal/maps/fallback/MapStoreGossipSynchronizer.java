@@ -1,0 +1,295 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.fallback;
+
+import io.gossip.cluster.internal.maps.fallback.PublishedEntryIndex.Copy;
+import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
+import io.gossip.cluster.internal.maps.replication.MapReplicator;
+import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import io.gossip.core.engine.RefusedWriteException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves single entries between the store and the gossip state, in both directions.
+ *
+ * <p>The keys of a dead member stay in the gossip state for hours, long after the store has dropped the tombstones that
+ * supersede them. So they are imported only from members that were seen live, and a stale value is hidden behind a
+ * published removal, because release 0.2 would bring it back.
+ */
+final class MapStoreGossipSynchronizer {
+    /** The time that the successor of a member has to take over its entries. */
+    private static final long TAKEOVER_MILLIS = 10_000;
+
+    /** After this time, anti-entropy has delivered every entry of a dead member that still exists. */
+    private static final long SETTLED_MILLIS = 60_000;
+
+    /** No datagram is larger, so a larger value need not be encoded to find that out. */
+    private static final int MAX_VALUE_BYTES = 65_507;
+
+    /** The result of {@link #reconcile}. */
+    enum Result {
+        UNCHANGED,
+        WRITTEN,
+        /** This member should publish the entry, but gossip cannot carry it. */
+        OMITTED
+    }
+
+    private final GossipedReplicationPeerInfo self;
+    private final LocalMapEntryStore store;
+    private final MapReplicator replica;
+    private final MapReplicatorEnvironment clock;
+    private final LongSupplier budgetBytes;
+    private final PublishedEntryIndex copies = new PublishedEntryIndex();
+    /** Own copies that another member's copy has made redundant; a subset of the own keys. */
+    private final Set<QualifiedMapKey> redundant = new HashSet<>();
+
+    private boolean hasRejectedImport;
+
+    MapStoreGossipSynchronizer(
+            GossipedReplicationPeerInfo self,
+            LocalMapEntryStore store,
+            MapReplicator replica,
+            MapReplicatorEnvironment clock,
+            LongSupplier budgetBytes) {
+        this.self = self;
+        this.store = store;
+        this.replica = replica;
+        this.clock = clock;
+        this.budgetBytes = budgetBytes;
+    }
+
+    void changed(GossipedReplicationPeerInfo publisher, QualifiedMapKey key, @Nullable String text) {
+        GossipEncodedMapEntry entry = text == null ? null : GossipEncodedMapEntry.parse(text);
+        copies.set(key, publisher, entry);
+        if (entry != null && publisher.wasLive()) {
+            importEntry(key, entry);
+        }
+        if (isRedundant(key)) {
+            redundant.add(key);
+        }
+    }
+
+    void importAll(GossipedReplicationPeerInfo publisher) {
+        copies.forEach(publisher, this::importEntry);
+    }
+
+    void forget(GossipedReplicationPeerInfo publisher) {
+        copies.forEach(publisher, (key, entry) -> copies.set(key, publisher, null));
+    }
+
+    private void importEntry(QualifiedMapKey key, GossipEncodedMapEntry entry) {
+        VersionedMapEntry current = store.get(key);
+        if (current != null && current.timestamp() > entry.timestamp()) {
+            return;
+        }
+        byte[] value;
+        try {
+            value = entry.value();
+        } catch (IllegalArgumentException malformed) {
+            return; // no release writes it, and no release could read it
+        }
+        long ttlMillis = Math.max(0, entry.expiresAtWallMillis()) - clock.wallMillis();
+        hasRejectedImport |=
+                replica.importWrite(key, value, entry.timestamp(), ttlMillis) == LocalMapEntryStore.Merge.REJECTED;
+    }
+
+    boolean hasRejectedImport() {
+        return hasRejectedImport;
+    }
+
+    /** {@return whether imports were dropped and the store has capacity again; the caller then imports them again} */
+    boolean retryRejectedImports() {
+        boolean isDue = hasRejectedImport && store.bytes() < store.limitBytes();
+        hasRejectedImport &= !isDue;
+        return isDue;
+    }
+
+    boolean isPublishing() {
+        return copies.isPublisher(self);
+    }
+
+    boolean hasRedundantCopies() {
+        return !redundant.isEmpty();
+    }
+
+    void dropRedundantCopies(GossipKeyWriter gossip) {
+        for (QualifiedMapKey key : redundant) {
+            if (isRedundant(key)) {
+                withdraw(key, gossip);
+            }
+        }
+        redundant.clear();
+    }
+
+    /** Of two members that publish the same write, one of release 0.2 keeps it, or else the smaller identity. */
+    private boolean isRedundant(QualifiedMapKey key) {
+        GossipEncodedMapEntry own = copies.of(key, self);
+        if (own == null) {
+            return false;
+        }
+        for (Copy copy : copies.of(key)) {
+            GossipedReplicationPeerInfo other = copy.publisher();
+            boolean hasPriority = !other.replicates() || other.identity().compareTo(self.identity()) < 0;
+            if (!other.equals(self)
+                    && other.isLive()
+                    && (copy.entry().supersedes(own)
+                            || (hasPriority && copy.entry().isSameWrite(own)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Publishes a write, and returns the version of the gossip state that has it. */
+    long publish(VersionedMapEntry entry, GossipKeyWriter gossip) {
+        byte[] value = entry.value();
+        if (value != null && copies.of(entry.key()).isEmpty()) {
+            checkBudget(value.length); // before the value is encoded in vain
+        }
+        return publish(entry.key(), GossipEncodedMapEntry.of(entry, clock.nowMillis(), clock.wallMillis()), gossip);
+    }
+
+    private long publish(QualifiedMapKey key, GossipEncodedMapEntry entry, GossipKeyWriter gossip) {
+        if (!entry.isRemoval()) {
+            long growth = PublishedEntryIndex.bytesOf(key, entry);
+            for (Copy replaced : copies.of(key)) {
+                growth -= replaced.publisher().isLive() ? PublishedEntryIndex.bytesOf(key, replaced.entry()) : 0;
+            }
+            checkBudget(growth);
+        }
+        long version = gossip.set(GossipEncodedMapEntry.gossipKey(key), Optional.of(entry.text()));
+        copies.set(key, self, entry);
+        return version;
+    }
+
+    private void checkBudget(long growth) {
+        if (growth > 0 && copies.liveBytes() + growth > budgetBytes.getAsLong()) {
+            throw new FallbackBudgetExceededException();
+        }
+    }
+
+    /** Deletes this member's copy, if it has one. */
+    Result withdraw(QualifiedMapKey key, GossipKeyWriter gossip) {
+        if (copies.of(key, self) == null) {
+            return Result.UNCHANGED;
+        }
+        gossip.set(GossipEncodedMapEntry.gossipKey(key), Optional.empty());
+        copies.set(key, self, null);
+        return Result.WRITTEN;
+    }
+
+    /** {@return the keys of a bucket that are in the gossip state} */
+    Set<QualifiedMapKey> publishedKeys(int bucket) {
+        return copies.keys(bucket);
+    }
+
+    /**
+     * Does this member's part in making the gossip state agree with the store about one key.
+     *
+     * @param isComplete whether the store has every entry, so that a missing key has been removed
+     */
+    Result reconcile(
+            QualifiedMapKey key, OrphanedEntryPublisherSelector selector, boolean isComplete, GossipKeyWriter gossip) {
+        VersionedMapEntry entry = store.get(key);
+        try {
+            if (isRedundant(key)) {
+                return withdraw(key, gossip);
+            }
+            return entry != null && entry.valueAt(clock.nowMillis()) != null
+                    ? reconcileValue(entry, selector, gossip)
+                    : reconcileAbsence(key, entry, selector, isComplete && !hasRejectedImport, gossip);
+        } catch (FallbackBudgetExceededException | RefusedWriteException cannotCarry) {
+            withdraw(key, gossip);
+            return Result.OMITTED;
+        }
+    }
+
+    private Result reconcileValue(
+            VersionedMapEntry entry, OrphanedEntryPublisherSelector selector, GossipKeyWriter gossip) {
+        List<Copy> current = copies.of(entry.key()).stream()
+                .filter(copy -> copy.entry().timestamp() >= entry.timestamp())
+                .toList();
+        if (!mustPublish(entry.key(), current, selector)) {
+            return Result.UNCHANGED;
+        }
+        if (entry.bytes() - VersionedMapEntry.OVERHEAD_BYTES > MAX_VALUE_BYTES) {
+            withdraw(entry.key(), gossip);
+            return Result.OMITTED;
+        }
+        publish(entry, gossip);
+        return Result.WRITTEN;
+    }
+
+    private Result reconcileAbsence(
+            QualifiedMapKey key,
+            @Nullable VersionedMapEntry tombstone,
+            OrphanedEntryPublisherSelector selector,
+            boolean isComplete,
+            GossipKeyWriter gossip) {
+        GossipEncodedMapEntry stale = latestStaleValue(key, tombstone, isComplete);
+        if (stale == null) {
+            GossipEncodedMapEntry own = copies.of(key, self);
+            boolean isRecentRemoval = own != null && own.isRemoval() && tombstone != null;
+            return isRecentRemoval ? Result.UNCHANGED : withdraw(key, gossip);
+        }
+        List<Copy> hiding = copies.of(key).stream()
+                .filter(copy -> copy.entry().supersedes(stale))
+                .toList();
+        // Without a tombstone, the key's owner may have joined too recently to know that the value is stale.
+        if (tombstone == null ? isPublished(hiding) : !mustPublish(key, hiding, selector)) {
+            return Result.UNCHANGED;
+        }
+        // A removal wins a tie. With the stale timestamp, it cannot delete a value that has only expired here.
+        publish(key, GossipEncodedMapEntry.removal(stale.timestamp()), gossip);
+        replica.importWrite(key, null, stale.timestamp(), 0);
+        return Result.WRITTEN;
+    }
+
+    /** {@return the latest value that other members would show although it has been removed or replaced} */
+    private @Nullable GossipEncodedMapEntry latestStaleValue(
+            QualifiedMapKey key, @Nullable VersionedMapEntry tombstone, boolean isComplete) {
+        long settledMillis = replica.hasFullCopy() ? TAKEOVER_MILLIS : SETTLED_MILLIS;
+        GossipEncodedMapEntry latest = null;
+        for (Copy copy : copies.of(key)) {
+            GossipedReplicationPeerInfo publisher = copy.publisher();
+            GossipEncodedMapEntry value = copy.entry();
+            boolean isStale = tombstone != null
+                    ? value.timestamp() < tombstone.timestamp()
+                            || (value.timestamp() == tombstone.timestamp() && tombstone.isRemoval())
+                    : isComplete && (publisher.wasLive() || sinceChange(publisher) > settledMillis);
+            if (isStale
+                    && !publisher.equals(self)
+                    && value.isVisible(clock.wallMillis())
+                    && (latest == null || value.supersedes(latest))) {
+                latest = value;
+            }
+        }
+        return latest;
+    }
+
+    private static boolean isPublished(List<Copy> current) {
+        return current.stream().anyMatch(copy -> copy.publisher().isLive());
+    }
+
+    private boolean mustPublish(QualifiedMapKey key, List<Copy> current, OrphanedEntryPublisherSelector selector) {
+        if (isPublished(current)) {
+            return false;
+        }
+        List<GossipedReplicationPeerInfo> justGone = current.stream()
+                .map(Copy::publisher)
+                .filter(publisher -> publisher.wasLive() && sinceChange(publisher) < TAKEOVER_MILLIS)
+                .toList();
+        return justGone.isEmpty() ? selector.isOwner(key) : justGone.stream().anyMatch(selector::isSuccessorOf);
+    }
+
+    private long sinceChange(GossipedReplicationPeerInfo member) {
+        return clock.nowMillis() - member.changedAtMillis();
+    }
+}

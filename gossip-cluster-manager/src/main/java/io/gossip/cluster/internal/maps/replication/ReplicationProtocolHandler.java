@@ -1,0 +1,307 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.replication;
+
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The protocol state of one connection to a peer.
+ *
+ * <p>Each end forwards its writes from the moment the connection opens, and pulls everything older with a {@link AntiEntropyPullSession}.
+ * It then sends {@link ReplicationMessage.Synced}, after which the other end's writes wait for it. {@link ReplicationMessage.InSync} confirms
+ * that, and follows the last write that did not wait.
+ */
+final class ReplicationProtocolHandler {
+    private static final long NOT_DUE = -1;
+
+    private final LocalMapEntryStore store;
+    private final ReplicationConnection connection;
+    private final EntrySendQueue queue;
+    private final boolean isOutgoing;
+    private final long openedAtMillis;
+    private final long firstSequence;
+
+    private ReplicationMessage.@Nullable Hello hello;
+    private boolean isPeerReady;
+    private long peerAheadMillis;
+    private long peerBehindMillis;
+
+    private @Nullable AntiEntropyPullSession sync;
+    private boolean isSyncRequested = true;
+    private boolean isRequestedSyncRunning;
+    private boolean wasPeerReadyAtSync;
+    private boolean hasFullCopy;
+    private long syncProgressMillis;
+    private long transferMillis;
+
+    /** Whether this member has every write of the peer up to the last one that was forwarded. */
+    private boolean isContiguous;
+
+    private boolean isOverCapacity;
+    private @Nullable VersionedMapEntry lastWrite;
+    private int unacknowledgedBatches;
+    private boolean hasRejectedWrite;
+
+    private boolean hasSentSynced;
+    private boolean isInSync;
+    private boolean isPeerSynced;
+    private long inSyncDueAfterSequence = NOT_DUE;
+
+    private boolean isPeerLeaving;
+    private boolean wasPeerLeavingAtSync;
+    private boolean hasRequestedHandover;
+    private boolean isHandedOver;
+
+    ReplicationProtocolHandler(
+            LocalMapEntryStore store,
+            ReplicationConnection connection,
+            boolean isOutgoing,
+            long lastSequence,
+            long nowMillis) {
+        this.store = store;
+        this.connection = connection;
+        this.queue = new EntrySendQueue(connection, lastSequence);
+        this.isOutgoing = isOutgoing;
+        this.openedAtMillis = nowMillis;
+        this.firstSequence = lastSequence + 1;
+    }
+
+    ReplicationConnection connection() {
+        return connection;
+    }
+
+    EntrySendQueue queue() {
+        return queue;
+    }
+
+    boolean isOutgoing() {
+        return isOutgoing;
+    }
+
+    long openedAtMillis() {
+        return openedAtMillis;
+    }
+
+    /** Handles any message; {@code lastSequence} is that of this member's latest write. */
+    void received(ReplicationMessage message, long lastSequence, long nowMillis, long wallMillis) {
+        ReplicationProtocolException.unless(
+                (hello == null) == (message instanceof ReplicationMessage.Hello),
+                "it must send Hello first, and only once");
+        if (message instanceof ReplicationMessage.Writes writes) {
+            mergeWrites(writes.entries());
+        } else if (message instanceof ReplicationMessage.Ack ack) {
+            transferMillis = queue.pendingResponses() > 0 ? nowMillis : transferMillis;
+            queue.acknowledge(ack.batches());
+        } else if (message instanceof ReplicationMessage.Heartbeat heartbeat) {
+            isPeerReady = heartbeat.isReady();
+            // Delay makes a clock look late but never early, so each end measures only how far the other is ahead.
+            peerAheadMillis = Math.max(0, heartbeat.wallMillis() - wallMillis);
+            peerBehindMillis = heartbeat.receiverAheadMillis();
+        } else if (message instanceof ReplicationMessage.Hello first) {
+            helloReceived(first);
+        } else if (message instanceof ReplicationMessage.SyncRequest request) {
+            connection.send(AntiEntropyPullSession.plan(store, request));
+        } else if (message instanceof ReplicationMessage.Fetch fetch) {
+            transferMillis = nowMillis;
+            AntiEntropyPullSession.respond(store, fetch, queue);
+        } else if (message instanceof ReplicationMessage.Synced) {
+            isPeerSynced = true;
+            inSyncDueAfterSequence = lastSequence;
+        } else if (message instanceof ReplicationMessage.InSync) {
+            isInSync = true;
+        } else if (message instanceof ReplicationMessage.Handover) {
+            isPeerLeaving = true;
+            requestSync();
+        } else if (message instanceof ReplicationMessage.HandedOver) {
+            isHandedOver = hasRequestedHandover;
+        } else {
+            advanceSync(message, nowMillis);
+        }
+    }
+
+    private void helloReceived(ReplicationMessage.Hello first) {
+        hello = first;
+        isPeerReady = first.isReady();
+        if (!first.hasHistory()) {
+            isSyncRequested = false;
+            synced();
+        }
+    }
+
+    private void mergeWrites(List<VersionedMapEntry> entries) {
+        for (VersionedMapEntry entry : entries) {
+            if (store.merge(entry) == LocalMapEntryStore.Merge.REJECTED) {
+                hasRejectedWrite = true;
+                isOverCapacity = true;
+                isContiguous = false;
+            }
+            lastWrite = entry;
+        }
+        unacknowledgedBatches++;
+        recordSeenWrites();
+    }
+
+    private void recordSeenWrites() {
+        if (isContiguous && lastWrite != null) {
+            store.seen().advance(lastWrite.origin(), lastWrite.sequence());
+        }
+    }
+
+    void startSync(int firstBucket, long nowMillis) {
+        isRequestedSyncRunning = isSyncRequested;
+        isSyncRequested = false;
+        wasPeerReadyAtSync = isPeerReady;
+        wasPeerLeavingAtSync = isPeerLeaving;
+        isOverCapacity = false;
+        syncProgressMillis = nowMillis;
+        sync = new AntiEntropyPullSession(store, connection, firstBucket);
+    }
+
+    private void advanceSync(ReplicationMessage message, long nowMillis) {
+        AntiEntropyPullSession running = sync;
+        if (running == null) {
+            throw new ReplicationProtocolException("it sent a response without a request");
+        }
+        syncProgressMillis = nowMillis;
+        transferMillis = nowMillis;
+        if (message instanceof ReplicationMessage.Repairs repairs) {
+            running.received(repairs.entries());
+            unacknowledgedBatches++;
+        } else if (message instanceof ReplicationMessage.SyncPlan plan) {
+            running.received(plan);
+        } else {
+            running.received((ReplicationMessage.FetchDone) message);
+        }
+        isOverCapacity |= running.hasRejected();
+        if (running.isFinished()) {
+            sync = null;
+            isRequestedSyncRunning = false;
+            if (!isOverCapacity) {
+                hasFullCopy |= wasPeerReadyAtSync && running.hadHistory();
+                synced();
+                if (wasPeerLeavingAtSync) {
+                    connection.send(new ReplicationMessage.HandedOver());
+                }
+            }
+        }
+    }
+
+    private void synced() {
+        isContiguous = true;
+        recordSeenWrites();
+        if (!hasSentSynced) {
+            hasSentSynced = true;
+            connection.send(new ReplicationMessage.Synced());
+        }
+    }
+
+    void flush() {
+        if (unacknowledgedBatches > 0) {
+            connection.send(new ReplicationMessage.Ack(unacknowledgedBatches, hasRejectedWrite));
+            unacknowledgedBatches = 0;
+            hasRejectedWrite = false;
+        }
+        queue.flush();
+        if (inSyncDueAfterSequence != NOT_DUE && queue.sentSequence() >= inSyncDueAfterSequence) {
+            inSyncDueAfterSequence = NOT_DUE;
+            connection.send(new ReplicationMessage.InSync());
+        }
+    }
+
+    void sendHeartbeat(boolean isReady, long wallMillis) {
+        connection.send(new ReplicationMessage.Heartbeat(isReady, wallMillis, peerAheadMillis));
+    }
+
+    /** Requires another synchronization before this member counts as complete. */
+    void requestSync() {
+        isSyncRequested = true;
+    }
+
+    boolean hasReceivedHello() {
+        return hello != null;
+    }
+
+    boolean canStartSync() {
+        return hello != null && sync == null;
+    }
+
+    boolean isSyncRequested() {
+        return isSyncRequested;
+    }
+
+    /** {@return whether a synchronization is running and has received something since the given time} */
+    boolean isSyncingSince(long millis) {
+        return sync != null && syncProgressMillis >= millis;
+    }
+
+    /** {@return when a synchronization in either direction last made progress} */
+    long transferMillis() {
+        return transferMillis;
+    }
+
+    /** {@return whether each end has the other's data, and waits for the other in its writes} */
+    boolean isInSync() {
+        return isInSync && isPeerSynced;
+    }
+
+    /** {@return whether the ends are in sync and no further synchronization is required} */
+    boolean isComplete() {
+        return isInSync() && isContiguous && !isSyncRequested && !isRequestedSyncRunning;
+    }
+
+    /** {@return whether the peer reported writes that this member has not caught up with} */
+    boolean lacksPeerWrites() {
+        return hello != null
+                && hello.isReady()
+                && !isInSync
+                && !isOverCapacity
+                && !store.seen().includes(hello.seen());
+    }
+
+    /** {@return whether this member has received the entries of the peer, which was ready and had some} */
+    boolean hasFullCopy() {
+        return hasFullCopy;
+    }
+
+    /** Asks the peer to confirm that it has everything that this member has now. Idempotent. */
+    void requestHandover() {
+        if (!hasRequestedHandover) {
+            hasRequestedHandover = true;
+            connection.send(new ReplicationMessage.Handover());
+        }
+    }
+
+    boolean isHandedOver() {
+        return isHandedOver;
+    }
+
+    boolean isOverCapacity() {
+        return isOverCapacity;
+    }
+
+    boolean isPeerReady() {
+        return isPeerReady;
+    }
+
+    /** {@return whether the peer has everything that this member had when the connection opened} */
+    boolean isPeerSynced() {
+        return isPeerSynced;
+    }
+
+    /** {@return whether the peer acknowledged a write on this connection} */
+    boolean hasDelivered(long sequence) {
+        return sequence >= firstSequence && sequence <= queue.ackedSequence();
+    }
+
+    /** {@return the peer's limit; none while it joins, so that a member which is too small fails alone} */
+    long peerLimitBytes() {
+        return hello != null && isPeerReady ? hello.limitBytes() : Long.MAX_VALUE;
+    }
+
+    /** {@return how far the peer's wall clock is ahead of this member's; negative if it is behind} */
+    long clockSkewMillis() {
+        return peerAheadMillis > 0 ? peerAheadMillis : -peerBehindMillis;
+    }
+}

@@ -1,0 +1,340 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.locks;
+
+import io.gossip.consistent.internal.client.ClientSessionLease;
+import io.gossip.consistent.internal.client.RaftGroupClient;
+import io.gossip.consistent.internal.group.RaftFailureMessages;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.group.RejectedOperationException;
+import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.transport.internal.timer.TimerHandle;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks this member's lock requests, from the call to the release. Not thread-safe.
+ *
+ * <p>Waiting costs nothing, because the leader pushes each grant. If that message is lost, the next keep-alive shows
+ * the leader that the member holds more locks than it knows of, and the response lists them. Only a leader that runs
+ * 0.2.0 is polled.
+ *
+ * <p>The caller's timeout is the only one. A request outlasts elections, and is queued again when its session ends. An
+ * acquire that was sent is never abandoned, because a late copy of it could otherwise follow its release.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // outcomes are handled in callbacks
+public final class LockAcquireReleaseTracker {
+    public static final int MAX_WAITING = 20_000;
+    private static final long MAX_WAITING_CHARACTERS = 4_000_000;
+
+    /**
+     * The time that the group gets to report whether a lock is free, so that a free lock is granted however short the
+     * timeout is.
+     */
+    private static final long FIRST_RESPONSE_MILLIS = 2_000;
+
+    private static final int TICKS_BETWEEN_POLLS = 10;
+
+    private final RaftGroupClient client;
+    private final ClientSessionLease lease;
+    private final RaftMemberEnvironment environment;
+    private final Map<Long, LockRequest> waiting = new LinkedHashMap<>();
+    private final Set<LockRequest> held = new LinkedHashSet<>();
+
+    /** Waiting requests that were granted while too little of the lease was left to hand them to the application. */
+    private final Set<LockRequest> deferred = new LinkedHashSet<>();
+
+    private long waitingCharacters;
+    private long nextRequestId = 1;
+    private long highestToken;
+    private int ticks;
+    private int openPolls;
+
+    public LockAcquireReleaseTracker(
+            RaftGroupClient client, ClientSessionLease lease, RaftMemberEnvironment environment) {
+        this.client = client;
+        this.lease = lease;
+        this.environment = environment;
+    }
+
+    private final class LockRequest implements HeldLock {
+        final String lock;
+        final long number = nextRequestId++;
+        final CompletableFuture<HeldLock> result = new CompletableFuture<>();
+        final CompletableFuture<Void> lost = new CompletableFuture<>();
+
+        /** The acquire call, until its response arrives. */
+        RaftGroupClient.@Nullable Call call;
+
+        /** The session in which the group has recorded this request, or 0 if it is not known to have done so. */
+        long session;
+
+        long token;
+        boolean isOverdue;
+        boolean isReleased;
+        boolean isWatched;
+        TimerHandle timer = TimerHandle.NONE;
+
+        LockRequest(String lock) {
+            this.lock = lock;
+        }
+
+        void start(long timeoutMillis) {
+            waiting.put(number, this);
+            waitingCharacters += lock.length();
+            isOverdue = timeoutMillis <= 0;
+            timer = isOverdue
+                    ? environment.setTimer(FIRST_RESPONSE_MILLIS, this::timeOut)
+                    : environment.setTimer(timeoutMillis, () -> becomeOverdue(timeoutMillis));
+            submit();
+        }
+
+        void submit() {
+            session = 0;
+            token = 0;
+            deferred.remove(this);
+            StateMachineOperation command = isOverdue
+                    ? StateMachineOperation.tryAcquire(lock, number)
+                    : StateMachineOperation.acquire(lock, number);
+            RaftGroupClient.Call submitted = client.submit(command, RaftGroupClient.NO_TIMEOUT);
+            call = submitted;
+            submitted.response.whenComplete((response, failure) -> {
+                call = null;
+                if (failure == null) {
+                    completed(submitted.session(), response);
+                } else if (isWaiting()) {
+                    submit(); // the session has ended
+                }
+            });
+        }
+
+        private void completed(long inSession, StateMachineResponse response) {
+            session = response.isDone() ? inSession : 0;
+            if (isReleased) {
+                sendRelease();
+            } else if (response.number() > 0) {
+                granted(response.number());
+            } else if (isOverdue && token == 0) {
+                timeOut();
+            }
+        }
+
+        private void becomeOverdue(long timeoutMillis) {
+            isOverdue = true;
+            boolean isUndecided = call != null || token > 0;
+            if (!isUndecided || timeoutMillis >= FIRST_RESPONSE_MILLIS) {
+                timeOut();
+                return;
+            }
+            if (call != null && call.isQueued()) {
+                call.replace(StateMachineOperation.tryAcquire(lock, number));
+            }
+            timer = environment.setTimer(FIRST_RESPONSE_MILLIS - timeoutMillis, this::timeOut);
+        }
+
+        private void timeOut() {
+            String text = "Timed out waiting to get lock " + lock;
+            if (call == null && token == 0 && !client.isSilentFor(TimeUnit.SECONDS.toNanos(2))) {
+                giveUp(new TimeoutException(text + ": it is still held. Retry, or raise the timeout."
+                        + " Locks are not reentrant, so also check that this member has released it"));
+                return;
+            }
+            IllegalStateException cause = client.timeoutFailure(true);
+            giveUp(
+                    cause instanceof RejectedOperationException
+                            ? cause
+                            : new IllegalStateException(text + ": " + cause.getMessage()));
+        }
+
+        void granted(long grantedToken) {
+            if (!isWaiting()) {
+                return;
+            }
+            token = grantedToken;
+            highestToken = Math.max(highestToken, token);
+            if (lease.isFresh(environment.nanoTime())) {
+                stopWaiting();
+                held.add(this);
+                result.complete(this);
+            } else {
+                deferred.add(this);
+            }
+        }
+
+        private boolean isWaiting() {
+            return !result.isDone();
+        }
+
+        private void stopWaiting() {
+            timer.cancel();
+            waiting.remove(number);
+            deferred.remove(this);
+            waitingCharacters -= lock.length();
+        }
+
+        void giveUp(Throwable reason) {
+            if (isWaiting()) {
+                stopWaiting();
+                result.completeExceptionally(reason);
+                release();
+            }
+        }
+
+        @Override
+        public long token() {
+            return token;
+        }
+
+        @Override
+        public void release() {
+            if (isReleased) {
+                return;
+            }
+            isReleased = true;
+            held.remove(this);
+            if (call == null) {
+                sendRelease();
+            } else if (call.isQueued()) {
+                call.response.cancel(false);
+            }
+        }
+
+        private void sendRelease() {
+            if (session != 0 && session == client.session()) {
+                client.submit(StateMachineOperation.release(lock, number), RaftGroupClient.NO_TIMEOUT);
+            }
+        }
+
+        @Override
+        public CompletableFuture<Void> lost() {
+            isWatched = true;
+            return lost.copy();
+        }
+    }
+
+    /** Requests a lock. With a timeout of 0 it is granted only if it is free. Cancelling the result withdraws the request. */
+    public CompletableFuture<HeldLock> acquire(String lock, long timeoutMillis) {
+        if (waiting.size() >= MAX_WAITING || waitingCharacters >= MAX_WAITING_CHARACTERS) {
+            return CompletableFuture.failedFuture(RaftFailureMessages.overloaded(
+                    waiting.size() + " lock requests of this member are already waiting"));
+        }
+        LockRequest request = new LockRequest(lock);
+        request.start(timeoutMillis);
+        request.result.whenComplete((held, failure) -> {
+            if (request.result.isCancelled()) {
+                request.stopWaiting();
+                request.release();
+            }
+        });
+        return request.result;
+    }
+
+    public void granted(long session, long requestId, long token) {
+        LockRequest request = waiting.get(requestId);
+        if (request != null && session == client.session()) {
+            request.session = session;
+            request.granted(token);
+        }
+    }
+
+    /**
+     * {@return the number of locks for the next keep-alive, or -1 if nothing waits, so that no grant can have been
+     * missed}
+     */
+    public long heldCount() {
+        return waiting.isEmpty() ? -1 : held.size() + deferred.size();
+    }
+
+    /** Handles the grants that are listed in the response to a session's keep-alive. */
+    public void keepAliveCompleted(long session, StateMachineResponse response) {
+        response.entries()
+                .forEach((request, token) -> granted(session, Long.parseLong(request), Long.parseLong(token)));
+        if (lease.isFresh(environment.nanoTime())) {
+            List.copyOf(deferred).forEach(request -> request.granted(request.token));
+        }
+    }
+
+    /** {@return whether the application has called {@link HeldLock#lost} on a held lock} */
+    public boolean hasWatchedLocks() {
+        return held.stream().anyMatch(request -> request.isWatched);
+    }
+
+    /** {@return the highest token that this member was granted, or 0 for none} */
+    public long highestToken() {
+        return highestToken;
+    }
+
+    /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}. */
+    public void tick() {
+        checkLease();
+        String leader = client.leader();
+        if (++ticks % TICKS_BETWEEN_POLLS == 0
+                && openPolls == 0
+                && leader != null
+                && !environment.describe(leader).supportsRaftV2()) {
+            List.copyOf(waiting.values()).forEach(this::poll);
+        }
+    }
+
+    /**
+     * Reports all held locks as lost if the lease has expired. The session may yet survive, so the locks are also released, but only
+     * after the application has had the lease's margin to stop using them.
+     */
+    private void checkLease() {
+        if (held.isEmpty() || !lease.isExpired(environment.nanoTime())) {
+            return;
+        }
+        for (LockRequest request : List.copyOf(held)) {
+            if (request.lost.complete(null)) {
+                environment.setTimer(Math.max(1, lease.marginMillis()), request::release);
+            }
+        }
+    }
+
+    private void poll(LockRequest request) {
+        long session = request.session;
+        if (session != 0) {
+            openPolls++;
+            client.submit(StateMachineOperation.lockStatus(request.lock, request.number), RaftGroupClient.TIMEOUT_NANOS)
+                    .response
+                    .whenComplete((response, failure) -> {
+                        openPolls--;
+                        if (failure == null && response.number() > 0) {
+                            granted(session, request.number, response.number());
+                        }
+                    });
+        }
+    }
+
+    /** Reports the held locks as lost, and resubmits the waiting requests of a session that has ended. */
+    public void sessionEnded(long session) {
+        loseHeldLocks();
+        for (LockRequest request : List.copyOf(waiting.values())) {
+            if (request.isWaiting() && request.call == null && request.session == session) {
+                request.submit();
+            }
+        }
+    }
+
+    /** Reports the held locks as lost, and fails the waiting requests. */
+    public void failAll(String reason) {
+        loseHeldLocks();
+        IllegalStateException failure = new IllegalStateException(reason);
+        List<LockRequest> requests = List.copyOf(waiting.values());
+        requests.forEach(request -> request.giveUp(failure));
+    }
+
+    private void loseHeldLocks() {
+        List<LockRequest> requests = List.copyOf(held);
+        held.clear();
+        requests.forEach(request -> request.lost.complete(null));
+    }
+}

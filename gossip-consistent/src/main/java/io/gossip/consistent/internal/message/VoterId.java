@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.message;
+
+import io.microraft.RaftEndpoint;
+
+/**
+ * The Raft endpoint of a member. A member gets a new endpoint each time it is added to the group, so that it is never
+ * confused with an earlier replica that was removed, whether or not that replica knows of its removal.
+ *
+ * @param member the name of the member
+ * @param admission distinguishes the endpoints of one member; 0 for an initial voter
+ */
+public record VoterId(String member, long admission) implements RaftEndpoint {
+    @Override
+    public Object getId() {
+        return member + "#" + Long.toString(admission, Character.MAX_RADIX);
+    }
+}

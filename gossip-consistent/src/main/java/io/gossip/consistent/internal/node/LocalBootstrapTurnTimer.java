@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.node;
+
+/**
+ * Staggers the members of local discovery that could each bootstrap a Raft group alone. The member with the lowest port
+ * goes first. A member on a lower port may not use consistent data and then never bootstraps, so each of them gets one
+ * turn of limited length.
+ *
+ * <p>The wait restarts when the number of members ahead changes. Otherwise a member that joins or leaves could make two
+ * turns end together.
+ */
+final class LocalBootstrapTurnTimer {
+    /** The length of one turn, in steps of {@link SeedlessDuplicateBootstrapGuard#STEP_MILLIS}. */
+    static final int TURN_STEPS = 50;
+
+    private int ahead;
+    private int steps;
+
+    /** {@return whether one of the live members on lower ports still has its turn} */
+    boolean mustWait(int membersAhead) {
+        return (membersAhead == ahead ? steps : 0) < membersAhead * TURN_STEPS;
+    }
+
+    void step(int membersAhead) {
+        steps = Math.min((membersAhead == ahead ? steps : 0) + 1, membersAhead * TURN_STEPS);
+        ahead = membersAhead;
+    }
+}

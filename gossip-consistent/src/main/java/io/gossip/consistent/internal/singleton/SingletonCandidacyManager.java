@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.singleton;
+
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.member.RaftGroupMember;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
+
+/**
+ * Coordinates this member's part in placing singletons: holds its candidacies, follows the plan, and hands singletons
+ * over to rebalance. Confined to the thread of its environment.
+ *
+ * <p>The lock alone decides who runs a singleton. Gossip only influences the order of its queue and when to rebalance, so a stale view
+ * can cost a move, but neither exclusion nor failover time.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // outcomes are handled in callbacks
+public final class SingletonCandidacyManager {
+    private static final long TICK_MILLIS = 100;
+
+    /** Longer than most steps of a rolling update, which spreads the singletons without extra moves. */
+    private static final long REBALANCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** Lets the queues follow the plan after one move, before the next. */
+    private static final long MOVE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final NodeIdentity self;
+    private final RaftGroupMember member;
+    private final RaftMemberEnvironment environment;
+    private final BiConsumer<String, Optional<String>> announcer;
+    private final Map<String, SingletonCandidate> candidates = new LinkedHashMap<>();
+    private SingletonPlacementPlan plan = new SingletonPlacementPlan(List.of());
+    private long candidatesChangedNanos;
+    private long holdersChangedNanos;
+    private boolean isTicking;
+    private boolean isClosed;
+
+    /** Creates a coordinator. {@code announcer} sets or deletes this member's gossip key for the named singleton. */
+    public SingletonCandidacyManager(
+            NodeIdentity self,
+            RaftGroupMember member,
+            RaftMemberEnvironment environment,
+            BiConsumer<String, Optional<String>> announcer) {
+        this.self = self;
+        this.member = member;
+        this.environment = environment;
+        this.announcer = announcer;
+    }
+
+    /**
+     * Makes this member a candidate for a singleton. {@code launcher} starts an instance with a fencing token.
+     *
+     * @throws IllegalStateException if it already is one, or the coordinator is closed
+     */
+    public void add(String name, SingletonStopTimeouts limits, LongFunction<SingletonInstance> launcher) {
+        if (isClosed) {
+            throw new IllegalStateException("Cannot deploy the singleton '" + name
+                    + "', because this member has left the Raft group. No action is needed during shutdown;"
+                    + " otherwise, create the ClusterSingleton with the ConsistentData of a running node");
+        }
+        if (candidates.containsKey(name)) {
+            throw new IllegalStateException("The singleton '" + name
+                    + "' is already deployed on this member. Deploy it once per member, or use another name");
+        }
+        SingletonCandidate candidate = new SingletonCandidate(
+                name, self, limits, launcher, member, environment, text -> announcer.accept(name, text));
+        candidates.put(name, candidate);
+        candidate.closed().thenRun(() -> candidates.remove(name));
+        if (!isTicking) {
+            tick();
+        }
+    }
+
+    /** Withdraws from a singleton. The future completes when its instance has stopped, or at the stop timeout. */
+    public CompletableFuture<Void> remove(String name) {
+        SingletonCandidate candidate = candidates.get(name);
+        return candidate == null ? CompletableFuture.completedFuture(null) : candidate.close();
+    }
+
+    /** Withdraws from all singletons, and accepts no more. */
+    public CompletableFuture<Void> close() {
+        isClosed = true;
+        return CompletableFuture.allOf(List.copyOf(candidates.values()).stream()
+                .map(SingletonCandidate::close)
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Updates the plan from the announcements of all live members, including this one. */
+    public void update(List<SingletonCandidateAnnouncement> announcements) {
+        SingletonPlacementPlan former = plan;
+        plan = new SingletonPlacementPlan(announcements);
+        if (!plan.candidates().equals(former.candidates())) {
+            candidatesChangedNanos = environment.nanoTime();
+        }
+        if (!plan.holders().equals(former.holders())) {
+            holdersChangedNanos = environment.nanoTime();
+        }
+    }
+
+    private void tick() {
+        isTicking = !candidates.isEmpty();
+        if (!isTicking) {
+            return;
+        }
+        environment.setTimer(TICK_MILLIS, this::tick);
+        List.copyOf(candidates.values()).forEach(candidate -> candidate.tick(plan));
+        long nowNanos = environment.nanoTime();
+        if (nowNanos - candidatesChangedNanos >= REBALANCE_NANOS
+                && nowNanos - holdersChangedNanos >= MOVE_INTERVAL_NANOS) {
+            // A member that has just been granted the lock may still see the move that brought it here.
+            plan.nextMove()
+                    .filter(name -> Objects.equals(self, plan.holders().get(name)))
+                    .map(candidates::get)
+                    .ifPresent(SingletonCandidate::handOver);
+        }
+    }
+}

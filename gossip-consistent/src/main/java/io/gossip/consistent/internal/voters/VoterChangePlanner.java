@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.voters;
+
+import io.gossip.consistent.internal.message.VoterId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides the leader's next membership change, so that the group keeps its number of live voters, spread over zones and
+ * hosts.
+ *
+ * <ul>
+ * <li>A new member is a learner first. It is promoted when it has the state, and only then is the voter that it
+ * replaces removed. In the other order, two failures within seconds would cost the quorum.
+ * <li>Nothing changes unless a quorum of the voters responds, before and after the change.
+ * <li>An unreachable voter stays until it can be replaced, because it may come back. A voter that is known to be gone
+ * is removed.
+ * <li>One of two voters is removed only at its own request. Otherwise the other could commit alone without its
+ * knowledge, and lossless quorum recovery could not trust its log.
+ * </ul>
+ */
+public final class VoterChangePlanner {
+    /** A voter is replaced after this silence, even if gossip still hears from it. */
+    static final long SILENCE_MILLIS = 5_000;
+
+    /** A voter that has responded within this time counts towards a quorum. */
+    static final long RESPONSE_MILLIS = 1_000;
+
+    /** A voter or a learner as the leader sees it. */
+    public record ReplicaStatus(VoterId voter, boolean votes, long silentMillis, boolean hasCaughtUp) {
+        boolean responds() {
+            return silentMillis < RESPONSE_MILLIS;
+        }
+
+        String member() {
+            return voter.member();
+        }
+    }
+
+    /**
+     * The members of the cluster, classified by their eligibility as voters.
+     *
+     * @param staying live members that are not leaving
+     * @param stable staying members that have been live for a while, and may replace a working voter
+     * @param unreachable members that have recently failed to respond as learners or voters
+     * @param gone members that are known to be gone
+     * @param leaving members that have asked to be removed
+     */
+    record Members(
+            Set<String> staying, Set<String> stable, Set<String> unreachable, Set<String> gone, Set<String> leaving) {
+        boolean isLive(ReplicaStatus replica) {
+            return staying.contains(replica.member()) && replica.silentMillis < SILENCE_MILLIS;
+        }
+    }
+
+    enum Step {
+        NOTHING,
+        ADD_LEARNER,
+        AWAIT_LEARNER,
+        PROMOTE,
+        REMOVE
+    }
+
+    /** One membership change. {@code voter} is null for {@link Step#NOTHING}. */
+    record Change(Step step, @Nullable VoterId voter) {
+        static final Change NOTHING = new Change(Step.NOTHING, null);
+    }
+
+    private final VoterId leader;
+    private final int wanted;
+    private final VoterSpreadScorer placement;
+
+    VoterChangePlanner(VoterId leader, int wanted, VoterSpreadScorer placement) {
+        this.leader = leader;
+        this.wanted = wanted;
+        this.placement = placement;
+    }
+
+    /**
+     * {@return the next change}
+     *
+     * @param group the voters and learners, including the leader
+     * @param admission the number for a member that is added now
+     */
+    Change next(List<ReplicaStatus> group, Members members, long admission) {
+        List<ReplicaStatus> voters = group.stream().filter(ReplicaStatus::votes).toList();
+        if (!hasQuorum(voters)) {
+            return Change.NOTHING;
+        }
+        List<String> liveVoters = voters.stream()
+                .filter(members::isLive)
+                .map(ReplicaStatus::member)
+                .toList();
+        for (ReplicaStatus learner : group) {
+            if (!learner.votes) {
+                if (!members.isLive(learner) || !isWanted(learner.member(), liveVoters)) {
+                    return new Change(Step.REMOVE, learner.voter);
+                }
+                return new Change(learner.hasCaughtUp ? Step.PROMOTE : Step.AWAIT_LEARNER, learner.voter);
+            }
+        }
+        List<String> candidates = placement.best(liveVoters, candidates(voters, liveVoters, members));
+        if (!candidates.isEmpty()) {
+            String candidate = candidates.get((int) (admission % candidates.size()));
+            return new Change(Step.ADD_LEARNER, new VoterId(candidate, admission));
+        }
+        return removal(voters, liveVoters, members);
+    }
+
+    private boolean isWanted(String candidate, List<String> liveVoters) {
+        return liveVoters.size() < wanted || (liveVoters.size() == wanted && placement.improves(liveVoters, candidate));
+    }
+
+    private List<String> candidates(List<ReplicaStatus> voters, List<String> liveVoters, Members members) {
+        boolean isMissing = liveVoters.size() < wanted;
+        boolean isHealthy = voters.size() == wanted && voters.stream().allMatch(ReplicaStatus::responds);
+        if (!isMissing && (!isHealthy || placement.cost(liveVoters) == 0)) {
+            return List.of();
+        }
+        List<String> all = (isMissing ? members.staying : members.stable)
+                .stream()
+                        .filter(member -> voters.stream()
+                                .noneMatch(voter -> voter.member().equals(member)))
+                        .filter(member -> isWanted(member, liveVoters))
+                        .sorted()
+                        .toList();
+        List<String> reachable = all.stream()
+                .filter(member -> !members.unreachable.contains(member))
+                .toList();
+        return reachable.isEmpty() && isMissing ? all : reachable;
+    }
+
+    private Change removal(List<ReplicaStatus> voters, List<String> liveVoters, Members members) {
+        return voters.stream()
+                .filter(voter -> isRemovable(voter, voters.size(), liveVoters.size(), members))
+                .filter(voter -> hasQuorumWithout(voter, voters, members))
+                .min(Comparator.comparing(members::isLive)
+                        .thenComparing(ReplicaStatus::responds)
+                        .thenComparing(voter -> placement.costWithout(liveVoters, voter.member()))
+                        .thenComparing(voter -> voter.voter.equals(leader)))
+                .map(voter -> new Change(Step.REMOVE, voter.voter))
+                .orElse(Change.NOTHING);
+    }
+
+    /**
+     * A new leader assumes that every voter has just responded, so only the voters that have acknowledged its log
+     * count.
+     */
+    private static boolean hasQuorumWithout(ReplicaStatus removed, List<ReplicaStatus> voters, Members members) {
+        long working = voters.stream()
+                .filter(voter -> !voter.equals(removed) && voter.responds() && voter.hasCaughtUp)
+                .filter(voter -> !members.gone.contains(voter.member()))
+                .count();
+        return 2 * working > voters.size() - 1;
+    }
+
+    private boolean isRemovable(ReplicaStatus voter, int voters, int liveVoters, Members members) {
+        if (liveVoters > wanted || members.leaving.contains(voter.member())) {
+            return true;
+        }
+        return voters > 2 && !members.isLive(voter) && (liveVoters == wanted || members.gone.contains(voter.member()));
+    }
+
+    /** {@return whether more than half of the voters have responded recently} */
+    public static boolean hasQuorum(List<ReplicaStatus> voters) {
+        return 2 * voters.stream().filter(ReplicaStatus::responds).count() > voters.size();
+    }
+}

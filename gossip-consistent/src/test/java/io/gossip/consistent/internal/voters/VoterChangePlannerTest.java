@@ -1,0 +1,124 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.voters;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
+import io.gossip.consistent.internal.message.VoterId;
+import io.gossip.consistent.internal.voters.VoterChangePlanner.Change;
+import io.gossip.consistent.internal.voters.VoterChangePlanner.ReplicaStatus;
+import io.gossip.consistent.internal.voters.VoterChangePlanner.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class VoterChangePlannerTest {
+    private static final VoterId A = new VoterId("a", 0);
+
+    private final List<ReplicaStatus> group = new ArrayList<>();
+
+    VoterChangePlannerTest() {
+        votes("a", 0);
+    }
+
+    private void votes(String member, long silentMillis) {
+        group.add(new ReplicaStatus(new VoterId(member, 0), true, silentMillis, true));
+    }
+
+    private void learns(String member, boolean hasCaughtUp) {
+        group.add(new ReplicaStatus(new VoterId(member, 7), false, 0, hasCaughtUp));
+    }
+
+    private Change next(Set<String> staying, Set<String> gone) {
+        return next(staying, gone, Set.of());
+    }
+
+    private Change next(Set<String> staying, Set<String> gone, Set<String> leaving) {
+        VoterSpreadScorer placement =
+                new VoterSpreadScorer(member -> new ObservedRaftMemberAttributes("", member, true, false));
+        return new VoterChangePlanner(A, 3, placement)
+                .next(group, new VoterChangePlanner.Members(staying, staying, Set.of(), gone, leaving), 8);
+    }
+
+    @Test
+    void admitsMembersUntilEnoughVote() {
+        votes("b", 0);
+
+        assertThat(next(Set.of("a", "b", "c"), Set.of())).isEqualTo(new Change(Step.ADD_LEARNER, new VoterId("c", 8)));
+        learns("c", false);
+        assertThat(next(Set.of("a", "b", "c"), Set.of()).step()).isEqualTo(Step.AWAIT_LEARNER);
+        group.remove(2);
+        learns("c", true);
+        assertThat(next(Set.of("a", "b", "c"), Set.of()).step()).isEqualTo(Step.PROMOTE);
+    }
+
+    @Test
+    void keepsALeavingVoterUntilTheOthersHaveAcknowledgedTheLog() {
+        votes("b", 0);
+        group.add(new ReplicaStatus(new VoterId("c", 0), true, 0, false));
+
+        assertThat(next(Set.of("a", "c"), Set.of(), Set.of("b"))).isEqualTo(Change.NOTHING);
+    }
+
+    @Test
+    void replacesALostVoterBeforeItIsRemoved() {
+        votes("b", 0);
+        votes("c", 10_000);
+
+        assertThat(next(Set.of("a", "b", "d"), Set.of("c")).step()).isEqualTo(Step.ADD_LEARNER);
+        votes("d", 0);
+        assertThat(next(Set.of("a", "b", "d"), Set.of("c"))).isEqualTo(new Change(Step.REMOVE, new VoterId("c", 0)));
+    }
+
+    @Test
+    void keepsASilentVoterWithoutAReplacementButNotOneThatIsGone() {
+        votes("b", 0);
+        votes("c", 10_000);
+
+        assertThat(next(Set.of("a", "b"), Set.of())).isEqualTo(Change.NOTHING);
+        assertThat(next(Set.of("a", "b"), Set.of("c"))).isEqualTo(new Change(Step.REMOVE, new VoterId("c", 0)));
+    }
+
+    @Test
+    void changesNothingWithoutAQuorum() {
+        votes("b", 2_000);
+        votes("c", 2_000);
+
+        assertThat(next(Set.of("a", "d", "e"), Set.of("b", "c"))).isEqualTo(Change.NOTHING);
+    }
+
+    @Test
+    void replacesALeavingLeaderBeforeItIsRemoved() {
+        votes("b", 0);
+        votes("c", 0);
+
+        assertThat(next(Set.of("b", "c", "d"), Set.of(), Set.of("a")).step()).isEqualTo(Step.ADD_LEARNER);
+        assertThat(next(Set.of("b", "c"), Set.of(), Set.of("a"))).isEqualTo(new Change(Step.REMOVE, A));
+    }
+
+    @Test
+    void removesASurplusVoterOtherThanTheLeader() {
+        votes("b", 0);
+        votes("c", 0);
+        votes("d", 0);
+
+        Change change = next(Set.of("a", "b", "c", "d"), Set.of());
+
+        assertThat(change.step()).isEqualTo(Step.REMOVE);
+        assertThat(change.voter()).isNotEqualTo(A);
+    }
+
+    @Test
+    void removesOneOfTwoVotersOnlyAtItsOwnRequest() {
+        votes("b", 0);
+
+        assertThat(next(Set.of("a"), Set.of("b"))).isEqualTo(Change.NOTHING);
+        assertThat(next(Set.of("a"), Set.of(), Set.of("b"))).isEqualTo(new Change(Step.REMOVE, new VoterId("b", 0)));
+    }
+
+    @Test
+    void neverLeavesAGroupWithoutVoters() {
+        assertThat(next(Set.of(), Set.of(), Set.of("a"))).isEqualTo(Change.NOTHING);
+    }
+}

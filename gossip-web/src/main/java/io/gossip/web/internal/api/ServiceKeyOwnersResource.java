@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.api;
+
+import io.gossip.core.identity.Utf8;
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.ServiceProvider;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
+import io.gossip.web.internal.rendering.EntityTag;
+import io.gossip.web.internal.rendering.RenderedJsonDocument;
+import io.gossip.web.internal.routing.HttpProblemException;
+import io.gossip.web.internal.routing.HttpResource;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+
+/**
+ * {@code GET /api/v1/owners}: the first owners of a key among the ready providers of a service.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+public final class ServiceKeyOwnersResource {
+    private static final int MAX_LIMIT = 100;
+
+    private final ConditionalLongPollHandler reads;
+
+    public ServiceKeyOwnersResource(ConditionalLongPollHandler reads) {
+        this.reads = reads;
+    }
+
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.json("/api/v1/owners").read(this::respond));
+    }
+
+    private void respond(RoutingContext context) {
+        RequestParameters parameters = RequestParameters.of(context, "service", "key", "limit", RequestParameters.WAIT);
+        String service = parameters.required("service");
+        String key = parameters.required("key");
+        int limit = parameters.limit(MAX_LIMIT).orElse(1);
+        reads.respond(context, parameters.waitMillis(), picture -> {
+            if (picture.providers(service).isEmpty()) {
+                throw new HttpProblemException(
+                        404,
+                        "the service '" + Utf8.shortened(service, 80)
+                                + "' has no ready provider: check its name, or start a member that offers it."
+                                + " A member is ready when it is live and has all required keys");
+            }
+            EntityTag tag = EntityTag.of(picture, "owners");
+            return new ConditionalLongPollHandler.Selected(
+                    tag,
+                    () -> Future.succeededFuture(RenderedJsonDocument.of(tag, owners(picture, service, key, limit))));
+        });
+    }
+
+    private static JsonObject owners(ClusterPicture picture, String service, String key, int limit) {
+        JsonArray owners = new JsonArray();
+        for (ServiceProvider provider : picture.owners(service, key, limit)) {
+            JsonObject owner = new JsonObject()
+                    .put("id", JsonFieldCodec.identity(provider.member()))
+                    .put("service", provider.service().toJson());
+            picture.member(provider.member()).flatMap(MemberPicture::zone).ifPresent(zone -> owner.put("zone", zone));
+            owners.add(owner);
+        }
+        return new JsonObject().put("owners", owners);
+    }
+}
