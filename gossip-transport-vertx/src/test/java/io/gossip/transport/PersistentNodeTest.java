@@ -20,9 +20,11 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -183,7 +185,8 @@ class PersistentNodeTest {
         Transport throwing = (vertx, address) -> {
             throw new IllegalStateException("no transport");
         };
-        assertThat(Waiting.failure(start(options(), NOW, Map.of(), throwing))).hasMessage("no transport");
+        assertThat(Waiting.failure(start(options(), InstantSource.fixed(NOW), Map.of(), throwing)))
+                .hasMessage("no transport");
         assertThat(store.isOpen()).isFalse();
     }
 
@@ -366,6 +369,76 @@ class PersistentNodeTest {
                 .containsExactlyInAnyOrder("rejected=" + large, "replaced=small");
     }
 
+    @Test
+    void backlogOverflowDoesNotExtendTheTimeToLiveOfARejectedKey() {
+        GossipNode first = start(NOW, Map.of());
+        await(first.withState(state -> state.setWithTtl("rejected", "x".repeat(100))));
+        Waiting.result(first.close());
+        limits = new GroupCommitStoreWriter.Limits(60_000, 60_000, 60_000, 1_000);
+        Instant restart = NOW.plusSeconds(1);
+        AtomicReference<Instant> now = new AtomicReference<>(restart);
+        GossipNode second =
+                Waiting.result(start(options().setMaxEntryBytes(50), now::get, Map.of(), network.transport()));
+
+        now.set(restart.plusSeconds(1));
+        await(second.withState(state -> {
+            IntStream.range(0, 20).forEach(i -> state.set("k" + i, "v")); // more than the backlog holds
+            return state.set("last", "v");
+        }));
+
+        assertThat(store.memory().keys())
+                .filteredOn(key -> key.key().equals("rejected"))
+                .extracting(MemberMemory.Key::collectedSince)
+                .containsExactly(Optional.of(restart));
+    }
+
+    @Test
+    void deletingARejectedKeyLeavesItInTheStore() {
+        String longName = "n".repeat(100);
+        GossipNode first = start(NOW, Map.of());
+        await(first.withState(state -> state.set("large", "x".repeat(100))));
+        await(first.withState(state -> state.set(longName, "x")));
+        Waiting.result(first.close());
+        GossipNode second = Waiting.result(start(options().setMaxEntryBytes(50), NOW, Map.of()));
+
+        for (String key : List.of("large", longName)) {
+            WriteResult result = Waiting.result(second.withState(state -> state.delete(key)));
+            assertThat(result.outcome()).isEqualTo(WriteResult.Outcome.ABSENT);
+        }
+        assertThat(Waiting.failure(second.withState(state -> state.set(longName, ""))))
+                .isInstanceOf(IllegalArgumentException.class);
+        Waiting.result(second.close());
+        assertThat(store.memory().keys()).extracting(MemberMemory.Key::key).containsExactly("large", longName);
+
+        GossipNode third = start(NOW, Map.of());
+        await(third.withState(state -> state.delete(longName)));
+        assertThat(store.memory().keys()).extracting(MemberMemory.Key::key).containsExactly("large");
+    }
+
+    @Test
+    void removesARejectedKeyThatIsNoLongerConfiguredUnlessItWasWrittenAtRunTime() {
+        Map<String, String> configured = Map.of("withdrawn", "x".repeat(100), "written", "small");
+        GossipNode first = start(NOW, configured);
+        await(first.withState(state -> state.set("written", "y".repeat(100))));
+        Waiting.result(first.close());
+        limits = new GroupCommitStoreWriter.Limits(60_000, 60_000, 60_000, 1_000);
+        GossipNode second = Waiting.result(start(options().setMaxEntryBytes(50), NOW, configured));
+
+        for (String key : configured.keySet()) {
+            await(second.configure(Collections.singletonMap(key, null), state -> state.delete(key)));
+        }
+        assertThat(store.memory().keys()).extracting(MemberMemory.Key::key).containsExactly("written");
+
+        await(second.withState(state -> {
+            IntStream.range(0, 20).forEach(i -> state.set("k" + i, "v")); // more than the backlog holds
+            return state.set("last", "v");
+        }));
+        assertThat(store.memory().keys())
+                .extracting(MemberMemory.Key::key)
+                .contains("written")
+                .doesNotContain("withdrawn");
+    }
+
     private GossipNodeOptions options() {
         return fixture.options("ignored").setNodeId(null);
     }
@@ -375,11 +448,11 @@ class PersistentNodeTest {
     }
 
     private Future<GossipNode> start(GossipNodeOptions options, Instant now, Map<String, String> configured) {
-        return start(options, now, configured, network.transport());
+        return start(options, InstantSource.fixed(now), configured, network.transport());
     }
 
     private Future<GossipNode> start(
-            GossipNodeOptions options, Instant now, Map<String, String> configured, Transport transport) {
+            GossipNodeOptions options, InstantSource clock, Map<String, String> configured, Transport transport) {
         NodeEventLoopContext context = NodeEventLoopContext.create(fixture.vertx);
         NodeStarter start = new NodeStarter(
                 context,
@@ -387,7 +460,7 @@ class PersistentNodeTest {
                 self -> configured,
                 transport,
                 store,
-                InstantSource.fixed(now),
+                clock,
                 new NodeAddressSelector.Network(HostResolver.system(context), new FakeNetworkRoutes()),
                 ClusterManagerAddressHints.NONE,
                 limits);

@@ -93,12 +93,23 @@ public final class NodeStateRecorder {
     private void configured(Map<String, @Nullable String> changes) {
         changes.forEach((key, value) -> {
             if (value == null) {
-                configured.remove(key);
+                withdraw(key);
             } else {
                 configured.put(key, value);
             }
         });
         writer.add(new MemberRecord.Configured(configured));
+    }
+
+    // The engine does not have a rejected key, so no event reports its removal. As at startup, a value that was written
+    // at run time stays.
+    private void withdraw(String key) {
+        String configuredValue = configured.remove(key);
+        MemberMemory.Key stored = rejected.get(key);
+        if (stored != null && stored.value().equals(configuredValue)) {
+            rejected.remove(key);
+            writer.add(new MemberRecord.KeyGone(key));
+        }
     }
 
     public void changed(List<ClusterEvent> events) {
@@ -162,7 +173,7 @@ public final class NodeStateRecorder {
      * {@return all keys that belong in the store} These are the keys that were rejected at startup, followed by the
      * node's visible keys in the order in which they were written.
      *
-     * <p>The engine does not know the wall-clock time at which a time to live began, so it restarts now.
+     * <p>The engine does not know the wall-clock time at which the time to live of a visible key began, so it restarts now. A rejected key keeps the time that was stored at startup.
      */
     public List<MemberMemory.Key> keys(Gossiper engine) {
         Instant now = clock.instant();
@@ -170,9 +181,6 @@ public final class NodeStateRecorder {
                 engine.withState(access -> access.keys(self, ""), System.nanoTime())
                         .value(),
                 "the engine did not return the keys to persist; please report this bug");
-        Stream<MemberMemory.Key> kept = rejected.values().stream()
-                .map(key -> new MemberMemory.Key(
-                        key.key(), key.value(), key.collectedSince().map(since -> now)));
         Stream<MemberMemory.Key> current = visible.stream()
                 .filter(entry -> isPersisted(entry.key(), form))
                 .sorted(Comparator.comparing(KeyMutation::version, Long::compareUnsigned))
@@ -180,6 +188,6 @@ public final class NodeStateRecorder {
                         entry.key(),
                         entry.value(),
                         entry.status() == EntryStatus.DELETE_AFTER_TTL ? Optional.of(now) : Optional.empty()));
-        return Stream.concat(kept, current).toList();
+        return Stream.concat(rejected.values().stream(), current).toList();
     }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * node stopped.
  *
  * @param initial the keys that the configuration decides, in its order
- * @param restored the keys that the persisted state decides, in the order in which they were written
+ * @param restored the keys that the persisted state decides, in the order in which they were written; a time to live begins at this start
  * @param records the records that must be durable before the new generation is announced
  */
 public record StartupKeyMergePlan(
@@ -44,11 +44,13 @@ public record StartupKeyMergePlan(
             if (isExpired(key, grace, now) || isWithdrawn(key, memory.configured(), configured)) {
                 records.add(new MemberRecord.KeyGone(key.key()));
             } else if (!initial.containsKey(key.key())) {
-                restored.add(key);
                 if (key.collectedSince().isPresent()) {
                     // The key gets a full grace period in this run, which another restart must not shorten.
-                    records.add(
-                            new MemberRecord.KeySet(new MemberMemory.Key(key.key(), key.value(), Optional.of(now))));
+                    MemberMemory.Key renewed = new MemberMemory.Key(key.key(), key.value(), Optional.of(now));
+                    restored.add(renewed);
+                    records.add(new MemberRecord.KeySet(renewed));
+                } else {
+                    restored.add(key);
                 }
             }
         }

@@ -71,7 +71,10 @@ class StartupKeyMergePlanTest {
 
         StartupKeyMergePlan plan = merge(memory, Map.of());
 
-        assertThat(plan.restored()).containsExactly(young, clockSetBack);
+        assertThat(plan.restored())
+                .containsExactly(
+                        new MemberMemory.Key("young", "v", Optional.of(NOW)),
+                        new MemberMemory.Key("future", "v", Optional.of(NOW)));
         assertThat(plan.records())
                 .contains(
                         new MemberRecord.KeyGone("over"),
