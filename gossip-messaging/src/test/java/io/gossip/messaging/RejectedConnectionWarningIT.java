@@ -16,13 +16,22 @@ import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which incoming connections make the accepting member log a warning. */
 class RejectedConnectionWarningIT {
@@ -141,6 +150,89 @@ class RejectedConnectionWarningIT {
         assertThat(rejections()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void doesNotWarnAboutAClientThatConnectsToATlsPortAndCloses(boolean resets) throws IOException {
+        startWithTls();
+
+        disconnect(connect(), resets);
+
+        assertNoTlsWarning();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void doesNotWarnAboutAClientThatDisconnectsWithinItsClientHello(boolean resets) throws Exception {
+        startWithTls();
+        byte[] hello = nextRecords(tlsClient("TLSv1.3"));
+        Socket socket = connect();
+
+        socket.getOutputStream().write(hello, 0, hello.length / 2);
+        disconnect(socket, resets);
+
+        assertNoTlsWarning();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void doesNotWarnAboutAClientThatDisconnectsAfterTheServerHello(boolean resets) throws Exception {
+        startWithTls();
+
+        disconnect(beginHandshake(tlsClient("TLSv1.3")), resets);
+
+        assertNoTlsWarning();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void doesNotWarnAboutAClientThatCancelsTheHandshake(String protocol) throws Exception {
+        startWithTls();
+        SSLEngine client = tlsClient(protocol);
+        Socket socket = beginHandshake(client);
+
+        client.closeOutbound();
+        socket.getOutputStream().write(nextRecords(client));
+        disconnect(socket, false);
+
+        assertNoTlsWarning();
+    }
+
+    private void startWithTls() {
+        cluster.start("b", listening().setTls(new TestCertificateAuthority(folder).issue("b", "b")));
+    }
+
+    /** Provokes a TLS warning, which the rate limit would suppress if an earlier connection had caused one. */
+    private void assertNoTlsWarning() {
+        int clientPort = sendUntilClosed(RawFrameClient.hello(UNKNOWN));
+        assertThat(warnings.await(REJECTED)).contains(REJECTED + clientPort + ": the peer does not use TLS");
+    }
+
+    private static SSLEngine tlsClient(String protocol) throws GeneralSecurityException {
+        SSLEngine engine = SSLContext.getDefault().createSSLEngine();
+        engine.setUseClientMode(true);
+        engine.setEnabledProtocols(new String[] {protocol});
+        return engine;
+    }
+
+    /** Returns all bytes that the engine has to send now. */
+    private static byte[] nextRecords(SSLEngine engine) throws SSLException {
+        ByteBuffer records = ByteBuffer.allocate(2 * engine.getSession().getPacketBufferSize());
+        do {
+            engine.wrap(ByteBuffer.allocate(0), records);
+        } while (engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP);
+        return Arrays.copyOf(records.array(), records.position());
+    }
+
+    /** Sends the ClientHello, and waits for the first byte of the response. */
+    private Socket beginHandshake(SSLEngine client) throws IOException {
+        Socket socket = connect();
+        socket.getOutputStream().write(nextRecords(client));
+        assertThat(socket.getInputStream().read())
+                .as("the type of a handshake record")
+                .isEqualTo(22);
+        return socket;
+    }
+
     private MessagingOptions listening() {
         return MessagingCluster.options().setListenAddress("127.0.0.1:" + port);
     }
@@ -159,10 +251,24 @@ class RejectedConnectionWarningIT {
 
     /** Connects, sends nothing, and waits until the member has closed its end too. */
     private void checkPort() throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(60_000);
-            socket.shutdownOutput();
-            socket.getInputStream().readAllBytes();
+        disconnect(connect(), false);
+    }
+
+    private Socket connect() throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setSoTimeout(60_000);
+        return socket;
+    }
+
+    /** Resets the connection, or closes it in order and waits until the member has closed its end too. */
+    private static void disconnect(Socket socket, boolean resets) throws IOException {
+        try (socket) {
+            if (resets) {
+                socket.setSoLinger(true, 0);
+            } else {
+                socket.shutdownOutput();
+                socket.getInputStream().readAllBytes();
+            }
         }
     }
 

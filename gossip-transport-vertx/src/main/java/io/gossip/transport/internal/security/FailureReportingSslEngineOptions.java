@@ -13,12 +13,13 @@ import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.spi.tls.DefaultSslContextFactory;
 import io.vertx.core.spi.tls.SslContextFactory;
 import java.util.function.BiConsumer;
+import javax.crypto.BadPaddingException;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**
  * The default TLS engine of Vert.x, which also reports failed handshakes with the address of the peer. The exception
- * handler of a Vert.x server receives the same failures, but without the address. A peer that only disconnects or
+ * handler of a Vert.x server receives the same failures, but without the address. A peer that only disconnects, cancels the handshake or
  * stays silent, such as a port check, is not reported.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // addListener returns its own future
@@ -64,6 +65,12 @@ public final class FailureReportingSslEngineOptions extends JdkSSLEngineOptions 
 
     private void report(SSLEngine engine, SSLException failure) {
         if (failure instanceof SslHandshakeTimeoutException || failure instanceof SslClosedEngineException) {
+            return;
+        }
+        // A TLS 1.3 client that cancels before it has read the ServerHello sends its alert unencrypted, and the JDK
+        // fails
+        // to decrypt it. A member that rejects a certificate encrypts its alert, so that is still reported.
+        if (failure.getCause() instanceof BadPaddingException) {
             return;
         }
         // The message of NotSslRecordException would quote all received bytes.
