@@ -173,7 +173,8 @@ public final class NodeStateRecorder {
      * {@return all keys that belong in the store} These are the keys that were rejected at startup, followed by the
      * node's visible keys in the order in which they were written.
      *
-     * <p>The engine does not know the wall-clock time at which the time to live of a visible key began, so it restarts now. A rejected key keeps the time that was stored at startup.
+     * <p>The engine does not know the wall-clock time at which the time to live of a visible key began, so it restarts
+     * now. A rejected key keeps the time that was stored at startup.
      */
     public List<MemberMemory.Key> keys(Gossiper engine) {
         Instant now = clock.instant();

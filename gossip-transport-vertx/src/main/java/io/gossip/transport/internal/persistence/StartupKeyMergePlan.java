@@ -18,7 +18,8 @@ import java.util.Optional;
  * node stopped.
  *
  * @param initial the keys that the configuration decides, in its order
- * @param restored the keys that the persisted state decides, in the order in which they were written; a time to live begins at this start
+ * @param restored the keys that the persisted state decides, in the order in which they were written; a time to
+ *     live begins at this start
  * @param records the records that must be durable before the new generation is announced
  */
 public record StartupKeyMergePlan(

@@ -19,8 +19,8 @@ import javax.net.ssl.SSLException;
 
 /**
  * The default TLS engine of Vert.x, which also reports failed handshakes with the address of the peer. The exception
- * handler of a Vert.x server receives the same failures, but without the address. A peer that only disconnects, cancels the handshake or
- * stays silent, such as a port check, is not reported.
+ * handler of a Vert.x server receives the same failures, but without the address. A peer that only disconnects,
+ * cancels the handshake or stays silent, such as a port check, is not reported.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // addListener returns its own future
 public final class FailureReportingSslEngineOptions extends JdkSSLEngineOptions {
@@ -68,8 +68,7 @@ public final class FailureReportingSslEngineOptions extends JdkSSLEngineOptions 
             return;
         }
         // A TLS 1.3 client that cancels before it has read the ServerHello sends its alert unencrypted, and the JDK
-        // fails
-        // to decrypt it. A member that rejects a certificate encrypts its alert, so that is still reported.
+        // fails to decrypt it. A member that rejects a certificate encrypts its alert, so that is still reported.
         if (failure.getCause() instanceof BadPaddingException) {
             return;
         }
