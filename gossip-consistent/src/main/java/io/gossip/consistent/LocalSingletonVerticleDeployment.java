@@ -21,7 +21,7 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deploys and undeploys one instance of a singleton's verticle.
+ * The deployment on this member of one instance of a singleton's verticle.
  *
  * <p>The verticle is deployed from the node's context, so it is not a child of the {@link ClusterSingleton}. Vert.x undeploys children first
  * and without a time limit, and a {@code stop()} that hangs would keep the lock for ever. The verticle is wrapped in order to see

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The sequence numbers of this member's event bus consumers, by address. Not thread-safe. */
+/** The IDs (sequence numbers) of this member's event bus consumers, by address. Not thread-safe. */
 public final class LocalConsumerIdTable {
     /**
      * Above this limit, only the count is announced, which is all that the bus uses. A list of scattered numbers could

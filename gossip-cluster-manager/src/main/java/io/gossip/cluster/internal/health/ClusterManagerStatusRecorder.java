@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Makes every degraded state of the cluster manager visible. It counts timeouts and rejections, logs when a problem
+ * Records the status of the cluster manager, including every degraded state. It counts timeouts and rejections, logs when a problem
  * begins and ends, and keeps the snapshot that the health check and the meters read.
  *
  * <p><b>Threads:</b> confined to the context of the node, except for {@link #status}.

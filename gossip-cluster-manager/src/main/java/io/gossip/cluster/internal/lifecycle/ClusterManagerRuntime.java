@@ -43,7 +43,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gossip node of a cluster manager, with the event bus registrations and the maps that it carries.
+ * The running parts of a cluster manager: its gossip node, event bus registrations and maps.
  *
  * <p><b>Threads:</b> thread-safe. Its parts are used only on the event loop of the node, so lookups and updates of the
  * event bus have one order.

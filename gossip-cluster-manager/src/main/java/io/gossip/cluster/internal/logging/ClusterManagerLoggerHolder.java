@@ -4,7 +4,7 @@ package io.gossip.cluster.internal.logging;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import java.lang.System.Logger;
 
-/** The logger that the parts of the cluster manager share. It has the name of the public class, which users configure. */
+/** Holds the logger that the parts of the cluster manager share. It has the name of the public class, which users configure. */
 public final class ClusterManagerLoggerHolder {
     public static final Logger LOG = VertxAwareLoggerFactory.named("io.gossip.cluster.GossipClusterManager");
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Passes changes of the cluster on to the replica and the fallback. Confined to the context of the node. */
+/** Forwards cluster events to the replica and the fallback. Confined to the context of the node. */
 final class MapClusterEventForwarder {
     private final NodeIdentity self;
     private final Map<NodeIdentity, GossipedReplicationPeerInfo> others;

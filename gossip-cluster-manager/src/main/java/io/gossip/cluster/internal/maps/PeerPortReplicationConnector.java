@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the messages of a {@link MapReplicator} over the peer port. It admits only members that gossip lists as live.
+ * Connects a {@link MapReplicator} to its peers over the peer port. It admits only members that gossip lists as live.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */

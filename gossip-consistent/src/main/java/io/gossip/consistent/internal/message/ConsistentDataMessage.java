@@ -7,7 +7,7 @@ import io.microraft.model.message.RaftMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message of the protocol between Raft members: a bootstrap message, a Raft message, or a client's request or its
+ * A message of the consistent data protocol: a bootstrap message, a Raft message, or a client's request or its
  * response.
  */
 public sealed interface ConsistentDataMessage {

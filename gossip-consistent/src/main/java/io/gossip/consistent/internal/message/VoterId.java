@@ -4,11 +4,11 @@ package io.gossip.consistent.internal.message;
 import io.microraft.RaftEndpoint;
 
 /**
- * The Raft endpoint of a member. A member gets a new endpoint each time it is added to the group, so that it is never
+ * The identity of a member in Raft. A member gets a new ID each time it is added to the group, so that it is never
  * confused with an earlier replica that was removed, whether or not that replica knows of its removal.
  *
  * @param member the name of the member
- * @param admission distinguishes the endpoints of one member; 0 for an initial voter
+ * @param admission distinguishes the IDs of one member; 0 for an initial voter
  */
 public record VoterId(String member, long admission) implements RaftEndpoint {
     @Override

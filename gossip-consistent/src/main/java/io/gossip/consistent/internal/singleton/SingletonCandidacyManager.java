@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 
 /**
- * Coordinates this member's part in placing singletons: holds its candidacies, follows the plan, and hands singletons
+ * Manages this member's candidacies for singletons: holds them, follows the plan, and hands singletons
  * over to rebalance. Confined to the thread of its environment.
  *
  * <p>The lock alone decides who runs a singleton. Gossip only influences the order of its queue and when to rebalance, so a stale view

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the delivery of one message: its outstanding acknowledgements, and the receivers for which it failed. The message is
+ * The delivery state of one message: its outstanding acknowledgements, and the receivers for which it failed. The message is
  * acknowledged or failed exactly once per receiver, because either event removes it from that receiver's queue.
  */
 public final class SingleMessageDeliveryState {

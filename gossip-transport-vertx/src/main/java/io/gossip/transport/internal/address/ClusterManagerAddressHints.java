@@ -4,7 +4,7 @@ package io.gossip.transport.internal.address;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The surroundings of a node, as far as they affect its address.
+ * Hints from a cluster manager that affect which address its node selects.
  *
  * @param isClusterManager whether the node belongs to a cluster manager, which may use local discovery and logs the start itself
  * @param clusterHost the host in Vert.x's {@code EventBusOptions}; null if there is none

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records that wait for the store, coalesced so that only the last one per subject is kept. If many different keys
+ * Buffers state changes for the store, coalesced so that only the last record per subject is kept. If many different keys
  * change while the store hangs, they can still exceed the limit. The key records are then dropped, and replaced by all
  * current keys when the store responds. Confined to the node's context.
  */

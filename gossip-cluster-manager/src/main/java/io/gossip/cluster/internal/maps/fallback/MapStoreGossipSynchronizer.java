@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves single entries between the store and the gossip state, in both directions.
+ * Synchronizes single entries between the store and the gossip state, in both directions.
  *
  * <p>The keys of a dead member stay in the gossip state for hours, long after the store has dropped the tombstones that
  * supersede them. So they are imported only from members that were seen live, and a stale value is hidden behind a

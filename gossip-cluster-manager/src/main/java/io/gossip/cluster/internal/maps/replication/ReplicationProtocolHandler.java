@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The protocol state of one connection to a peer.
+ * Runs the replication protocol on one connection to a peer.
  *
- * <p>Each end forwards its writes from the moment the connection opens, and pulls everything older with a {@link AntiEntropyPullSession}.
+ * <p>Each end forwards its writes from the moment the connection opens, and pulls everything older with an {@link AntiEntropyPullSession}.
  * It then sends {@link ReplicationMessage.Synced}, after which the other end's writes wait for it. {@link ReplicationMessage.InSync} confirms
  * that, and follows the last write that did not wait.
  */
