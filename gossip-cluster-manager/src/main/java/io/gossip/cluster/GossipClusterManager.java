@@ -75,7 +75,7 @@ public class GossipClusterManager implements ClusterManager {
     private final ManagerListenerDispatcher listeners;
     private volatile @Nullable Vertx vertx;
     private volatile @Nullable EventBusMemberAndConsumerRegistry members;
-    private volatile @Nullable ClusterManagerRuntime managerNode;
+    private volatile @Nullable ClusterManagerRuntime runtime;
     private volatile @Nullable SharedKeyedBusState keyed;
     private volatile @Nullable EventBusSharedSecretTls tls;
     private volatile @Nullable NodeInfo info;
@@ -149,7 +149,7 @@ public class GossipClusterManager implements ClusterManager {
      * @return the node; null before the join and after the manager has left the cluster
      */
     public @Nullable GossipNode node() {
-        ClusterManagerRuntime running = managerNode;
+        ClusterManagerRuntime running = runtime;
         return running == null ? null : running.node();
     }
 
@@ -178,7 +178,7 @@ public class GossipClusterManager implements ClusterManager {
                     members = registry;
                 }))
                 .compose(joined -> {
-                    managerNode = joined;
+                    runtime = joined;
                     tls = EventBusSharedSecretTls.of(owner, joined.node());
                     return joined.listEventualMaps(eventualMaps)
                             .compose(listed -> joined.join())
@@ -213,9 +213,9 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void leave(Completable<Void> promise) {
-        ClusterManagerRuntime leaving = managerNode;
+        ClusterManagerRuntime leaving = runtime;
         ConsistentBackend data = consistent;
-        managerNode = null;
+        runtime = null;
         consistent = null;
         (data == null ? Future.<Void>succeededFuture() : data.leave())
                 .transform(handedOver -> (leaving == null ? Future.<Void>succeededFuture() : leaving.leave())
@@ -226,7 +226,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public boolean isActive() {
-        return managerNode != null;
+        return runtime != null;
     }
 
     @Override
@@ -292,7 +292,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void removeRegistration(String address, RegistrationInfo registration, Completable<Void> promise) {
-        ClusterManagerRuntime running = managerNode;
+        ClusterManagerRuntime running = runtime;
         if (running == null) {
             promise.succeed(); // the registrations ended when the member left
         } else {
@@ -390,7 +390,7 @@ public class GossipClusterManager implements ClusterManager {
     }
 
     private <T> void whileJoined(Function<ClusterManagerRuntime, Future<T>> task, Completable<T> promise) {
-        ClusterManagerRuntime running = managerNode;
+        ClusterManagerRuntime running = runtime;
         if (running == null) {
             promise.fail(new IllegalStateException(ClusterManagerLookup.NOT_JOINED));
         } else {
@@ -405,7 +405,7 @@ public class GossipClusterManager implements ClusterManager {
     }
 
     private ClusterManagerRuntime joined() {
-        ClusterManagerRuntime running = managerNode;
+        ClusterManagerRuntime running = runtime;
         if (running == null) {
             throw new IllegalStateException(ClusterManagerLookup.NOT_JOINED);
         }

@@ -41,15 +41,15 @@ public final class KeyedBus {
     private static final DeliveryOptions DEFAULT_OPTIONS = new DeliveryOptions();
 
     private final GossipClusterManager manager;
-    private final SharedKeyedBusState memberState;
+    private final SharedKeyedBusState sharedState;
     private final EventBus eventBus;
     private final String name;
     private final int minMembers;
 
-    private KeyedBus(GossipClusterManager manager, SharedKeyedBusState memberState, String name, int minMembers) {
+    private KeyedBus(GossipClusterManager manager, SharedKeyedBusState sharedState, String name, int minMembers) {
         this.manager = manager;
-        this.memberState = memberState;
-        this.eventBus = memberState.vertx().eventBus();
+        this.sharedState = sharedState;
+        this.eventBus = sharedState.vertx().eventBus();
         this.name = name;
         this.minMembers = minMembers;
     }
@@ -77,13 +77,13 @@ public final class KeyedBus {
                     : "be valid Unicode, but " + quoted + " contains an unpaired surrogate. Remove that character";
             throw new IllegalArgumentException("The name of a keyed bus must " + problem);
         }
-        SharedKeyedBusState memberState = manager.keyedBusState();
-        if (memberState == null) {
+        SharedKeyedBusState sharedState = manager.keyedBusState();
+        if (sharedState == null) {
             throw new IllegalStateException(
                     "Cannot create the keyed bus '" + name + "'. " + ClusterManagerLookup.NOT_JOINED);
         }
-        memberState.unregistrationBarrier().startResponding();
-        return new KeyedBus(manager, memberState, name, 1);
+        sharedState.unregistrationBarrier().startResponding();
+        return new KeyedBus(manager, sharedState, name, 1);
     }
 
     /**
@@ -99,7 +99,7 @@ public final class KeyedBus {
         if (minMembers < 1) {
             throw new IllegalArgumentException("minMembers must be at least 1, but is " + minMembers);
         }
-        return new KeyedBus(manager, memberState, name, minMembers);
+        return new KeyedBus(manager, sharedState, name, minMembers);
     }
 
     /**
@@ -125,7 +125,7 @@ public final class KeyedBus {
      */
     public <T> KeyedConsumer consumer(Handler<Message<T>> handler) {
         Objects.requireNonNull(handler, "The handler must not be null");
-        return KeyedConsumer.register(manager, memberState, name, this::target, handler);
+        return KeyedConsumer.register(manager, sharedState, name, this::target, handler);
     }
 
     /** {@return the node ID of the member that owns a key in this member's view; empty if too few members have a consumer} */
@@ -181,7 +181,7 @@ public final class KeyedBus {
 
     private @Nullable SenderSideConsumerHandle target(String key) {
         Objects.requireNonNull(key, "The key must not be null");
-        KeyedConsumerRoutingTable table = memberState.routes().table(name);
+        KeyedConsumerRoutingTable table = sharedState.routes().table(name);
         return table.members() < minMembers ? null : table.owner(key);
     }
 
@@ -204,14 +204,14 @@ public final class KeyedBus {
 
     /** As on the plain bus, a member can send to a consumer that it has only just registered. */
     private <R> Future<R> routeWithoutOwner(String key, Function<String, Future<R>> deliver) {
-        Optional<Future<Void>> pending = memberState.pendingRegistration(name);
+        Optional<Future<Void>> pending = sharedState.pendingRegistration(name);
         if (pending.isPresent()) {
             return Future.fromCompletionStage(
                             pending.get().toCompletionStage(),
-                            memberState.vertx().getOrCreateContext())
+                            sharedState.vertx().getOrCreateContext())
                     .transform(registered -> route(key, deliver));
         }
-        int members = memberState.routes().table(name).members();
+        int members = sharedState.routes().table(name).members();
         if (members >= minMembers) {
             return route(key, deliver); // a registration completed meanwhile
         }

@@ -34,7 +34,7 @@ public final class KeyedConsumer {
     private final Vertx vertx;
     private final Context context;
     private final ClusterManager manager;
-    private final SharedKeyedBusState registry;
+    private final SharedKeyedBusState sharedState;
     private final String name;
     private final Function<String, @Nullable SenderSideConsumerHandle> owner;
     private final Promise<Void> registered = Promise.promise();
@@ -48,39 +48,39 @@ public final class KeyedConsumer {
 
     private KeyedConsumer(
             ClusterManager manager,
-            SharedKeyedBusState registry,
+            SharedKeyedBusState sharedState,
             String name,
             Function<String, @Nullable SenderSideConsumerHandle> owner) {
-        this.vertx = registry.vertx();
+        this.vertx = sharedState.vertx();
         this.context = vertx.getOrCreateContext();
         this.manager = manager;
-        this.registry = registry;
+        this.sharedState = sharedState;
         this.name = name;
         this.owner = owner;
     }
 
     static <T> KeyedConsumer register(
             ClusterManager manager,
-            SharedKeyedBusState registry,
+            SharedKeyedBusState sharedState,
             String name,
             Function<String, @Nullable SenderSideConsumerHandle> owner,
             Handler<Message<T>> handler) {
-        KeyedConsumer consumer = new KeyedConsumer(manager, registry, name, owner);
+        KeyedConsumer consumer = new KeyedConsumer(manager, sharedState, name, owner);
         consumer.start(handler);
         return consumer;
     }
 
     // The consumer listens before it owns keys, and owns none before it stops listening.
     private <T> void start(Handler<Message<T>> handler) {
-        int number =
-                registry.add(name, new SharedKeyedBusState.LocalConsumer(registered.future(), this::ownershipChanged));
+        int number = sharedState.add(
+                name, new SharedKeyedBusState.LocalConsumer(registered.future(), this::ownershipChanged));
         String ownAddress = KeyedBusRoutingRegistry.consumerAddress(name, manager.getNodeId(), number);
         address = ownAddress;
         MessageConsumer<T> listener;
         try {
             listener = vertx.eventBus().consumer(ownAddress, handler);
         } catch (RuntimeException rejected) {
-            registry.remove(name, number);
+            sharedState.remove(name, number);
             registered.fail(rejected);
             throw rejected;
         }
@@ -101,11 +101,11 @@ public final class KeyedConsumer {
                 .future()
                 .compose(requested -> registered.future().otherwiseEmpty())
                 .compose(settled -> Future.<Void>future(removed -> manager.removeRegistration(owners, share, removed)))
-                .compose(removed -> registry.unregistrationBarrier().await(ownAddress))
+                .compose(removed -> sharedState.unregistrationBarrier().await(ownAddress))
                 .eventually(() -> afterQueuedMessages().compose(handled -> listener.unregister()))
                 .onComplete(outcome -> {
                     address = null;
-                    registry.remove(name, number);
+                    sharedState.remove(name, number);
                     if (outcome.failed()) {
                         LOG.log(
                                 Level.WARNING,

@@ -588,14 +588,14 @@ public final class GossipNode {
 
         @Override
         public Future<GossipNode> startEmbedded(
-                Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressInputs) {
+                Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressHints) {
             return NodeStarter.on(
                     vertx,
                     new GossipNodeOptions(options),
                     self -> Map.of(),
                     UdpTransport.of(options),
                     null,
-                    addressInputs);
+                    addressHints);
         }
     }
 }

@@ -45,7 +45,7 @@ final class NodeAddressSelector {
 
     private final NodeEventLoopContext context;
     private final GossipNodeOptions options;
-    private final ClusterManagerAddressHints inputs;
+    private final ClusterManagerAddressHints hints;
     private final Network network;
     private final @Nullable FaultTolerantSeedFetcher seedPoller;
     private @Nullable String reason;
@@ -56,12 +56,12 @@ final class NodeAddressSelector {
     NodeAddressSelector(
             NodeEventLoopContext context,
             GossipNodeOptions options,
-            ClusterManagerAddressHints inputs,
+            ClusterManagerAddressHints hints,
             Network network,
             @Nullable FaultTolerantSeedFetcher seedPoller) {
         this.context = context;
         this.options = options;
-        this.inputs = inputs;
+        this.hints = hints;
         this.network = network;
         this.seedPoller = seedPoller;
     }
@@ -138,7 +138,7 @@ final class NodeAddressSelector {
     }
 
     private boolean mayUseLocalRange() {
-        return inputs.isClusterManager() && options.isLocalDiscovery() && options.advertiseAddressAsSet() == null;
+        return hints.isClusterManager() && options.isLocalDiscovery() && options.advertiseAddressAsSet() == null;
     }
 
     /** A member that takes a port of the range also probes it, because its seeds may name none of those ports. */
@@ -203,7 +203,7 @@ final class NodeAddressSelector {
     }
 
     private Future<Optional<InetAddress>> clusterHost() {
-        String text = inputs.clusterHost();
+        String text = hints.clusterHost();
         if (text == null) {
             return Future.succeededFuture(Optional.empty());
         }

@@ -121,7 +121,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
         meters = registry == null ? null : new HttpMeters(registry, streams::size);
 
         ConditionalLongPollHandler reads = new ConditionalLongPollHandler(cluster, longPolls, writers);
-        KeyWritePreconditions writes = new KeyWritePreconditions(cluster, service);
+        KeyWritePreconditions preconditions = new KeyWritePreconditions(cluster, service);
         state = new ChitchatReadRoutes(vertx, cluster, reads, heartbeats);
         members = new MemberResources(vertx, cluster, reads);
         health = new HealthResources(
@@ -130,9 +130,9 @@ final class WebApiRuntime implements LocalNodeViewListener {
                 System::nanoTime,
                 security.isHealthNeedsToken() ? AccessLevel.READ : AccessLevel.ANYONE);
         state.addTo(resources);
-        new ChitchatWriteRoutes(writes, options.isSetKeyByGet()).addTo(resources);
+        new ChitchatWriteRoutes(preconditions, options.isSetKeyByGet()).addTo(resources);
         members.addTo(resources, new MemberRemovalResource(cluster, service));
-        new KeyResources(vertx, reads, writes).addTo(resources);
+        new KeyResources(vertx, reads, preconditions).addTo(resources);
         new ServiceKeyOwnersResource(reads).addTo(resources);
         new NodeStatusResource(statuses, constraints.maxDatagramBytes(), System::currentTimeMillis).addTo(resources);
         new FailureDetectorStatusResource(vertx, statuses).addTo(resources);

@@ -67,7 +67,7 @@ public final class ClusterManagerRuntime {
     private final GossipNode node;
     private final EventBusMemberAndConsumerRegistry members;
     private final LocalConsumerIdTable consumers = new LocalConsumerIdTable();
-    private final ClusterManagerStatusRecorder monitor = new ClusterManagerStatusRecorder();
+    private final ClusterManagerStatusRecorder statusRecorder = new ClusterManagerStatusRecorder();
     private final ControlKeyWriter controlKeys;
     private final EventBusReconnectTrigger staleConnections;
     private final MapReplicationRuntime maps;
@@ -90,14 +90,14 @@ public final class ClusterManagerRuntime {
         controlKeys = new ControlKeyWriter(node, context);
         staleConnections = new EventBusReconnectTrigger(
                 node.self(), new EventBusReconnector(vertx)::reconnect, controlKeys::setLater);
-        maps = new MapReplicationRuntime(node, context, controlKeys, monitor, this::onTick);
+        maps = new MapReplicationRuntime(node, context, controlKeys, statusRecorder, this::onTick);
         announcements = tracker(Operation.REGISTRATION, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
         registrations = tracker(Operation.REGISTRATION, REGISTRATION_TIMEOUT, members::readers);
         closing = tracker(Operation.LEAVE, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
         fallbackWrites = tracker(Operation.WRITE, ACKNOWLEDGEMENT_TIMEOUT, maps.fallback()::readers);
-        mapOperations = new LocalReplicaMapAccess(node, context, maps, fallbackWrites, monitor);
+        mapOperations = new LocalReplicaMapAccess(node, context, maps, fallbackWrites, statusRecorder);
         mapConflicts = new MapKindConflictDetector(node.self());
-        joinBarrier = new JoinSyncBarrier(context, node, members, maps, monitor);
+        joinBarrier = new JoinSyncBarrier(context, node, members, maps, statusRecorder);
     }
 
     private StateVersionAckTracker tracker(Operation operation, Duration timeout, Supplier<Set<NodeIdentity>> readers) {
@@ -109,7 +109,7 @@ public final class ClusterManagerRuntime {
         return new StateVersionAckTracker(
                 (version, awaited) -> node.awaitKnown(version, awaited, timeout).map(members::onBus),
                 readers,
-                late -> monitor.timedOut(
+                late -> statusRecorder.timedOut(
                         operation,
                         () -> "No acknowledgement from " + MemberNamesAbbreviator.of(late) + " within "
                                 + timeout.toSeconds() + " s for " + change
@@ -147,7 +147,7 @@ public final class ClusterManagerRuntime {
     // Called on the loop, so the observer is called within each step of the node.
     private Future<ClusterManagerRuntime> observeCluster() {
         ClusterManagerVertxInternals.addCloseHook(vertx, closeHook);
-        NodeInternals.of(node).attach(ClusterManagerStatusSupplier.class, monitor);
+        NodeInternals.of(node).attach(ClusterManagerStatusSupplier.class, statusRecorder);
         node.termination().onComplete(ended -> maps.close());
         return maps.start()
                 .compose(started -> node.observe(
@@ -215,9 +215,9 @@ public final class ClusterManagerRuntime {
                 .compose(announced -> joinBarrier.await())
                 .map(passed -> {
                     maps.markReady();
-                    monitor.useSource(new ClusterManagerStatusCollector(
+                    statusRecorder.useSource(new ClusterManagerStatusCollector(
                             maps,
-                            monitor,
+                            statusRecorder,
                             List.of(joinBarrier::problem, controlKeys::problem),
                             List.of(announcements, registrations),
                             fallbackWrites));
@@ -267,7 +267,7 @@ public final class ClusterManagerRuntime {
 
     /** Hands over the map entries, leaves gracefully, and ends the event loop. It stops even if the handover fails. */
     public Future<Void> leave() {
-        return runOnNode(access -> LeaveMapHandoverBarrier.await(context, node, maps, monitor))
+        return runOnNode(access -> LeaveMapHandoverBarrier.await(context, node, maps, statusRecorder))
                 .eventually(node::close)
                 .eventually(loop::close);
     }

@@ -25,14 +25,14 @@ import java.util.function.Supplier;
  * Collects the status of a cluster manager that has joined. Confined to the context of the node.
  *
  * @param maps the replicated maps
- * @param monitor the source of the counters
+ * @param statusRecorder the source of the counters
  * @param checks further checks, each of which can report one problem
  * @param registrations the trackers of event bus registrations
  * @param fallbackWrites the tracker of map writes through gossip keys
  */
 record ClusterManagerStatusCollector(
         MapReplicationRuntime maps,
-        ClusterManagerStatusRecorder monitor,
+        ClusterManagerStatusRecorder statusRecorder,
         List<Supplier<Optional<Problem>>> checks,
         List<StateVersionAckTracker> registrations,
         StateVersionAckTracker fallbackWrites)
@@ -40,7 +40,7 @@ record ClusterManagerStatusCollector(
 
     @Override
     public ClusterManagerStatus get() {
-        List<Problem> problems = new ArrayList<>(MapHealthCheck.findProblems(maps, monitor.rejectedGrowth()));
+        List<Problem> problems = new ArrayList<>(MapHealthCheck.findProblems(maps, statusRecorder.rejectedGrowth()));
         checks.forEach(check -> check.get().ifPresent(problems::add));
 
         Set<NodeIdentity> lagging = new HashSet<>(maps.replica().status().laggingPeers());
@@ -74,8 +74,8 @@ record ClusterManagerStatusCollector(
                 maps.replica().limitBytes(),
                 nodeIds(lagging),
                 nodeIds(maps.fallback().readers()),
-                monitor.rejectedWrites(),
-                monitor.timeouts());
+                statusRecorder.rejectedWrites(),
+                statusRecorder.timeouts());
     }
 
     private static List<String> nodeIds(Collection<NodeIdentity> members) {

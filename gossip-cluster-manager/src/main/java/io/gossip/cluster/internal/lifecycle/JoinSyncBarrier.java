@@ -70,7 +70,7 @@ final class JoinSyncBarrier {
     private final GossipNode node;
     private final EventBusMemberAndConsumerRegistry members;
     private final MapReplicationRuntime maps;
-    private final ClusterManagerStatusRecorder monitor;
+    private final ClusterManagerStatusRecorder statusRecorder;
     private final SameHostDiscovery local;
     private final Promise<Void> passed = Promise.promise();
     private final Set<NodeIdentity> ignoredBy = new HashSet<>();
@@ -88,12 +88,12 @@ final class JoinSyncBarrier {
             GossipNode node,
             EventBusMemberAndConsumerRegistry members,
             MapReplicationRuntime maps,
-            ClusterManagerStatusRecorder monitor) {
+            ClusterManagerStatusRecorder statusRecorder) {
         this.context = context;
         this.node = node;
         this.members = members;
         this.maps = maps;
-        this.monitor = monitor;
+        this.statusRecorder = statusRecorder;
         this.local = new SameHostDiscovery(context, node);
     }
 
@@ -182,7 +182,7 @@ final class JoinSyncBarrier {
         requireOfferedEntries();
         if (hasSeeds) { // a local port may belong to any program
             isAlone = true;
-            monitor.timedOut(
+            statusRecorder.timedOut(
                     Operation.JOIN,
                     () -> "Found no other cluster manager in time,"
                             + " so this member starts alone. This is normal for the"
@@ -206,7 +206,7 @@ final class JoinSyncBarrier {
             return false;
         }
         ignoredBy.addAll(missing);
-        monitor.timedOut(
+        statusRecorder.timedOut(
                 Operation.JOIN,
                 () -> "Joined without an acknowledgement from " + MemberNamesAbbreviator.of(missing)
                         + ", because members that sign their state ignore unsigned ones."
@@ -247,7 +247,7 @@ final class JoinSyncBarrier {
             } else if (stalledMillis <= STALL_TIMEOUT_MILLIS) {
                 return false;
             } else if (hasFullCopy) {
-                monitor.timedOut(
+                statusRecorder.timedOut(
                         Operation.JOIN,
                         () -> "Joined with the map entries of other members, because " + name + " did not respond at "
                                 + MapHealthCheck.peerPort(peer) + ". Check that it is running,"
@@ -290,7 +290,7 @@ final class JoinSyncBarrier {
             return false;
         }
         expectedMembers = seenByOthers;
-        monitor.timedOut(
+        statusRecorder.timedOut(
                 Operation.JOIN,
                 () -> "Joined after hearing from only " + present + " of " + seenByOthers
                         + " members. No action is needed if a member has just failed;"

@@ -38,23 +38,23 @@ final class LeaveMapHandoverBarrier {
     private final Context context;
     private final GossipNode node;
     private final MapReplicationRuntime maps;
-    private final ClusterManagerStatusRecorder monitor;
+    private final ClusterManagerStatusRecorder statusRecorder;
     private final Promise<Void> passed = Promise.promise();
     private final long startMillis;
 
     private LeaveMapHandoverBarrier(
-            Context context, GossipNode node, MapReplicationRuntime maps, ClusterManagerStatusRecorder monitor) {
+            Context context, GossipNode node, MapReplicationRuntime maps, ClusterManagerStatusRecorder statusRecorder) {
         this.context = context;
         this.node = node;
         this.maps = maps;
-        this.monitor = monitor;
+        this.statusRecorder = statusRecorder;
         this.startMillis = maps.replica().runningMillis();
     }
 
     /** {@return completes when the member may stop; fails with a {@link TimeoutException} if entries may be lost} */
     static Future<Void> await(
-            Context context, GossipNode node, MapReplicationRuntime maps, ClusterManagerStatusRecorder monitor) {
-        LeaveMapHandoverBarrier barrier = new LeaveMapHandoverBarrier(context, node, maps, monitor);
+            Context context, GossipNode node, MapReplicationRuntime maps, ClusterManagerStatusRecorder statusRecorder) {
+        LeaveMapHandoverBarrier barrier = new LeaveMapHandoverBarrier(context, node, maps, statusRecorder);
         barrier.poll();
         return barrier.passed.future();
     }
@@ -101,7 +101,7 @@ final class LeaveMapHandoverBarrier {
 
     private void fail(String reason) {
         String message = "This member leaves although map entries may be lost: " + reason;
-        monitor.timedOut(Operation.LEAVE, () -> message);
+        statusRecorder.timedOut(Operation.LEAVE, () -> message);
         passed.fail(new TimeoutException(message));
     }
 }

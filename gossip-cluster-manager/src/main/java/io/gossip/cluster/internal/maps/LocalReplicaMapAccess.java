@@ -49,7 +49,7 @@ public final class LocalReplicaMapAccess {
     private final Context context;
     private final MapReplicationRuntime maps;
     private final StateVersionAckTracker fallbackWrites;
-    private final ClusterManagerStatusRecorder monitor;
+    private final ClusterManagerStatusRecorder statusRecorder;
     private final AtomicIntegerArray queuedWrites = new AtomicIntegerArray(LocalMapEntryStore.BUCKETS);
 
     /** The operations that wait for this member to catch up after a pause, for a few seconds at most. */
@@ -63,13 +63,13 @@ public final class LocalReplicaMapAccess {
             Context context,
             MapReplicationRuntime maps,
             StateVersionAckTracker fallbackWrites,
-            ClusterManagerStatusRecorder monitor) {
+            ClusterManagerStatusRecorder statusRecorder) {
         this.node = node;
         this.callbacks = NodeInternals.of(node).callbacks();
         this.context = context;
         this.maps = maps;
         this.fallbackWrites = fallbackWrites;
-        this.monitor = monitor;
+        this.statusRecorder = statusRecorder;
     }
 
     public Future<byte @Nullable []> get(QualifiedMapKey key) {
@@ -178,13 +178,13 @@ public final class LocalReplicaMapAccess {
 
     private void admit(VersionedMapEntry entry, MapReplicator replica) {
         if (!replica.fits(entry)) {
-            monitor.rejectedWrite(maps.store().growth(entry));
+            statusRecorder.rejectedWrite(maps.store().growth(entry));
             throw new MapFullException("Cannot write " + entry.key() + " (" + entry.bytes() + " bytes): the maps hold "
                     + maps.store().bytes() + " bytes, and the limit is " + replica.limitBytes()
                     + ". Remove entries, or raise max-map-bytes (default: 1/4 of the heap) on every member");
         }
         if (replica.isOverloaded()) {
-            monitor.rejectedWrite(0);
+            statusRecorder.rejectedWrite(0);
             throw new RejectedExecutionException("Cannot write " + entry.key()
                     + ": too many earlier writes still wait for the other members. Start fewer writes at a time");
         }
@@ -199,7 +199,7 @@ public final class LocalReplicaMapAccess {
                                     access.setReserved(key, value).version())));
         } catch (FallbackBudgetExceededException | RefusedWriteException rejected) {
             // The message of a rejection may quote the key, and that of a web session is a secret.
-            monitor.rejectedWrite(0);
+            statusRecorder.rejectedWrite(0);
             String prefix = "Cannot write " + entry.key() + " (" + entry.bytes() + " bytes): ";
             String reason = ". " + MapHealthCheck.fallbackReason(maps);
             if (rejected instanceof RefusedWriteException refused
@@ -222,7 +222,7 @@ public final class LocalReplicaMapAccess {
                         + " Unless this member is stopping, check the other members' load and"
                         + " the TCP peer port (peer-port)");
             case REJECTED_BY_PEER -> {
-                monitor.rejectedWrite(0);
+                statusRecorder.rejectedWrite(0);
                 yield new MapFullException("Another member had no capacity for " + key
                         + ", so only some members have it. Remove entries, or raise max-map-bytes on every member");
             }

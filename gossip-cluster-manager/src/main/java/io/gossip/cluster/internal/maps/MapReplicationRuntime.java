@@ -46,14 +46,14 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private final GossipNode node;
     private final Context context;
     private final ControlKeyWriter controlKeys;
-    private final ClusterManagerStatusRecorder monitor;
+    private final ClusterManagerStatusRecorder statusRecorder;
     private final Runnable onTick;
     private final long startNanos = System.nanoTime();
     private final Map<NodeIdentity, GossipedReplicationPeerInfo> others = new HashMap<>();
     private final LocalMapEntryStore store;
     private final MapReplicator replica;
     private final MapToGossipFallbackCoordinator fallback;
-    private final MapClusterEventForwarder membership;
+    private final MapClusterEventForwarder eventForwarder;
     private final PeerPortReplicationConnector connections;
 
     private TimerHandle ticker = TimerHandle.NONE;
@@ -70,12 +70,12 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
             GossipNode node,
             Context context,
             ControlKeyWriter controlKeys,
-            ClusterManagerStatusRecorder monitor,
+            ClusterManagerStatusRecorder statusRecorder,
             Runnable onTick) {
         this.node = node;
         this.context = context;
         this.controlKeys = controlKeys;
-        this.monitor = monitor;
+        this.statusRecorder = statusRecorder;
         this.onTick = onTick;
         GossipNodeOptions options = node.options();
         boolean usesSignatures =
@@ -86,9 +86,9 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         replica = new MapReplicator(node.self(), store, this, new SplittableRandom(new SecureRandom().nextLong()));
         fallback = new MapToGossipFallbackCoordinator(
                 node.self(), others.values(), store, replica, this, this::fallbackBudgetBytes);
-        membership = new MapClusterEventForwarder(node.self(), others, replica, fallback);
-        connections =
-                new PeerPortReplicationConnector(context, replica, others::get, keys, this::nowMillis, monitor.log());
+        eventForwarder = new MapClusterEventForwarder(node.self(), others, replica, fallback);
+        connections = new PeerPortReplicationConnector(
+                context, replica, others::get, keys, this::nowMillis, statusRecorder.log());
     }
 
     /** Accepts connections and announces them. This must precede the key with which the member joins the bus. */
@@ -102,13 +102,13 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     }
 
     public void begin(ClusterSnapshot snapshot) {
-        membership.begin(snapshot, nowMillis());
+        eventForwarder.begin(snapshot, nowMillis());
         scheduleStep();
     }
 
     public void changed(List<ClusterEvent> events) {
         if (!isClosed) {
-            membership.changed(events, nowMillis());
+            eventForwarder.changed(events, nowMillis());
             scheduleStep();
         }
     }
@@ -125,7 +125,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         scheduleStep();
         announce();
         onTick.run();
-        monitor.refresh();
+        statusRecorder.refresh();
     }
 
     private void announce() {
@@ -178,7 +178,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         String cause = failure instanceof RefusedWriteException rejection
                 ? rejection.reason().name()
                 : failure.getClass().getName();
-        monitor.log().log(
+        statusRecorder.log().log(
                 Level.WARNING,
                 MapToGossipFallbackCoordinator.class,
                 () -> "Failed to update the map entries of the gossip fallback (" + cause + "), and will retry."
@@ -288,7 +288,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
 
     @Override
     public void peerTimedOut(NodeIdentity peer) {
-        monitor.timedOut(
+        statusRecorder.timedOut(
                 Operation.WRITE,
                 () -> "Member " + peer.nodeId() + " did not acknowledge a map write within 1 s. Writes do not wait for"
                         + " it until it has caught up,"
@@ -298,7 +298,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
 
     @Override
     public void resyncTimedOut(List<NodeIdentity> peers) {
-        monitor.timedOut(
+        statusRecorder.timedOut(
                 Operation.JOIN,
                 () -> "This member was paused and could not catch up with " + MemberNamesAbbreviator.of(peers)
                         + " afterwards, so it may serve stale map entries until it has."

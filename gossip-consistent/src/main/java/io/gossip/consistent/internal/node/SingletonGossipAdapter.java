@@ -14,14 +14,14 @@ import java.util.concurrent.RejectedExecutionException;
 public final class SingletonGossipAdapter {
     private final GossipNode node;
     private final GossipRaftMemberEnvironment environment;
-    private final SingletonCandidacyManager coordinator;
+    private final SingletonCandidacyManager candidacyManager;
     private boolean isObserving;
     private boolean isRefreshDue;
 
     public SingletonGossipAdapter(GossipNode node, GossipRaftMemberEnvironment environment) {
         this.node = node;
         this.environment = environment;
-        this.coordinator =
+        this.candidacyManager =
                 new SingletonCandidacyManager(node.self(), environment.member(), environment, this::announce);
     }
 
@@ -35,11 +35,11 @@ public final class SingletonGossipAdapter {
                 }
             });
         }
-        return coordinator;
+        return candidacyManager;
     }
 
     public CompletableFuture<Void> close() {
-        return coordinator.close();
+        return candidacyManager.close();
     }
 
     /** Runs a task on the node's context, unless that has ended. */
@@ -57,7 +57,7 @@ public final class SingletonGossipAdapter {
             isRefreshDue = true;
             environment.setTimer(50, () -> {
                 isRefreshDue = false;
-                node.withState(SingletonCandidateAnnouncement::readAll).onSuccess(coordinator::update);
+                node.withState(SingletonCandidateAnnouncement::readAll).onSuccess(candidacyManager::update);
             });
         }
     }

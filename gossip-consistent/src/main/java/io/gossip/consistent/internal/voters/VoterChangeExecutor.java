@@ -27,7 +27,7 @@ public final class VoterChangeExecutor {
     private final PatchedMicroRaftNode raft;
     private final MembershipChangeStarter changes;
     private final RaftMemberEnvironment environment;
-    private final VoterChangePlanner rules;
+    private final VoterChangePlanner planner;
     private final Runnable review;
     private final Set<String> leaving = new HashSet<>();
     private final Map<String, Long> liveSinceNanos = new HashMap<>();
@@ -52,7 +52,7 @@ public final class VoterChangeExecutor {
             reviewAfter(1);
         });
         this.environment = environment;
-        this.rules = new VoterChangePlanner(
+        this.planner = new VoterChangePlanner(
                 (VoterId) raft.node().getLocalEndpoint(), wantedVoters, new VoterSpreadScorer(environment::describe));
         this.review = review;
     }
@@ -78,7 +78,7 @@ public final class VoterChangeExecutor {
         }
         VoterChangePlanner.Members members = members(group, gone);
         // The admission is greater than every earlier one, because each of them moved the index.
-        Change change = rules.next(group, members, changes.index() + 1);
+        Change change = planner.next(group, members, changes.index() + 1);
         VoterId voter = change.voter();
         if (voter == null) {
             return;

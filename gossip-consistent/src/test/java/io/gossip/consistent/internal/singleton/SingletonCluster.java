@@ -44,7 +44,7 @@ final class SingletonCluster {
 
     final class Host {
         final Machine machine;
-        final SingletonCandidacyManager coordinator;
+        final SingletonCandidacyManager candidacyManager;
         private final Map<String, SingletonCandidateAnnouncement> keys = new TreeMap<>();
         long stopMillis = LIMITS.marginMillis();
         boolean failsToStart;
@@ -56,7 +56,7 @@ final class SingletonCluster {
 
         Host(Machine machine, NodeIdentity identity) {
             this.machine = machine;
-            this.coordinator = new SingletonCandidacyManager(identity, machine.member, machine, (name, value) -> {
+            this.candidacyManager = new SingletonCandidacyManager(identity, machine.member, machine, (name, value) -> {
                 keys.remove(name);
                 value.flatMap(text ->
                                 SingletonCandidateAnnouncement.read(identity, ReservedKeys.SINGLETONS + name, text))
@@ -67,7 +67,7 @@ final class SingletonCluster {
         private void gossip() {
             machine.setTimer(world.random.nextLong(20, 200), this::gossip);
             if (!isGossipStalled) {
-                coordinator.update(hosts().stream()
+                candidacyManager.update(hosts().stream()
                         .flatMap(host -> host.keys.values().stream())
                         .toList());
             }
@@ -79,7 +79,7 @@ final class SingletonCluster {
         }
 
         CompletableFuture<Void> shutDown() {
-            return coordinator
+            return candidacyManager
                     .close()
                     .thenCompose(stopped -> machine.member.leave())
                     .thenRun(() -> world.kill(machine));
@@ -175,7 +175,7 @@ final class SingletonCluster {
         Host host = new Host(
                 machine, new NodeIdentity(machine.name, generation, GossipAddress.parse("127.0.0.1:" + generation)));
         hosts.put(machine, host);
-        names.forEach(name -> host.coordinator.add(name, LIMITS, token -> new Run(name, host, token)));
+        names.forEach(name -> host.candidacyManager.add(name, LIMITS, token -> new Run(name, host, token)));
         host.gossip();
         return host;
     }

@@ -60,9 +60,9 @@ class SingletonSimulationTest {
                 .orElseThrow();
         List<Host> others =
                 cluster.hosts().stream().filter(host -> host != target).toList();
-        others.forEach(host -> host.coordinator.remove("job"));
+        others.forEach(host -> host.candidacyManager.remove("job"));
         world.run(3_000);
-        others.forEach(host -> host.coordinator.add("job", LIMITS, token -> cluster.new Run("job", host, token)));
+        others.forEach(host -> host.candidacyManager.add("job", LIMITS, token -> cluster.new Run("job", host, token)));
         world.run(2_000);
         assertThat(cluster.running()).extracting(run -> run.host).containsExactly(target);
         return target;
@@ -124,7 +124,7 @@ class SingletonSimulationTest {
         world.run(4 * LEASE_MILLIS);
         world.heal();
         world.run(LEASE_MILLIS);
-        cluster.hosts().stream().filter(host -> host != first).forEach(host -> host.coordinator.close());
+        cluster.hosts().stream().filter(host -> host != first).forEach(host -> host.candidacyManager.close());
         world.run(2_000);
         assertThat(cluster.running()).extracting(run -> run.host).containsExactly(first);
     }
@@ -134,7 +134,7 @@ class SingletonSimulationTest {
         start(1, 3, ONE);
         Run first = cluster.last();
         first.host.stopMillis = 60_000;
-        CompletableFuture<Void> closed = first.host.coordinator.close();
+        CompletableFuture<Void> closed = first.host.candidacyManager.close();
         assertThat(awaitNextStart(first.host.machine.nanoTime())).isBetween(10_000L, 10_300L);
         assertThat(closed).isDone();
         assertThat(first.isAbandoned).isTrue();

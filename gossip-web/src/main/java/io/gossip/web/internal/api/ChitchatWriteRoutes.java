@@ -17,11 +17,11 @@ import java.util.Optional;
 
 /** Serves the chitchat-compatible writes {@code /set_kv} and {@code /update_service}, which change this member only. */
 public final class ChitchatWriteRoutes {
-    private final KeyWritePreconditions writes;
+    private final KeyWritePreconditions preconditions;
     private final boolean setKeyByGet;
 
-    public ChitchatWriteRoutes(KeyWritePreconditions writes, boolean setKeyByGet) {
-        this.writes = writes;
+    public ChitchatWriteRoutes(KeyWritePreconditions preconditions, boolean setKeyByGet) {
+        this.preconditions = preconditions;
         this.setKeyByGet = setKeyByGet;
     }
 
@@ -56,9 +56,10 @@ public final class ChitchatWriteRoutes {
                 .get("value")
                 .orElseThrow(() -> new HttpProblemException(
                         400, "parameter 'value' is missing; pass value=TEXT, or value= for an empty value"));
-        writes.on(context)
+        preconditions
+                .on(context)
                 .set(key, value)
-                .map(reply -> writes.addEntityTag(context, reply))
+                .map(reply -> preconditions.addEntityTag(context, reply))
                 .onComplete(
                         reply -> UncachedJsonResponder.send(context, new JsonObject().put("status", true)),
                         context::fail);
@@ -66,7 +67,7 @@ public final class ChitchatWriteRoutes {
 
     private void updateService(RoutingContext context) {
         offer(context)
-                .map(reply -> writes.addEntityTag(context, reply))
+                .map(reply -> preconditions.addEntityTag(context, reply))
                 .onComplete(
                         reply -> UncachedJsonResponder.send(context, status(true, "Service updated successfully")),
                         failure -> reject(context, failure));
@@ -77,7 +78,7 @@ public final class ChitchatWriteRoutes {
             RequestParameters parameters = RequestParameters.ignoringUnknown(context, "service_type", "shard", "host");
             String type = parameters.get("service_type").orElse(""); // the node's error lists the allowed types
             String host = parameters.get("host").orElse(null);
-            return writes.on(context).setService(type, shard(parameters.get("shard")), host);
+            return preconditions.on(context).setService(type, shard(parameters.get("shard")), host);
         } catch (HttpProblemException malformed) {
             return Future.failedFuture(malformed);
         }

@@ -38,12 +38,12 @@ public final class KeyResources {
     private static final int MAX_LIMIT = 10_000;
 
     private final ConditionalLongPollHandler reads;
-    private final KeyWritePreconditions writes;
+    private final KeyWritePreconditions preconditions;
     private final QueryDocumentCache<MemberQuery, MemberKeyValuesRenderer.Source> lists;
 
-    public KeyResources(Vertx vertx, ConditionalLongPollHandler reads, KeyWritePreconditions writes) {
+    public KeyResources(Vertx vertx, ConditionalLongPollHandler reads, KeyWritePreconditions preconditions) {
         this.reads = reads;
-        this.writes = writes;
+        this.preconditions = preconditions;
         lists = new QueryDocumentCache<>(
                 vertx,
                 MemberKeyValuesRenderer.Source::tag,
@@ -138,13 +138,13 @@ public final class KeyResources {
         String key = key(parameters);
         boolean ttl = parameters.flag("ttl");
         long wait = parameters.waitMillis();
-        GossipService service = writes.on(context);
+        GossipService service = preconditions.on(context);
         String value = ValueBodyParser.parse(context);
         respond(
                 context,
                 wait,
                 (ttl ? service.setWithTtl(key, value) : service.set(key, value))
-                        .map(reply -> writes.addEntityTag(context, reply)));
+                        .map(reply -> preconditions.addEntityTag(context, reply)));
     }
 
     private void delete(RoutingContext context) {
@@ -152,12 +152,12 @@ public final class KeyResources {
         String key = key(parameters);
         boolean ttl = parameters.flag("ttl");
         long wait = parameters.waitMillis();
-        GossipService service = writes.on(context);
+        GossipService service = preconditions.on(context);
         respond(
                 context,
                 wait,
                 ttl
-                        ? service.deleteAfterTtl(key).map(reply -> writes.addEntityTag(context, reply))
+                        ? service.deleteAfterTtl(key).map(reply -> preconditions.addEntityTag(context, reply))
                         : service.delete(key));
     }
 
@@ -168,7 +168,8 @@ public final class KeyResources {
     private void respond(RoutingContext context, long waitMillis, Future<WriteReply> write) {
         write.compose(reply -> waitMillis == 0
                         ? Future.succeededFuture(respond(context, reply))
-                        : writes.awaitAcknowledgements(reply, Duration.ofMillis(waitMillis))
+                        : preconditions
+                                .awaitAcknowledgements(reply, Duration.ofMillis(waitMillis))
                                 .map(missing -> respond(context, reply).mergeIn(JsonFieldCodec.unconfirmed(missing))))
                 .onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
     }
