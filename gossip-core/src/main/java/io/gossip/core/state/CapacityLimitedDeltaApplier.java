@@ -55,13 +55,15 @@ final class CapacityLimitedDeltaApplier {
         lacksControlKeys = false;
     }
 
+    void deletionLeftNoEntry(long version) {
+        skippedDeletionVersion = max(skippedDeletionVersion, version);
+    }
+
     AppliedDelta apply(NodeDelta delta, ReplicaGrowthLimit capacity, long nowNanos) {
         DeltaVerdict verdict = DeltaVerdict.of(delta, node.lastGcVersion(), scannedVersion());
         boolean reset = verdict == DeltaVerdict.APPLY_AFTER_RESET;
         if (reset) {
-            node.reset(delta.lastGcVersion());
-            rescan();
-            endVersion = 0;
+            reset(delta.lastGcVersion());
         } else if (verdict != DeltaVerdict.APPLY && verdict != DeltaVerdict.REJECT_ALREADY_KNOWN) {
             return AppliedDelta.rejected(verdict);
         }
@@ -73,7 +75,20 @@ final class CapacityLimitedDeltaApplier {
         if (verdict == DeltaVerdict.REJECT_ALREADY_KNOWN && !inOrder && !avoidsReset) {
             return AppliedDelta.rejected(verdict);
         }
-        return AppliedDelta.accepted(reset, store(delta, inOrder, capacity, nowNanos));
+        List<KeyChange> changes = store(delta, inOrder, capacity, nowNanos);
+        return AppliedDelta.accepted(reset, reset ? entries.asChanges() : changes);
+    }
+
+    /**
+     * Drops the entries that a collected deletion may have removed. During a rescan, there can be later ones. They stay,
+     * because the sender may lag behind them, and would bring back keys that this replica has seen deleted.
+     */
+    private void reset(long lastGcVersion) {
+        entries.removeUpTo(lastGcVersion);
+        node.maxVersion(0);
+        node.lastGcVersion(lastGcVersion);
+        rescan();
+        endVersion = entries.size() == 0 ? 0 : endVersion;
     }
 
     private List<KeyChange> store(NodeDelta delta, boolean inOrder, ReplicaGrowthLimit capacity, long nowNanos) {
@@ -127,7 +142,7 @@ final class CapacityLimitedDeltaApplier {
             lacksControlKeys = true;
         }
         if (mutation.status() != EntryStatus.SET) {
-            skippedDeletionVersion = max(skippedDeletionVersion, mutation.version());
+            deletionLeftNoEntry(mutation.version());
             if (held != null) {
                 changes.add(node.drop(held)); // the new entry expires, and no tombstone will follow
             }

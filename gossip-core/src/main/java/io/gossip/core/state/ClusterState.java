@@ -215,7 +215,7 @@ public final class ClusterState {
             ticket.unlink();
             if (ticket.owner.equals(deferredState)) {
                 deferredOwnEntries.add(ticket); // set aside, so that later rounds do not visit it again
-            } else {
+            } else if (!ticket.owner.postponeCollection(ticket.entry, nowNanos)) {
                 dropped.computeIfAbsent(ticket.owner, node -> new ArrayList<>())
                         .add(ticket.owner.collect(ticket.entry));
             }

@@ -71,6 +71,15 @@ final class EntryTable {
         sortedMutations = null;
     }
 
+    /** Removes the entries up to and including a version, unsigned. */
+    void removeUpTo(long version) {
+        for (StoredEntry entry = byVersion.oldest();
+                entry != null && Long.compareUnsigned(entry.version(), version) <= 0;
+                entry = byVersion.oldest()) {
+            remove(entry);
+        }
+    }
+
     private void unlink(StoredEntry entry) {
         byVersion.remove(entry);
         count(0, -entry.valueBytes);
@@ -193,6 +202,15 @@ final class EntryTable {
             }
         }
         return found;
+    }
+
+    /** Returns all entries in version order, as a reset reports them. */
+    List<KeyChange> asChanges() {
+        List<KeyChange> changes = new ArrayList<>(size());
+        for (StoredEntry entry = byVersion.oldest(); entry != null; entry = entry.newer) {
+            changes.add(KeyChange.of(entry.mutation));
+        }
+        return changes;
     }
 
     /** Returns all mutations in key order. The list is cached until an entry changes. */

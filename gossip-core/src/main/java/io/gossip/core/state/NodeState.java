@@ -381,7 +381,7 @@ public final class NodeState {
         TombstoneAndTtlGcQueue.Ticket ticket = entries.expiry().first();
         while (ticket != null && ticket.isDue(graceNanos, nowNanos)) {
             TombstoneAndTtlGcQueue.Ticket later = ticket.later();
-            if (ticket.owner.equals(this)) {
+            if (ticket.owner.equals(this) && !postponeCollection(ticket.entry, nowNanos)) {
                 dropped.add(collect(ticket.entry));
             }
             ticket = later;
@@ -390,10 +390,30 @@ public final class NodeState {
         return dropped;
     }
 
+    /**
+     * Keeps a tombstone that was read ahead for another grace period, and returns whether it did. Until the max version or
+     * the last GC version has reached the tombstone, nothing else stops a lagging sender from bringing the key back.
+     */
+    boolean postponeCollection(StoredEntry entry, long nowNanos) {
+        boolean isNeeded = !entry.isVisible()
+                && isAbove(entry.version(), maxVersion())
+                && isAbove(entry.version(), lastGcVersion());
+        if (isNeeded) {
+            entries.put(entry, entry.mutation, nowNanos + 1); // not due in this pass, even without a grace period
+        }
+        return isNeeded;
+    }
+
     KeyChange collect(StoredEntry entry) {
-        // During a rescan, an entry may lie beyond deletions that have yet to be read again.
-        if (isAbove(entry.version(), lastGcVersion()) && !isAbove(entry.version(), scannedVersion())) {
-            lastGcVersion(entry.version());
+        if (isAbove(entry.version(), lastGcVersion())) {
+            // An entry that was read ahead must not raise the last GC version. The owner may have overwritten it, and
+            // then
+            // never reaches that GC version, so all its truncated deltas would be rejected.
+            if (skipped != null && isAbove(entry.version(), maxVersion())) {
+                skipped.deletionLeftNoEntry(entry.version());
+            } else {
+                lastGcVersion(entry.version());
+            }
         }
         return drop(entry);
     }
