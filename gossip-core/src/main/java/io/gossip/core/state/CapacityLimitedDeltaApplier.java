@@ -55,8 +55,11 @@ final class CapacityLimitedDeltaApplier {
         lacksControlKeys = false;
     }
 
-    void deletionLeftNoEntry(long version) {
-        skippedDeletionVersion = max(skippedDeletionVersion, version);
+    /** Records that a value which was read ahead has expired. Above the scanned version, the rescan will read it again. */
+    void expired(long version) {
+        if (!isAbove(version, scannedVersion())) {
+            skippedDeletionVersion = max(skippedDeletionVersion, version);
+        }
     }
 
     AppliedDelta apply(NodeDelta delta, ReplicaGrowthLimit capacity, long nowNanos) {
@@ -142,7 +145,7 @@ final class CapacityLimitedDeltaApplier {
             lacksControlKeys = true;
         }
         if (mutation.status() != EntryStatus.SET) {
-            deletionLeftNoEntry(mutation.version());
+            skippedDeletionVersion = max(skippedDeletionVersion, mutation.version());
             if (held != null) {
                 changes.add(node.drop(held)); // the new entry expires, and no tombstone will follow
             }

@@ -410,7 +410,7 @@ public final class NodeState {
             // then
             // never reaches that GC version, so all its truncated deltas would be rejected.
             if (skipped != null && isAbove(entry.version(), maxVersion())) {
-                skipped.deletionLeftNoEntry(entry.version());
+                skipped.expired(entry.version());
             } else {
                 lastGcVersion(entry.version());
             }

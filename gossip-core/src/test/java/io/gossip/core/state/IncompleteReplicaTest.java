@@ -121,6 +121,21 @@ class IncompleteReplicaTest {
     }
 
     @Test
+    void expiryDuringARescanDoesNotHideASkippedDeletion() {
+        receive(0, 2, ttl("k", "x", 20));
+        replica.rescan();
+        receive(0, 1, BULK, tombstone("deleted", 5));
+        collectAfterGracePeriod();
+        hasCapacity = true;
+        receive(0, 5, set("gossip:control", "x", 10));
+        receive(0, 1, BULK, set("deleted", "stale", 3));
+
+        receive(5, 0, BULK);
+
+        assertThat(replica.value("deleted")).isEmpty();
+    }
+
+    @Test
     void keyThatALaggingSenderAddsAfterItsExpiryIsDroppedAgain() {
         receive(0, 2, ttl("k", "x", 9));
         collectAfterGracePeriod();
