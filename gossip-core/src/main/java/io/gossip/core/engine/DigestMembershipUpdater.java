@@ -216,7 +216,14 @@ final class DigestMembershipUpdater {
         switch (verdict) {
             case OLD, FIRST, DISOWNED, OUTVOTED -> {}
             case HELD -> reportJump(members.index.at(slot), heartbeat);
-            case RISE, ADOPTED_JUMP, REFUTED -> heartbeatRose(slot, ordinary, context);
+            case RISE, ADOPTED_JUMP -> heartbeatRose(slot, ordinary, context);
+            case REFUTED -> {
+                // A successor relays its predecessor's last heartbeat from the same address. That corrects a forged
+                // value, but only the next increase shows that an unlisted member is running.
+                if (ordinary || !members.index.at(slot).isUnlisted()) {
+                    heartbeatRose(slot, ordinary, context);
+                }
+            }
         }
     }
 
