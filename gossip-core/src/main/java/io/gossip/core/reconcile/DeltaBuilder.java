@@ -55,7 +55,7 @@ public final class DeltaBuilder {
     public Delta build(
             Map<NodeState, NodeDigest> stale, ByteBudget budget, DeltaPolicy policy, RandomGenerator random) {
         staleNodes.clear();
-        stale.forEach((node, known) -> offer(node, fromVersion(node.lastGcVersion(), known), policy, random));
+        stale.forEach((node, known) -> offer(node, known.lastGcVersion(), known.maxVersion(), policy, random));
         return fill(budget, policy);
     }
 
@@ -70,11 +70,26 @@ public final class DeltaBuilder {
     public Delta build(Map<NodeState, Long> fromVersions, ByteBudget budget, DeltaPolicy policy) {
         begin();
         for (Map.Entry<NodeState, Long> chosen : fromVersions.entrySet()) {
-            boolean isIncluded = policy.standingOf(chosen.getKey()) != DeltaPolicy.Standing.EXCLUDED;
-            if (isIncluded && !fill(chosen.getKey(), chosen.getValue(), budget, policy)) {
+            NodeState node = chosen.getKey();
+            boolean isIncluded = policy.standingOf(node) != DeltaPolicy.Standing.EXCLUDED;
+            if (isIncluded && !fill(node, node.lastGcVersion(), chosen.getValue(), budget, policy)) {
                 break;
             }
         }
+        return end();
+    }
+
+    /**
+     * Builds a delta that begins with an entry which an earlier delta left out.
+     *
+     * @param entry one of the entries that {@link #overBudget()} returned
+     * @param budget the space in the message, which the delta consumes
+     * @param policy selects the keys that may be sent
+     * @return the delta; empty if the entry does not fit
+     */
+    public Delta buildFrom(OverBudgetDeltaEntry entry, ByteBudget budget, DeltaPolicy policy) {
+        begin();
+        fill(entry.node(), entry.lastGcVersion(), entry.fromVersion(), budget, policy);
         return end();
     }
 
@@ -107,23 +122,38 @@ public final class DeltaBuilder {
         PeerDigestIndex peerIndex = new PeerDigestIndex(nodes, peer);
         for (int at = 0; at < nodes.size(); at++) {
             if (peerIndex.isBehind(at, nodes)) {
-                offer(nodes.get(at), peerIndex.fromVersion(at, nodes), policy, random);
+                offer(nodes.get(at), peerIndex.lastGcVersion(at), peerIndex.maxVersion(at), policy, random);
             }
         }
     }
 
-    private void offer(NodeState node, long fromVersion, DeltaPolicy policy, RandomGenerator random) {
+    private void offer(
+            NodeState node, long peerGcVersion, long peerMaxVersion, DeltaPolicy policy, RandomGenerator random) {
+        long fromVersion = PeerDigestIndex.fromVersion(node.lastGcVersion(), peerGcVersion, peerMaxVersion);
+        long lastGcVersion = lastGcVersionFor(node, peerGcVersion, peerMaxVersion);
         switch (policy.standingOf(node)) {
-            case NORMAL -> staleNodes.offer(node, fromVersion, false, random);
-            case LAST -> staleNodes.offer(node, fromVersion, true, random);
+            case NORMAL -> staleNodes.offer(node, lastGcVersion, fromVersion, false, random);
+            case LAST -> staleNodes.offer(node, lastGcVersion, fromVersion, true, random);
             case EXCLUDED -> {}
         }
+    }
+
+    /**
+     * Returns the last GC version that a node delta states. A peer in the middle of a reset rejects truncated deltas with a
+     * lower one than its own, which may come from a tombstone that the owner overwrote and will never collect. A state that
+     * has reached the peer's last GC version holds no key that was deleted up to it, so its delta may state that version.
+     */
+    private static long lastGcVersionFor(NodeState node, long peerGcVersion, long peerMaxVersion) {
+        boolean continuesReset = Long.compareUnsigned(peerMaxVersion, peerGcVersion) < 0
+                && Long.compareUnsigned(node.lastGcVersion(), peerGcVersion) < 0
+                && Long.compareUnsigned(peerGcVersion, node.maxVersion()) <= 0;
+        return continuesReset ? peerGcVersion : node.lastGcVersion();
     }
 
     private Delta fill(ByteBudget budget, DeltaPolicy policy) {
         begin();
         for (StaleNodeCandidate stale : staleNodes.inOrder()) {
-            if (!fill(stale.node(), stale.fromVersion(), budget, policy)) {
+            if (!fill(stale.node(), stale.lastGcVersion(), stale.fromVersion(), budget, policy)) {
                 break;
             }
         }
@@ -138,8 +168,8 @@ public final class DeltaBuilder {
     }
 
     /** Adds the node delta of one member, and returns whether there may be space for another. */
-    private boolean fill(NodeState node, long fromVersion, ByteBudget budget, DeltaPolicy policy) {
-        NodeDeltaBuilder nodeBuilder = new NodeDeltaBuilder(node, fromVersion, budget, policy);
+    private boolean fill(NodeState node, long lastGcVersion, long fromVersion, ByteBudget budget, DeltaPolicy policy) {
+        NodeDeltaBuilder nodeBuilder = new NodeDeltaBuilder(node, lastGcVersion, fromVersion, budget, policy);
         NodeDelta nodeDelta = nodeBuilder.build();
         if (nodeDelta != null) {
             nodeDeltas.add(nodeDelta);

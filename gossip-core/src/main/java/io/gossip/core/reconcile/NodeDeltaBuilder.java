@@ -25,9 +25,9 @@ final class NodeDeltaBuilder implements EntryVisitor {
     private long maxVersion;
     private @Nullable OverBudgetDeltaEntry overBudget;
 
-    NodeDeltaBuilder(NodeState node, long fromVersion, ByteBudget budget, DeltaPolicy policy) {
+    NodeDeltaBuilder(NodeState node, long lastGcVersion, long fromVersion, ByteBudget budget, DeltaPolicy policy) {
         this.node = node;
-        this.head = new NodeHead(node.identity(), node.lastGcVersion(), fromVersion);
+        this.head = new NodeHead(node.identity(), lastGcVersion, fromVersion);
         this.budget = budget;
         this.policy = policy;
     }
@@ -78,8 +78,8 @@ final class NodeDeltaBuilder implements EntryVisitor {
             // it.
             isBudgetExhausted = budget.fitsAlone(head.identity(), keyBytes, valueBytes);
             if (!isBudgetExhausted && mutations.isEmpty()) {
-                overBudget =
-                        new OverBudgetDeltaEntry(node, head.fromVersionExcluded(), mutation, keyBytes + valueBytes);
+                overBudget = new OverBudgetDeltaEntry(
+                        node, head.lastGcVersion(), head.fromVersionExcluded(), mutation, keyBytes + valueBytes);
             }
             return false;
         }

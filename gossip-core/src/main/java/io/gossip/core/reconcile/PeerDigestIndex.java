@@ -53,14 +53,18 @@ final class PeerDigestIndex {
         return Long.compareUnsigned(nodes.maxVersion(at), maxVersions[at]) > 0;
     }
 
+    long lastGcVersion(int at) {
+        return lastGcVersions[at];
+    }
+
+    long maxVersion(int at) {
+        return maxVersions[at];
+    }
+
     /**
      * Returns the version after which the node delta begins. It is 0 if the peer may have missed a deletion whose
      * tombstone has been garbage-collected here.
      */
-    long fromVersion(int at, NodeStates nodes) {
-        return fromVersion(nodes.lastGcVersion(at), lastGcVersions[at], maxVersions[at]);
-    }
-
     static long fromVersion(long ownGcVersion, long peerGcVersion, long peerMaxVersion) {
         boolean mayHaveMissedDeletions = Long.compareUnsigned(peerGcVersion, ownGcVersion) < 0
                 && Long.compareUnsigned(peerMaxVersion, ownGcVersion) < 0;

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** A member for which the peer is behind. The natural order is the order in the delta. */
 final class StaleNodeCandidate implements Comparable<StaleNodeCandidate> {
     private final NodeState node;
+    private final long lastGcVersion;
     private final long fromVersion;
     private final boolean isLast;
     private final long tieBreaker;
@@ -19,12 +20,14 @@ final class StaleNodeCandidate implements Comparable<StaleNodeCandidate> {
      * Creates a candidate for a delta.
      *
      * @param node the local state of the member
+     * @param lastGcVersion the last GC version that the node delta states, unsigned
      * @param fromVersion the version up to which the peer has everything, unsigned
      * @param isLast whether the member is sent after all others
      * @param tieBreaker a random number that orders members of equal priority
      */
-    StaleNodeCandidate(NodeState node, long fromVersion, boolean isLast, long tieBreaker) {
+    StaleNodeCandidate(NodeState node, long lastGcVersion, long fromVersion, boolean isLast, long tieBreaker) {
         this.node = node;
+        this.lastGcVersion = lastGcVersion;
         this.fromVersion = fromVersion;
         this.isLast = isLast;
         this.tieBreaker = tieBreaker;
@@ -32,6 +35,10 @@ final class StaleNodeCandidate implements Comparable<StaleNodeCandidate> {
 
     NodeState node() {
         return node;
+    }
+
+    long lastGcVersion() {
+        return lastGcVersion;
     }
 
     long fromVersion() {

@@ -17,14 +17,15 @@ final class StaleNodeQueue {
     /**
      * Adds a member if its state is newer than {@code fromVersion}.
      *
+     * @param lastGcVersion the last GC version that the node delta states, unsigned
      * @param fromVersion the version up to which the peer has everything, unsigned; 0 if it needs the whole state
      * @return whether the member was added
      */
-    boolean offer(NodeState node, long fromVersion, boolean isLast, RandomGenerator random) {
+    boolean offer(NodeState node, long lastGcVersion, long fromVersion, boolean isLast, RandomGenerator random) {
         if (Long.compareUnsigned(node.maxVersion(), fromVersion) <= 0) {
             return false;
         }
-        candidates.add(new StaleNodeCandidate(node, fromVersion, isLast, random.nextLong()));
+        candidates.add(new StaleNodeCandidate(node, lastGcVersion, fromVersion, isLast, random.nextLong()));
         return true;
     }
 

@@ -15,6 +15,7 @@ import io.gossip.core.state.NodeState;
 import io.gossip.core.state.StateFixtures;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -55,6 +56,22 @@ class DeltaBuilderTest {
 
     private static List<String> nodeIds(Delta delta) {
         return delta.nodeDeltas().stream().map(it -> it.identity().nodeId()).toList();
+    }
+
+    @ParameterizedTest(name = "local ({0}, {1}), digest ({2}, {3}): GC version {4}")
+    @CsvSource({"2, 9, 6, 1, 6", "2, 6, 6, 1, 6", "2, 5, 6, 1, 2", "7, 9, 6, 1, 7", "2, 9, 6, 6, 2"})
+    void statesThePeersGcVersionOnlyToContinueAResetThatItCovers(
+            long gc, long max, long peerGc, long peerMax, long stated) {
+        NodeState node = node("a", gc, max, set("k", "v", max));
+        NodeDigest known = known("a", peerGc, peerMax);
+
+        Delta fromDigest = build(known);
+        Delta fromBuckets = builder.build(Map.of(node, known), CountingBudget.unlimited(), policy, random);
+
+        assertThat(List.of(fromDigest, fromBuckets))
+                .flatExtracting(Delta::nodeDeltas)
+                .extracting(NodeDelta::lastGcVersion)
+                .containsExactly(stated, stated);
     }
 
     @ParameterizedTest(name = "our ({0}, {1}), digest ({2}, {3}): from {4}")

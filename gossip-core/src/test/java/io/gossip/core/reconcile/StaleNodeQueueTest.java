@@ -18,7 +18,7 @@ class StaleNodeQueueTest {
     private final StaleNodeQueue staleNodes = new StaleNodeQueue();
 
     private boolean offer(NodeState node, long fromVersion) {
-        return staleNodes.offer(node, fromVersion, false, new Random(1));
+        return staleNodes.offer(node, 0, fromVersion, false, new Random(1));
     }
 
     /** Returns a node with keys at versions 1 to {@code max}, in descending key order. */
@@ -43,7 +43,7 @@ class StaleNodeQueueTest {
     }
 
     private static StaleNodeCandidate stale(NodeState node, long from) {
-        return new StaleNodeCandidate(node, from, false, 0);
+        return new StaleNodeCandidate(node, 0, from, false, 0);
     }
 
     @Test

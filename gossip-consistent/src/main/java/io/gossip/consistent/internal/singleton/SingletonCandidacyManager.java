@@ -43,7 +43,7 @@ public final class SingletonCandidacyManager {
     private boolean isTicking;
     private boolean isClosed;
 
-    /** Creates a coordinator. {@code announcer} sets or deletes this member's gossip key for the named singleton. */
+    /** Creates a manager. {@code announcer} sets or deletes this member's gossip key for the named singleton. */
     public SingletonCandidacyManager(
             NodeIdentity self,
             RaftGroupMember member,
@@ -58,7 +58,7 @@ public final class SingletonCandidacyManager {
     /**
      * Makes this member a candidate for a singleton. {@code launcher} starts an instance with a fencing token.
      *
-     * @throws IllegalStateException if it already is one, or the coordinator is closed
+     * @throws IllegalStateException if it already is one, or the manager is closed
      */
     public void add(String name, SingletonStopTimeouts limits, LongFunction<SingletonInstance> launcher) {
         if (isClosed) {

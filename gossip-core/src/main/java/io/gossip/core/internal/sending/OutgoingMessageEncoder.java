@@ -346,10 +346,7 @@ public final class OutgoingMessageEncoder {
         OverBudgetDeltaEntry entry = deltas.overBudget().isEmpty() ? null : chooseOverBudget(limited, target, maxBytes);
         Delta delta = entry == null
                 ? limited
-                : deltas.build(
-                        Map.of(entry.node(), entry.fromVersion()),
-                        writer.beginDelta(deltaBytes(entry)),
-                        policy.towards(target, false));
+                : deltas.buildFrom(entry, writer.beginDelta(deltaBytes(entry)), policy.towards(target, false));
         writer.endDelta();
         wasDeltaEmpty = delta.isEmpty();
         count(delta);
