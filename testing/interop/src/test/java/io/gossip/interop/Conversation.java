@@ -161,7 +161,8 @@ final class Conversation {
             expectDeviations(ack.delta());
         }
         TwinMembers.Answers answers = twins.receive(packet);
-        comparison.packets(answers.rust(), answers.java(), twins.java().view());
+        comparison.responses(
+                message, answers.rust(), answers.java(), twins.java().view());
     }
 
     private void expectDeviations(Delta delta) {

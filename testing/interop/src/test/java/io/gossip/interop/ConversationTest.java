@@ -45,6 +45,7 @@ class ConversationTest {
                             Deviation.HIDDEN_A_ROUND_LATER,
                             Deviation.FOLLOW_UP_SYN,
                             Deviation.MISSED_DELETIONS,
+                            Deviation.CONTINUED_RESET,
                             Deviation.BARE_NODE_OPERATION,
                             Deviation.HEARTBEAT_SURVIVES_RESET,
                             Deviation.DEAD_LAST);

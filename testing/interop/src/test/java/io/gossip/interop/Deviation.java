@@ -11,6 +11,8 @@ enum Deviation {
     HIDDEN_A_ROUND_LATER("members are scheduled for deletion at the end of a round"),
     FOLLOW_UP_SYN("a response that brought updates and shows that more exist triggers another SYN"),
     MISSED_DELETIONS("during a reset, deltas from peers with a lower GC version are ignored"),
+    CONTINUED_RESET(
+            "a delta for a peer in the middle of a reset states the peer's GC version, if the sender has reached it"),
     BARE_NODE_OPERATION("a node operation without further operations does not reset a state"),
     HEARTBEAT_SURVIVES_RESET("a reset discards the keys but keeps the heartbeat"),
     DELETED_STAYS_DELETED("deleteAfterTtl does not bring a deleted key back"),

@@ -55,6 +55,9 @@ final class TwinComparison {
         (deviation == Deviation.HEARTBEAT_SURVIVES_RESET ? reset : diverged).add(member);
     }
 
+    /** The digest to which the compared datagrams respond; empty if there is none. */
+    private Digest request = Digest.of(List.of());
+
     private void count(Deviation deviation) {
         seen.merge(deviation, 1, Integer::sum);
     }
@@ -120,6 +123,13 @@ final class TwinComparison {
             assertThat(answers.get(i).to()).isEqualTo(rust.get(i).to());
             packet(rust.get(i), answers.get(i), known);
         }
+    }
+
+    /** Compares the datagrams with which both members responded to a message. */
+    void responses(Message received, List<GossipPacket> rust, List<GossipPacket> java, ObservedCluster known) {
+        request = digestOf(received);
+        packets(rust, java, known);
+        request = Digest.of(List.of());
     }
 
     // Removes the additional SYN that Java sends to the same member after an ACK.
@@ -208,7 +218,7 @@ final class TwinComparison {
             if (nodeDelta.identity().gossipAddress().equals(target)) {
                 count(Deviation.DELTA_OMITS_RECIPIENT);
             } else {
-                (isLast(nodeDelta, known) ? expectedLast : expected).add(nodeDelta);
+                (isLast(nodeDelta, known) ? expectedLast : expected).add(continuingReset(nodeDelta, known));
             }
         }
         if (!expected.isEmpty() && !expectedLast.isEmpty()) {
@@ -220,6 +230,27 @@ final class TwinComparison {
                 .toList();
         assertThat(actual).as("delta").containsExactlyInAnyOrderElementsOf(expected);
         assertThat(priorities(actual, known)).as("order of the delta").isEqualTo(priorities(expected, known));
+    }
+
+    /** Returns chitchat's node delta with the GC version that {@link Deviation#CONTINUED_RESET} requires. */
+    private NodeDelta continuingReset(NodeDelta rust, ObservedCluster known) {
+        for (int i = request.size() - 1; i >= 0; i--) { // the last of two entries for one member counts
+            if (request.identity(i).equals(rust.identity())) {
+                long peerGcVersion = request.lastGcVersion(i);
+                if (peerGcVersion <= Math.max(request.maxVersion(i), rust.lastGcVersion())
+                        || peerGcVersion > known.of(rust.identity()).maxVersion()) {
+                    return rust;
+                }
+                count(Deviation.CONTINUED_RESET);
+                return new NodeDelta(
+                        rust.identity(),
+                        peerGcVersion,
+                        rust.fromVersionExcluded(),
+                        rust.mutations(),
+                        rust.maxVersion());
+            }
+        }
+        return rust;
     }
 
     private static Set<NodeIdentity> deadIn(Delta delta, GossipAddress target, ObservedCluster known) {
