@@ -21,6 +21,9 @@ module io.gossip.transport {
     exports io.gossip.transport.internal.address to
             io.gossip.cluster,
             io.gossip.consistent;
+    exports io.gossip.transport.internal.environment to
+            io.gossip.cluster,
+            io.gossip.consistent;
     exports io.gossip.transport.internal.logging to
             io.gossip.cluster,
             io.gossip.common,

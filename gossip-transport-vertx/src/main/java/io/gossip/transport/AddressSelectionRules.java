@@ -2,7 +2,7 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.internal.address.HostRoutingTable;
+import io.gossip.transport.internal.environment.HostRoutingTable;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NoRouteToHostException;

@@ -25,8 +25,7 @@ final class EngineConfigFactory {
 
     private EngineConfigFactory() {}
 
-    static GossipConfig of(GossipNodeOptions options, NodeIdentity self, Transport transport) {
-        long heapBytes = Runtime.getRuntime().maxMemory();
+    static GossipConfig of(GossipNodeOptions options, NodeIdentity self, Transport transport, long heapBytes) {
         return GossipConfig.builder(self, options.getClusterId())
                 .protocolVersion(options.getProtocolVersion())
                 .profile(options.getProfile())

@@ -13,6 +13,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ProtocolVersion;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.event.ApplicationListenerDispatcher;
 import io.gossip.transport.internal.event.LeaveAcknowledgementTracker;
 import io.gossip.transport.internal.event.LiveOrJoiningPeerTracker;
@@ -62,6 +63,7 @@ final class EngineDriver {
     }
 
     private final NodeEventLoopContext context;
+    private final Environment environment;
     private final Gossiper engine;
     private final SocketReopenSupervisor socket;
     private final PeriodicSeedRefresher seeds;
@@ -97,11 +99,13 @@ final class EngineDriver {
             @Nullable PeerPortConnectionManager livenessPort,
             Logger logger) {
         this.context = context;
+        this.environment = Environment.of(context.vertx());
         this.options = options;
         this.engine = engine;
         this.socket = socket;
         this.seeds = seeds;
-        this.rounds = new GossipRoundScheduler(context, jitter, this::round, options.getGossipIntervalMillis());
+        this.rounds = new GossipRoundScheduler(
+                context, environment::nanoTime, jitter, this::round, options.getGossipIntervalMillis());
         this.peers = new LiveOrJoiningPeerTracker(engine.config().self());
         this.leaveAcks = new LeaveAcknowledgementTracker(engine.config().self(), peers);
         this.timers = new CancellableTimerGroup(context);
@@ -109,14 +113,19 @@ final class EngineDriver {
         this.liveness = livenessPort == null
                 ? null
                 : new TcpConnectionCrashDetector(
-                        engine.config().self(), livenessPort, context, System::nanoTime, jitter, new LivenessActions());
+                        engine.config().self(),
+                        livenessPort,
+                        context,
+                        environment::nanoTime,
+                        jitter,
+                        new LivenessActions());
         this.logger = logger;
-        this.rateLimitedLog = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
+        this.rateLimitedLog = new RateLimitedLog(logger, environment::nanoTime, LOG_PERIOD_NANOS);
         this.listeners = new ApplicationListenerDispatcher(rateLimitedLog);
         this.log = new NodeActivityLogger(
                 VertxAwareLoggerFactory.of(NodeActivityLogger.class),
                 engine.config().self(),
-                System::nanoTime);
+                environment::nanoTime);
     }
 
     void begin() {
@@ -178,13 +187,13 @@ final class EngineDriver {
     }
 
     private void round() {
-        long startNanos = System.nanoTime();
+        long startNanos = environment.nanoTime();
         handle(new Input.RoundDue());
         rounds.next(engine.nextRoundNanos());
         if (persistence != null) {
             persistence.roundDone().forEach(peer -> handle(new Input.GossipRequested(peer)));
         }
-        listeners.roundDone(System.nanoTime() - startNanos);
+        listeners.roundDone(environment.nanoTime() - startNanos);
     }
 
     /**
@@ -194,9 +203,9 @@ final class EngineDriver {
     <T> Future<T> withState(
             Map<String, @Nullable String> configured, Function<? super ClusterAccess, ? extends T> command) {
         if (phase != Phase.RUNNING) {
-            return Future.succeededFuture(engine.readClosed(command, System.nanoTime()));
+            return Future.succeededFuture(engine.readClosed(command, environment.nanoTime()));
         }
-        Step<T> step = engine.withState(command, System.nanoTime());
+        Step<T> step = engine.withState(command, environment.nanoTime());
         perform(step.effects());
         if (step.failure() != null) {
             return Future.failedFuture(step.failure());
@@ -226,7 +235,7 @@ final class EngineDriver {
 
     /** Writes a reserved key of this node. */
     void announce(String key, String value) {
-        Step<?> step = engine.withState(access -> access.setReserved(key, Optional.of(value)), System.nanoTime());
+        Step<?> step = engine.withState(access -> access.setReserved(key, Optional.of(value)), environment.nanoTime());
         Throwable failure = step.failure();
         if (failure != null) {
             rateLimitedLog.log(
@@ -242,7 +251,7 @@ final class EngineDriver {
     Future<Void> handle(Input input) {
         List<Effect> effects;
         try {
-            effects = engine.handle(input, System.nanoTime());
+            effects = engine.handle(input, environment.nanoTime());
         } catch (RuntimeException | AssertionError | StackOverflowError bug) {
             socket.engineFailed();
             rateLimitedLog.log(
@@ -428,11 +437,11 @@ final class EngineDriver {
 
     /** Applies new options. Throws without changing anything if they are invalid. */
     Reconfiguration reconfigure(GossipNodeOptions wanted) {
-        ReconfigurationPlan change =
-                ReconfigurationPlan.of(options, wanted, engine.config().self(), socket.transport());
+        ReconfigurationPlan change = ReconfigurationPlan.of(
+                options, wanted, engine.config().self(), socket.transport(), environment.maxHeapBytes());
         List<String> applied = change.outcome().applied();
         if (!applied.isEmpty()) {
-            perform(engine.handle(new Input.Reconfigured(change.config()), System.nanoTime()));
+            perform(engine.handle(new Input.Reconfigured(change.config()), environment.nanoTime()));
             options = change.options();
             socket.reconfigured(options);
             rounds.interval(options.getGossipIntervalMillis());

@@ -15,6 +15,7 @@ import io.gossip.core.state.NodeSnapshot;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.Handover;
 import io.gossip.transport.internal.address.ClusterManagerAddressHints;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.DeprecatedPeerChannelAdapter;
@@ -204,7 +205,12 @@ public final class GossipNode {
      * @throws io.gossip.core.engine.RefusedWriteException if one of the keys could not be set after the change
      */
     public Reconfiguration preview(GossipNodeOptions wanted, Map<String, String> keyValues) {
-        return ReconfigurationPlan.of(driver.options(), wanted, self, socket.transport())
+        return ReconfigurationPlan.of(
+                        driver.options(),
+                        wanted,
+                        self,
+                        socket.transport(),
+                        Environment.of(context.vertx()).maxHeapBytes())
                 .outcomeWith(keyValues);
     }
 
@@ -576,9 +582,8 @@ public final class GossipNode {
         }
 
         @Override
-        public long maxStateBytes(GossipNodeOptions options) {
-            return EngineConfigFactory.maxStateBytes(
-                    options, Runtime.getRuntime().maxMemory());
+        public long maxStateBytes(GossipNodeOptions options, long heapBytes) {
+            return EngineConfigFactory.maxStateBytes(options, heapBytes);
         }
 
         @Override

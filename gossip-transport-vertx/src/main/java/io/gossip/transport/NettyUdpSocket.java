@@ -2,6 +2,7 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.udp.SharedEventLoopUdpBuffers;
 import io.gossip.transport.internal.udp.TimeLimitedReceiveAllocator;
 import io.gossip.transport.internal.vertx.VertxContextAdapter;
@@ -49,7 +50,7 @@ final class NettyUdpSocket extends AbstractGossipSocket {
     static Future<GossipSocket> open(VertxContextAdapter context, GossipAddress listenAddress, int receiveBufferBytes) {
         DatagramChannel channel = context.newDatagramChannel(listenAddress.isIpv6());
         try {
-            configure(channel, receiveBufferBytes);
+            configure(channel, receiveBufferBytes, Environment.of(context.vertx()));
         } catch (RuntimeException failure) {
             channel.unsafe().closeForcibly(); // it is not registered with an event loop yet
             throw failure;
@@ -73,10 +74,10 @@ final class NettyUdpSocket extends AbstractGossipSocket {
         return opened.future();
     }
 
-    private static void configure(DatagramChannel channel, int receiveBufferBytes) {
+    private static void configure(DatagramChannel channel, int receiveBufferBytes, Environment environment) {
         channel.config()
                 .setReceiveBufferSize(receiveBufferBytes)
-                .setRecvByteBufAllocator(new TimeLimitedReceiveAllocator(System::nanoTime));
+                .setRecvByteBufAllocator(new TimeLimitedReceiveAllocator(environment::nanoTime));
     }
 
     private void bind(@Nullable Throwable failure, ByteBufAllocator allocator, Promise<NettyUdpSocket> opened) {

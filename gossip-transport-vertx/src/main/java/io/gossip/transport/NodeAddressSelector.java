@@ -5,7 +5,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.AddressSelectionRules.Choice;
 import io.gossip.transport.AddressSelectionRules.Seed;
 import io.gossip.transport.internal.address.ClusterManagerAddressHints;
-import io.gossip.transport.internal.address.HostRoutingTable;
+import io.gossip.transport.internal.environment.HostRoutingTable;
 import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.seeds.FaultTolerantSeedFetcher;
 import io.gossip.transport.internal.seeds.PeriodicSeedRefresher;

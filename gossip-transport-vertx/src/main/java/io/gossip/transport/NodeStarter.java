@@ -11,7 +11,7 @@ import io.gossip.core.wire.ZstdAvailability;
 import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.address.NodeIdGenerator;
 import io.gossip.transport.internal.address.NodeStartupInfo;
-import io.gossip.transport.internal.address.SystemRoutingTable;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.hostlookup.RetryingHostResolver;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
@@ -37,8 +37,8 @@ import java.lang.System.Logger.Level;
 import java.net.BindException;
 import java.nio.file.Path;
 import java.security.KeyPair;
-import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +55,7 @@ final class NodeStarter {
     private static final long MAX_GENERATION = -1; // unsigned
 
     private final NodeEventLoopContext context;
+    private final Environment environment;
     private final GossipNodeOptions options;
     private final Function<NodeIdentity, Map<String, String>> initialKeyValues;
     private Transport transport;
@@ -81,6 +82,7 @@ final class NodeStarter {
             ClusterManagerAddressHints addressHints,
             GroupCommitStoreWriter.Limits storeLimits) {
         this.context = context;
+        this.environment = Environment.of(context.vertx());
         this.options = options;
         this.initialKeyValues = initialKeyValues;
         this.transport = new PortProbeFilteringTransport(transport);
@@ -92,7 +94,7 @@ final class NodeStarter {
         this.addresses = new NodeAddressSelector(context, options, addressHints, network, seedPoller);
     }
 
-    /** Starts a node with the clock, the name resolver and the routes of the system. */
+    /** Starts a node with the clock, the name resolver and the routes of its environment. */
     static Future<GossipNode> on(
             Vertx vertx,
             GossipNodeOptions options,
@@ -101,16 +103,17 @@ final class NodeStarter {
             @Nullable MemberStore store,
             ClusterManagerAddressHints addressHints) {
         NodeEventLoopContext context = NodeEventLoopContext.create(vertx);
+        Environment environment = Environment.of(vertx);
         NodeStarter start = new NodeStarter(
                 context,
                 options,
                 initialKeyValues,
                 transport,
                 store,
-                InstantSource.system(),
-                new NodeAddressSelector.Network(HostResolver.system(context), new SystemRoutingTable()),
+                () -> Instant.ofEpochMilli(environment.currentTimeMillis()),
+                new NodeAddressSelector.Network(HostResolver.of(context), environment.routes()),
                 addressHints,
-                GroupCommitStoreWriter.Limits.forHeap(Runtime.getRuntime().maxMemory()));
+                GroupCommitStoreWriter.Limits.forHeap(environment.maxHeapBytes()));
         return context.call(start::run);
     }
 
@@ -181,7 +184,7 @@ final class NodeStarter {
         options.chosenAddresses =
                 addresses.isAutomatic() ? List.of(socket.localAddress().toString(), advertised.toString()) : null;
         Long randomSeed = options.getRandomSeed();
-        SplittableRandom random = new SplittableRandom(randomSeed != null ? randomSeed : new SecureRandom().nextLong());
+        SplittableRandom random = new SplittableRandom(randomSeed != null ? randomSeed : environment.newRandomSeed());
         NodeIdentity self = identity(advertised, random);
         Map<String, String> configured = initialKeyValues.apply(self);
         StartupKeyMergePlan mergePlan = StartupKeyMergePlan.of(
@@ -192,11 +195,11 @@ final class NodeStarter {
                 Duration.ofMillis(options.getTombstoneGraceMillis()),
                 clock.instant());
         Gossiper engine = new Gossiper(
-                EngineConfigFactory.of(options, self, transport),
+                EngineConfigFactory.of(options, self, transport, environment.maxHeapBytes()),
                 identityKey,
                 mergePlan.initial(),
                 random.split(),
-                System.nanoTime());
+                environment.nanoTime());
         List<MemberMemory.Key> rejected = restore(mergePlan.restored(), engine);
         if (writer == null) {
             return begin(socket, engine, random, null);
@@ -206,7 +209,7 @@ final class NodeStarter {
                 self, options.getFanout(), EngineDriver.gracePeriodRounds(options), persisted.peers());
         NodeStateRecorder memory = new NodeStateRecorder(
                 engine.config(), clock, writer, peers, persisted.configured(), configured, rejected);
-        writer.keys(() -> memory.keys(engine));
+        writer.keys(() -> memory.keys(engine, environment.nanoTime()));
         // The generation must be durable before it is announced, or a later run could use it again.
         return writer.begin().compose(stored -> begin(socket, engine, random, memory));
     }
@@ -219,7 +222,7 @@ final class NodeStarter {
         List<MemberMemory.Key> rejected = new ArrayList<>();
         for (MemberMemory.Key key : keys) {
             Step<?> step =
-                    engine.restore(key.key(), key.value(), key.collectedSince().isPresent(), System.nanoTime());
+                    engine.restore(key.key(), key.value(), key.collectedSince().isPresent(), environment.nanoTime());
             if (step.failure() != null) {
                 rejected.add(key);
                 logger.log(

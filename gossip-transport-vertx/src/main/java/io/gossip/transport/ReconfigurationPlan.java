@@ -22,7 +22,11 @@ record ReconfigurationPlan(GossipNodeOptions options, GossipConfig config, Recon
 
     /** Plans the change, and throws if the new options are invalid. */
     static ReconfigurationPlan of(
-            GossipNodeOptions current, GossipNodeOptions wanted, NodeIdentity self, Transport transport) {
+            GossipNodeOptions current,
+            GossipNodeOptions wanted,
+            NodeIdentity self,
+            Transport transport,
+            long heapBytes) {
         NodeAddressSelector.check(wanted);
         wanted.checkPlaintextPolicy();
         // Enabling or disabling encryption needs a restart, and the plaintext policy stays unchanged until then.
@@ -44,7 +48,9 @@ record ReconfigurationPlan(GossipNodeOptions options, GossipConfig config, Recon
             }
         }
         return new ReconfigurationPlan(
-                options, EngineConfigFactory.of(options, self, transport), new Reconfiguration(applied, needRestart));
+                options,
+                EngineConfigFactory.of(options, self, transport, heapBytes),
+                new Reconfiguration(applied, needRestart));
     }
 
     /** Returns the outcome, or throws if one of these keys could not be set after the change. */

@@ -5,6 +5,7 @@ import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.engine.Effect.Purpose;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.TransportHealth.State;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.security.SharedSecretManager;
 import io.gossip.transport.internal.timer.ExponentialBackoff;
@@ -63,7 +64,7 @@ final class SocketReopenSupervisor {
         this.vertx = vertx;
         this.timers = timers;
         this.logger = logger;
-        this.rateLimitedLog = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
+        this.rateLimitedLog = new RateLimitedLog(logger, Environment.of(vertx)::nanoTime, LOG_PERIOD_NANOS);
         this.address = socket.localAddress();
         this.socket = socket;
     }

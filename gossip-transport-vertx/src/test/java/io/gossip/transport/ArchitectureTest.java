@@ -28,6 +28,7 @@ class ArchitectureTest {
             "internal.singleton",
             "internal.timer",
             "internal.vertx",
+            "internal.environment",
             "internal.logging",
             "internal.settings",
             "internal.hostlookup",

@@ -174,9 +174,10 @@ class EncryptedClusterTest {
     void engineTrustsSendersOnlyIfPlaintextIsRejected() {
         NodeIdentity self = new NodeIdentity("one", 1, GossipAddress.parse("10.9.0.1:1"));
         GossipNodeOptions options = encrypted("one", OLD);
-        assertThat(EngineConfigFactory.of(options, self, wire).authenticated()).isTrue();
+        assertThat(EngineConfigFactory.of(options, self, wire, Long.MAX_VALUE).authenticated())
+                .isTrue();
         for (PlainDatagrams plain : List.of(PlainDatagrams.ACCEPT, PlainDatagrams.SEND)) {
-            assertThat(EngineConfigFactory.of(options.setPlain(plain), self, wire)
+            assertThat(EngineConfigFactory.of(options.setPlain(plain), self, wire, Long.MAX_VALUE)
                             .authenticated())
                     .isFalse();
         }

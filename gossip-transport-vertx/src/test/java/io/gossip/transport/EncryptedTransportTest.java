@@ -18,6 +18,7 @@ class EncryptedTransportTest extends TransportContract {
                 new UdpTransport(),
                 new ReplayProtectedDatagramEncryption("cluster", SECRETS, new SecureRandom()),
                 PlainDatagrams.REFUSE,
+                System::nanoTime,
                 System.getLogger("seal"));
     }
 

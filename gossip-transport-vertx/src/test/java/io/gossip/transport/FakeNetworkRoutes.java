@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
-import io.gossip.transport.internal.address.HostRoutingTable;
+import io.gossip.transport.internal.environment.HostRoutingTable;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.ArrayList;

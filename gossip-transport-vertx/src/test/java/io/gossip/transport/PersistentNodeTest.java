@@ -461,7 +461,7 @@ class PersistentNodeTest {
                 transport,
                 store,
                 clock,
-                new NodeAddressSelector.Network(HostResolver.system(context), new FakeNetworkRoutes()),
+                new NodeAddressSelector.Network(HostResolver.of(context), new FakeNetworkRoutes()),
                 ClusterManagerAddressHints.NONE,
                 limits);
         return context.call(start::run);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.internal.peer.PortProbeDatagram;
+import io.gossip.transport.internal.environment.PortProbeDatagram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ public final class EventBusMemberAndConsumerRegistry {
     private static final class Member {
         private final NodeIdentity identity;
         private final String nodeId;
-        private final long listedNanos = System.nanoTime();
+        private final long listedNanos;
         /** The encoded sequence numbers of the member's consumers, by address. */
         private final Map<String, String> consumers = new HashMap<>();
 
@@ -54,9 +55,10 @@ public final class EventBusMemberAndConsumerRegistry {
         private boolean joined;
         private @Nullable NodeInfo info;
 
-        Member(NodeIdentity identity) {
+        Member(NodeIdentity identity, long listedNanos) {
             this.identity = identity;
             this.nodeId = EventBusReservedKeys.nodeId(identity);
+            this.listedNanos = listedNanos;
         }
 
         boolean isPresent() {
@@ -66,6 +68,7 @@ public final class EventBusMemberAndConsumerRegistry {
 
     private final NodeIdentity self;
     private final String ownNodeId;
+    private final LongSupplier nanoClock;
     private final Map<NodeIdentity, Member> members = new TreeMap<>();
     private final Map<String, Set<Member>> byAddress = new HashMap<>();
     private final LocalConsumerIdTable localOnly = new LocalConsumerIdTable();
@@ -78,8 +81,9 @@ public final class EventBusMemberAndConsumerRegistry {
     private volatile @Nullable RegistrationListener keyedRoutes;
     private volatile @Nullable NodeListener nodeListener;
 
-    public EventBusMemberAndConsumerRegistry(NodeIdentity self) {
+    public EventBusMemberAndConsumerRegistry(NodeIdentity self, LongSupplier nanoClock) {
         this.self = self;
+        this.nanoClock = nanoClock;
         this.ownNodeId = EventBusReservedKeys.nodeId(self);
         member(self).alive = true;
     }
@@ -184,7 +188,7 @@ public final class EventBusMemberAndConsumerRegistry {
      * are omitted: a chitchat member would need a gossip round to acknowledge a key that it does not use.
      */
     public Set<NodeIdentity> readers() {
-        long nowNanos = System.nanoTime();
+        long nowNanos = nanoClock.getAsLong();
         return members.values().stream()
                 .filter(member -> member.joined || nowNanos - member.listedNanos < NEW_MEMBER_NANOS)
                 .map(member -> member.identity)
@@ -225,7 +229,7 @@ public final class EventBusMemberAndConsumerRegistry {
     }
 
     private Member member(NodeIdentity identity) {
-        return members.computeIfAbsent(identity, Member::new);
+        return members.computeIfAbsent(identity, listed -> new Member(listed, nanoClock.getAsLong()));
     }
 
     private void forgetConsumers(Member member) {

@@ -3,6 +3,7 @@ package io.gossip.cluster.internal.eventbus;
 
 import io.gossip.cluster.internal.logging.ClusterManagerLoggerHolder;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
+import io.gossip.transport.internal.environment.Environment;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -16,11 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,38 +32,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ManagerListenerDispatcher implements NodeListener, RegistrationListener {
     private static final Logger LOG = ClusterManagerLoggerHolder.LOG;
-    private static final AtomicInteger NEXT_THREAD = new AtomicInteger();
-    private static final long IDLE_SECONDS = 60;
 
     /** A listener and the context that set it, if any. */
     private record Bound<L>(L listener, @Nullable Context context) {}
 
-    private final ThreadPoolExecutor routing = new ThreadPoolExecutor(
-            1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), ManagerListenerDispatcher::newThread);
     private final Map<String, Integer> queuedUpdates = new ConcurrentHashMap<>();
+    private volatile Environment.@Nullable Pool routing;
     private volatile @Nullable Context worker;
     private volatile @Nullable Bound<NodeListener> nodes;
     private volatile @Nullable Bound<RegistrationListener> registrations;
 
-    public ManagerListenerDispatcher() {
-        routing.allowCoreThreadTimeOut(true);
-    }
-
-    private static Thread newThread(Runnable task) {
-        Thread thread = new Thread(task, "gossip-routing-thread-" + NEXT_THREAD.getAndIncrement());
-        thread.setDaemon(true);
-        return thread;
-    }
-
     /** Prepares for a join. */
     public void init(Vertx vertx) {
         worker = ClusterManagerVertxInternals.newWorkerContext(vertx);
-        routing.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+        routing = Environment.of(vertx).newPool("gossip-routing-thread", 1, Integer.MAX_VALUE);
     }
 
     /** Ends the thread as soon as it is idle. The executor stays usable, because a manager may join again. */
     public void release() {
-        routing.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
+        Environment.Pool pool = routing;
+        if (pool != null) {
+            pool.release();
+        }
     }
 
     public void nodeListener(@Nullable NodeListener listener) {
@@ -142,13 +129,14 @@ public final class ManagerListenerDispatcher implements NodeListener, Registrati
         Context context =
                 bound.context() == null ? Objects.requireNonNull(worker, "Call init before join") : bound.context();
         // Through the routing thread, so that the bus has the member's routes when the listener is notified.
-        routing.execute(() -> deliver(context, "NodeListener", () -> {
-            if (added) {
-                bound.listener().nodeAdded(nodeId);
-            } else {
-                bound.listener().nodeLeft(nodeId);
-            }
-        }));
+        routing()
+                .execute(() -> deliver(context, "NodeListener", () -> {
+                    if (added) {
+                        bound.listener().nodeAdded(nodeId);
+                    } else {
+                        bound.listener().nodeLeft(nodeId);
+                    }
+                }));
     }
 
     private void deliver(@Nullable Context context, String listener, Runnable call) {
@@ -171,7 +159,11 @@ public final class ManagerListenerDispatcher implements NodeListener, Registrati
     }
 
     private Executor executor(@Nullable Context context) {
-        return context == null ? routing : task -> context.runOnContext(now -> task.run());
+        return context == null ? routing() : task -> context.runOnContext(now -> task.run());
+    }
+
+    private Executor routing() {
+        return Objects.requireNonNull(routing, "Call init before join");
     }
 
     /** Subscribes to both kinds of change. The manager cannot do this itself, because it has to link with Vert.x 4 to reject it. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -44,7 +45,8 @@ public final class ClusterManagerStatusRecorder implements ClusterManagerStatusS
             0,
             Map.of());
 
-    private final RateLimitedLog log = new RateLimitedLog(LOG, System::nanoTime, LOG_PERIOD_NANOS);
+    private final LongSupplier nanoClock;
+    private final RateLimitedLog log;
     private final Map<Operation, Long> timeouts = new EnumMap<>(Operation.class);
     private Supplier<ClusterManagerStatus> source = () -> JOINING;
     private Set<Kind> loggedKinds = EnumSet.noneOf(Kind.class);
@@ -52,6 +54,11 @@ public final class ClusterManagerStatusRecorder implements ClusterManagerStatusS
     private long rejectedGrowth;
     private long rejectedAtNanos;
     private volatile ClusterManagerStatus status = JOINING;
+
+    public ClusterManagerStatusRecorder(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+        this.log = new RateLimitedLog(LOG, nanoClock, LOG_PERIOD_NANOS);
+    }
 
     @Override
     public ClusterManagerStatus status() {
@@ -93,7 +100,7 @@ public final class ClusterManagerStatusRecorder implements ClusterManagerStatusS
         rejectedWrites++;
         if (growth > 0) {
             rejectedGrowth = growth;
-            rejectedAtNanos = System.nanoTime();
+            rejectedAtNanos = nanoClock.getAsLong();
         }
     }
 
@@ -103,7 +110,7 @@ public final class ClusterManagerStatusRecorder implements ClusterManagerStatusS
 
     /** {@return the capacity that a recently rejected write needed; 0 if there was none} */
     public long rejectedGrowth() {
-        return System.nanoTime() - rejectedAtNanos < REJECTION_NANOS ? rejectedGrowth : 0;
+        return nanoClock.getAsLong() - rejectedAtNanos < REJECTION_NANOS ? rejectedGrowth : 0;
     }
 
     public Map<Operation, Long> timeouts() {

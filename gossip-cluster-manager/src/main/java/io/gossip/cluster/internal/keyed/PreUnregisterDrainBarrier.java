@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.keyed;
 
+import io.gossip.transport.internal.environment.Environment;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -29,6 +30,7 @@ public final class PreUnregisterDrainBarrier {
 
     private final Vertx vertx;
     private final Context context;
+    private final Environment environment;
     private final ClusterManager manager;
     private final KeyedBusRoutingRegistry routes;
     private final AtomicBoolean responding = new AtomicBoolean();
@@ -36,6 +38,7 @@ public final class PreUnregisterDrainBarrier {
     PreUnregisterDrainBarrier(Context context, ClusterManager manager, KeyedBusRoutingRegistry routes) {
         this.vertx = context.owner();
         this.context = context;
+        this.environment = Environment.of(context.owner());
         this.manager = manager;
         this.routes = routes;
     }
@@ -51,7 +54,7 @@ public final class PreUnregisterDrainBarrier {
 
     /** {@return completes when no member uses the consumer; fails with {@link TimeoutException} after 5 s} */
     public Future<Void> await(String consumerAddress) {
-        long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
+        long deadlineNanos = environment.nanoTime() + TIMEOUT.toNanos();
         Promise<Void> drained = Promise.promise();
         context.runOnContext(now -> {
             List<Future<Void>> senders = manager.getNodes().stream()
@@ -72,7 +75,7 @@ public final class PreUnregisterDrainBarrier {
                             : isNoSender(response.cause());
                     if (unused || !manager.getNodes().contains(member)) {
                         done.complete();
-                    } else if (System.nanoTime() - deadlineNanos >= 0) {
+                    } else if (environment.nanoTime() - deadlineNanos >= 0) {
                         done.fail(new TimeoutException("Member " + member + " did not confirm within "
                                 + TIMEOUT.toSeconds() + " s that its requests to " + consumerAddress
                                 + " were answered. Check that the handler replies to every request,"

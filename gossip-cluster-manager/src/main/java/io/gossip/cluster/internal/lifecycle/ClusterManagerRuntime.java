@@ -25,6 +25,7 @@ import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.address.ClusterManagerAddressHints;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.vertx.core.Closeable;
@@ -67,7 +68,7 @@ public final class ClusterManagerRuntime {
     private final GossipNode node;
     private final EventBusMemberAndConsumerRegistry members;
     private final LocalConsumerIdTable consumers = new LocalConsumerIdTable();
-    private final ClusterManagerStatusRecorder statusRecorder = new ClusterManagerStatusRecorder();
+    private final ClusterManagerStatusRecorder statusRecorder;
     private final ControlKeyWriter controlKeys;
     private final EventBusReconnectTrigger staleConnections;
     private final MapReplicationRuntime maps;
@@ -87,6 +88,7 @@ public final class ClusterManagerRuntime {
         this.vertx = vertx;
         this.node = node;
         this.members = members;
+        statusRecorder = new ClusterManagerStatusRecorder(Environment.of(vertx)::nanoTime);
         controlKeys = new ControlKeyWriter(node, context);
         staleConnections = new EventBusReconnectTrigger(
                 node.self(), new EventBusReconnector(vertx)::reconnect, controlKeys::setLater);
@@ -128,16 +130,18 @@ public final class ClusterManagerRuntime {
         EventBusOptionsAccessor.usePort(vertx, options.getBusPort());
         ClusterManagerAddressHints addressHints =
                 new ClusterManagerAddressHints(true, EventBusOptionsAccessor.clusterHost(vertx));
+        Environment environment = Environment.of(vertx);
         DedicatedEventLoop loop = new DedicatedEventLoop(vertx);
         // A node has a peer port only if some option asks for one.
         GossipNodeOptions withPeerPort = options.isLifeLine()
                 ? options
-                : new GossipNodeOptions(options).setMaxMapBytes(MapByteBudgetCalculator.mapBytes(options));
+                : new GossipNodeOptions(options)
+                        .setMaxMapBytes(MapByteBudgetCalculator.mapBytes(options, environment.maxHeapBytes()));
         return loop.start(() -> NodeInternals.startEmbedded(vertx, withPeerPort, addressHints)
                 .compose(node -> Future.succeededFuture()
                         .compose(started -> {
                             EventBusMemberAndConsumerRegistry members =
-                                    new EventBusMemberAndConsumerRegistry(node.self());
+                                    new EventBusMemberAndConsumerRegistry(node.self(), environment::nanoTime);
                             onCreated.accept(members);
                             return new ClusterManagerRuntime(vertx, loop, node, members).observeCluster();
                         })

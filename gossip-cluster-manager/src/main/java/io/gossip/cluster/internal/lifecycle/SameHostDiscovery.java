@@ -5,13 +5,14 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.address.NodeStartupInfo;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import java.io.IOException;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 
 /**
@@ -31,6 +32,7 @@ final class SameHostDiscovery {
     private static final int MAX_PROBES = QUICK_PROBES + 11;
 
     private final Context context;
+    private final Environment environment;
     private final GossipNode node;
     private List<GossipAddress> silent;
     private boolean hasResponse;
@@ -38,6 +40,7 @@ final class SameHostDiscovery {
 
     SameHostDiscovery(Context context, GossipNode node) {
         this.context = context;
+        this.environment = Environment.of(context.owner());
         this.node = node;
         silent = NodeInternals.of(node).extension(NodeStartupInfo.class).orElseThrow().localRange().stream()
                 .filter(address -> !address.equals(node.listenAddress()))
@@ -73,10 +76,7 @@ final class SameHostDiscovery {
                     observe(live);
                     List<GossipAddress> candidates = silent;
                     return context.executeBlocking(
-                            () -> candidates.stream()
-                                    .filter(SameHostDiscovery::isInUse)
-                                    .toList(),
-                            false);
+                            () -> candidates.stream().filter(this::isInUse).toList(), false);
                 })
                 .map(inUse -> {
                     silent = silent.stream().filter(inUse::contains).toList();
@@ -92,12 +92,12 @@ final class SameHostDiscovery {
     }
 
     /** A starting member that collides with this brief bind takes the next port. */
-    private static boolean isInUse(GossipAddress address) {
+    private boolean isInUse(GossipAddress address) {
         try {
-            new DatagramSocket(address.port(), InetAddress.getByAddress(address.ip())).close();
-            return false;
-        } catch (IOException inUse) {
-            return true;
+            return environment.isUdpPortInUse(
+                    new InetSocketAddress(InetAddress.getByAddress(address.ip()), address.port()));
+        } catch (UnknownHostException e) {
+            throw new AssertionError("4 or 16 bytes are always an address", e);
         }
     }
 }

@@ -11,17 +11,19 @@ public final class MapByteBudgetCalculator {
     private MapByteBudgetCalculator() {}
 
     /** {@return {@code max-map-bytes}} The default is never below the limit that release 0.2 applied to the maps. */
-    public static long mapBytes(GossipNodeOptions options) {
+    public static long mapBytes(GossipNodeOptions options, long heapBytes) {
         Long configured = options.getMaxMapBytes();
-        return configured != null ? configured : Math.max(quarterOfHeap(), NodeInternals.maxStateBytes(options));
+        return configured != null
+                ? configured
+                : Math.max(quarterOf(heapBytes), NodeInternals.maxStateBytes(options, heapBytes));
     }
 
     /** {@return the budget of the gossip fallback, which leaves half of the gossip state to everything else} */
-    static long fallbackBytes(GossipNodeOptions options) {
-        return NodeInternals.maxStateBytes(options) / 2;
+    static long fallbackBytes(GossipNodeOptions options, long heapBytes) {
+        return NodeInternals.maxStateBytes(options, heapBytes) / 2;
     }
 
-    private static long quarterOfHeap() {
-        return Math.max(MIN_BYTES, Runtime.getRuntime().maxMemory() / 4);
+    private static long quarterOf(long heapBytes) {
+        return Math.max(MIN_BYTES, heapBytes / 4);
     }
 }

@@ -17,6 +17,7 @@ import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
@@ -24,7 +25,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.lang.System.Logger.Level;
 import java.security.KeyPair;
-import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -45,10 +45,11 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
 
     private final GossipNode node;
     private final Context context;
+    private final Environment environment;
     private final ControlKeyWriter controlKeys;
     private final ClusterManagerStatusRecorder statusRecorder;
     private final Runnable onTick;
-    private final long startNanos = System.nanoTime();
+    private final long startNanos;
     private final Map<NodeIdentity, GossipedReplicationPeerInfo> others = new HashMap<>();
     private final LocalMapEntryStore store;
     private final MapReplicator replica;
@@ -74,16 +75,18 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
             Runnable onTick) {
         this.node = node;
         this.context = context;
+        this.environment = Environment.of(context.owner());
         this.controlKeys = controlKeys;
         this.statusRecorder = statusRecorder;
         this.onTick = onTick;
+        this.startNanos = environment.nanoTime();
         GossipNodeOptions options = node.options();
         boolean usesSignatures =
                 options.getIdentityKey() != null || !options.getTrustedSigners().isEmpty();
         KeyPair keys = usesSignatures ? ReplicationMessageAuthenticator.newKeyPair() : null;
-        fallbackBudgetBytes = MapByteBudgetCalculator.fallbackBytes(options);
-        store = new LocalMapEntryStore(MapByteBudgetCalculator.mapBytes(options));
-        replica = new MapReplicator(node.self(), store, this, new SplittableRandom(new SecureRandom().nextLong()));
+        fallbackBudgetBytes = MapByteBudgetCalculator.fallbackBytes(options, environment.maxHeapBytes());
+        store = new LocalMapEntryStore(MapByteBudgetCalculator.mapBytes(options, environment.maxHeapBytes()));
+        replica = new MapReplicator(node.self(), store, this, new SplittableRandom(environment.newRandomSeed()));
         fallback = new MapToGossipFallbackCoordinator(
                 node.self(), others.values(), store, replica, this, this::fallbackBudgetBytes);
         eventForwarder = new MapClusterEventForwarder(node.self(), others, replica, fallback);
@@ -118,9 +121,8 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         replica.tick();
         upToDateUntilMillis = replica.upToDateUntilMillis();
         fallback.review();
-        if (fallback.isActive()) {
-            fallbackBudgetBytes =
-                    MapByteBudgetCalculator.fallbackBytes(node.options()); // max-state-bytes can change live
+        if (fallback.isActive()) { // max-state-bytes can change live
+            fallbackBudgetBytes = MapByteBudgetCalculator.fallbackBytes(node.options(), environment.maxHeapBytes());
         }
         scheduleStep();
         announce();
@@ -268,12 +270,12 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
 
     @Override
     public long nowMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        return TimeUnit.NANOSECONDS.toMillis(environment.nanoTime() - startNanos);
     }
 
     @Override
     public long wallMillis() {
-        return System.currentTimeMillis();
+        return environment.currentTimeMillis();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.gossip.cluster.internal.logging.ClusterManagerLoggerHolder;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.PlainDatagrams;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.security.ClientTlsHandshake;
 import io.gossip.transport.tls.ConnectionSecurity;
@@ -37,13 +38,14 @@ import javax.net.ssl.SSLException;
 public final class EventBusSharedSecretTls {
     private static final Logger LOG = ClusterManagerLoggerHolder.LOG;
 
-    private final RateLimitedLog warnings = new RateLimitedLog(LOG, System::nanoTime, TimeUnit.MINUTES.toNanos(1));
+    private final RateLimitedLog warnings;
     private final Vertx vertx;
     private final EventBus bus;
     private final ConnectionSecurity security;
     private volatile boolean isServerUnprotected;
 
     private EventBusSharedSecretTls(Vertx vertx, ConnectionSecurity security) {
+        this.warnings = new RateLimitedLog(LOG, Environment.of(vertx)::nanoTime, TimeUnit.MINUTES.toNanos(1));
         this.vertx = vertx;
         this.bus = vertx.eventBus();
         this.security = security;

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class EventBusMemberAndConsumerRegistryTest implements NodeListener {
     private final NodeIdentity other = new NodeIdentity("b", 1, GossipAddress.parse("127.0.0.1:2"));
-    private final EventBusMemberAndConsumerRegistry members =
-            new EventBusMemberAndConsumerRegistry(new NodeIdentity("a", 1, GossipAddress.parse("127.0.0.1:1")));
+    private final EventBusMemberAndConsumerRegistry members = new EventBusMemberAndConsumerRegistry(
+            new NodeIdentity("a", 1, GossipAddress.parse("127.0.0.1:1")), () -> 0);
     private final KeyChange joining = new KeyChange(EventBusReservedKeys.NODE, "{}", 2, KeyChange.Kind.SET);
     private final List<String> notifications = new ArrayList<>();
 

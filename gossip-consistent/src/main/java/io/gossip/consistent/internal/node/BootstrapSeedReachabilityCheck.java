@@ -4,19 +4,18 @@ package io.gossip.consistent.internal.node;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.peer.PortProbeDatagram;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.PortUnreachableException;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,9 @@ final class BootstrapSeedReachabilityCheck {
 
     private final GossipNode node;
     private final Context context;
+    private final Environment environment;
     private final GossipRaftMemberTracker membership;
+    private final Map<GossipAddress, Environment.PortProbe> probes = new LinkedHashMap<>();
 
     /** Null until the seed addresses have been read from the node. */
     private @Nullable List<GossipAddress> seeds;
@@ -53,7 +54,9 @@ final class BootstrapSeedReachabilityCheck {
     BootstrapSeedReachabilityCheck(GossipNode node, Context context, GossipRaftMemberTracker membership) {
         this.node = node;
         this.context = context;
+        this.environment = Environment.of(context.owner());
         this.membership = membership;
+        node.termination().onComplete(ended -> finishProbes()); // the timer may end with the event loop
     }
 
     /** {@return a clause that names the unreachable seed nodes, or null if there are none} */
@@ -98,58 +101,75 @@ final class BootstrapSeedReachabilityCheck {
     }
 
     private void probeLoopback() {
-        List<GossipAddress> candidates = withoutMember();
+        List<GossipAddress> candidates = withoutMember().stream()
+                .filter(seed -> ip(seed).isLoopbackAddress())
+                .toList();
         if (isProbing || candidates.isEmpty()) {
             return;
         }
         isProbing = true;
         List<GossipAddress> members = membership.liveAddresses();
-        context.executeBlocking(() -> ruleOut(candidates, members), false).onComplete(result -> {
-            isProbing = false;
-            ruledOut = result.succeeded() ? result.result() : Set.of();
+        context.executeBlocking(() -> aliases(candidates, members), false).onComplete(aliases -> {
+            if (aliases.succeeded()) {
+                probe(candidates, aliases.result());
+            } else {
+                isProbing = false;
+                ruledOut = Set.of();
+            }
         });
     }
 
-    /** {@return the loopback seeds that are closed, or are another address of a live member} Blocks. */
-    private static Set<GossipAddress> ruleOut(List<GossipAddress> seeds, List<GossipAddress> members)
-            throws IOException {
-        Set<GossipAddress> ruledOut = new HashSet<>();
-        for (GossipAddress seed : seeds) {
-            InetAddress host = InetAddress.getByAddress(seed.ip());
-            if (host.isLoopbackAddress() && (hasLocalMember(seed.port(), members) || isClosed(host, seed.port()))) {
-                ruledOut.add(seed);
-            }
-        }
-        return ruledOut;
-    }
-
     /**
-     * A member that listens on all interfaces responds on the loopback, but advertises another address of this machine.
+     * Returns the seeds that are another address of a live member. A member that listens on all interfaces responds on
+     * the loopback, but advertises another address of this machine. Blocks.
      */
-    private static boolean hasLocalMember(int port, List<GossipAddress> members) throws IOException {
-        for (GossipAddress member : members) {
-            InetAddress host = InetAddress.getByAddress(member.ip());
-            if (member.port() == port && !host.isLoopbackAddress() && NetworkInterface.getByInetAddress(host) != null) {
-                return true;
-            }
-        }
-        return false;
+    private List<GossipAddress> aliases(List<GossipAddress> candidates, List<GossipAddress> members) {
+        return candidates.stream()
+                .filter(seed -> members.stream().anyMatch(member -> member.port() == seed.port() && isLocal(member)))
+                .toList();
     }
 
-    /** Sends a datagram rather than binding the port, which could make a starting member fail. */
-    private static boolean isClosed(InetAddress host, int port) {
-        try (DatagramSocket socket = new DatagramSocket()) {
-            socket.setSoTimeout(PROBE_TIMEOUT_MILLIS);
-            socket.connect(host, port);
-            byte[] probe = PortProbeDatagram.bytes();
-            DatagramPacket packet = new DatagramPacket(probe, probe.length);
-            socket.send(packet);
-            socket.receive(packet);
-            return false;
-        } catch (PortUnreachableException closed) {
-            return true;
-        } catch (IOException | UncheckedIOException silent) {
-            return false;
+    private boolean isLocal(GossipAddress member) {
+        InetAddress host = ip(member);
+        return !host.isLoopbackAddress()
+                && environment.routes().localAddresses().contains(host);
+    }
+
+    /** Sends datagrams rather than binding the ports, which could make a starting member fail. */
+    private void probe(List<GossipAddress> candidates, List<GossipAddress> aliases) {
+        if (node.termination().isComplete()) {
+            return;
+        }
+        for (GossipAddress seed : candidates) {
+            if (!aliases.contains(seed)) {
+                probes.computeIfAbsent(seed, key -> environment.probeUdp(new InetSocketAddress(ip(key), key.port())));
+            }
+        }
+        TimerHandleFactory.setTimer(context, PROBE_TIMEOUT_MILLIS, () -> {
+            Set<GossipAddress> absent = finishProbes();
+            absent.addAll(aliases);
+            ruledOut = absent;
+            isProbing = false;
+        });
+    }
+
+    /** {@return the seeds whose ports are closed} */
+    private Set<GossipAddress> finishProbes() {
+        Set<GossipAddress> closed = new HashSet<>();
+        probes.forEach((seed, probe) -> {
+            if (probe.finish()) {
+                closed.add(seed);
+            }
+        });
+        probes.clear();
+        return closed;
+    }
+
+    private static InetAddress ip(GossipAddress address) {
+        try {
+            return InetAddress.getByAddress(address.ip());
+        } catch (UnknownHostException e) {
+            throw new AssertionError("4 or 16 bytes are always an address", e);
         }
     }
 }

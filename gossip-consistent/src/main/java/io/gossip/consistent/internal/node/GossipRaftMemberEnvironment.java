@@ -14,6 +14,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.NodeInternals;
@@ -25,7 +26,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,12 +45,12 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
 
     private final GossipNode node;
     private final Context context;
+    private final Environment machine;
     private final GossipRaftMemberTracker membership;
     private final RaftGroupMember member;
-    private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
-    private final RaftAvailabilityLogger availability = new RaftAvailabilityLogger(LOG, System.nanoTime());
-    private final RateLimitedLog rateLimitedLog =
-            new RateLimitedLog(LOG, System::nanoTime, TimeUnit.MINUTES.toNanos(1));
+    private final RandomGenerator random;
+    private final RaftAvailabilityLogger availability;
+    private final RateLimitedLog rateLimitedLog;
     private final @Nullable SeedlessDuplicateBootstrapGuard seedless;
     private final BootstrapSeedReachabilityCheck seeds;
     private final boolean requiresSignatures;
@@ -60,6 +60,10 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     private GossipRaftMemberEnvironment(GossipNode node, RaftMemberSettings settings, Context context) {
         this.node = node;
         this.context = context;
+        this.machine = Environment.of(context.owner());
+        this.random = new SplittableRandom(machine.newRandomSeed());
+        this.availability = new RaftAvailabilityLogger(LOG, machine.nanoTime());
+        this.rateLimitedLog = new RateLimitedLog(LOG, machine::nanoTime, TimeUnit.MINUTES.toNanos(1));
         this.requiresSignatures = !node.options().getTrustedSigners().isEmpty();
         this.membership = new GossipRaftMemberTracker(node.self());
         this.seedless = settings.expectedMembers() == 1 ? new SeedlessDuplicateBootstrapGuard(node, membership) : null;
@@ -275,12 +279,12 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
 
     @Override
     public long nanoTime() {
-        return System.nanoTime();
+        return machine.nanoTime();
     }
 
     @Override
     public long wallMillis() {
-        return System.currentTimeMillis();
+        return machine.currentTimeMillis();
     }
 
     @Override

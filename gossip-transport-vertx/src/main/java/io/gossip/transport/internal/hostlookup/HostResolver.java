@@ -2,6 +2,7 @@
 package io.gossip.transport.internal.hostlookup;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.vertx.core.Future;
 import java.net.UnknownHostException;
@@ -41,13 +42,9 @@ public interface HostResolver {
         return ip.length == local.ip().length || (local.isIpv6() && local.isWildcard());
     }
 
-    /**
-     * Returns the JDK's resolver, which honours {@code /etc/hosts} and the search list. It blocks, so it runs on a
-     * worker thread.
-     */
-    static HostResolver system(NodeEventLoopContext context) {
-        CacheBypassingHostResolver resolver =
-                new CacheBypassingHostResolver(System.getProperty(CacheBypassingHostResolver.HOSTS_FILE));
-        return host -> context.callBlocking(() -> resolver.resolve(host, System.nanoTime()));
+    /** {@return the resolver of the node's environment} */
+    static HostResolver of(NodeEventLoopContext context) {
+        Environment environment = Environment.of(context.vertx());
+        return host -> environment.resolve(context.vertxContext(), host);
     }
 }

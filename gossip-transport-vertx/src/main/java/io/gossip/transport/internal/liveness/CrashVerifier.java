@@ -3,6 +3,7 @@ package io.gossip.transport.internal.liveness;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.peer.PeerIdentityFrame;
 import io.gossip.transport.internal.peer.PeerPortConnectionHandle;
 import io.gossip.transport.internal.timer.TimerHandle;
@@ -125,7 +126,7 @@ final class CrashVerifier {
         private int tries;
         private long connectNanos;
         private @Nullable PeerPortConnectionHandle connection;
-        private PeerPortConnectionHandle.@Nullable PortProbe probe;
+        private Environment.@Nullable PortProbe probe;
         private TimerHandle timer = TimerHandle.NONE;
 
         Check(NodeIdentity member, boolean witnessed) {
@@ -216,7 +217,7 @@ final class CrashVerifier {
 
         /** Returns false if a probe was running and has not found the port closed. */
         private boolean finishProbe() {
-            PeerPortConnectionHandle.PortProbe running = probe;
+            Environment.PortProbe running = probe;
             probe = null;
             return running == null || running.finish();
         }

@@ -35,7 +35,7 @@ public abstract class NodeInternals {
         Future<GossipNode> startEmbedded(
                 Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressHints);
 
-        long maxStateBytes(GossipNodeOptions options);
+        long maxStateBytes(GossipNodeOptions options, long heapBytes);
 
         long maxLockLeaseMillis();
     }
@@ -62,9 +62,9 @@ public abstract class NodeInternals {
         return initializedProvider().startEmbedded(vertx, options, addressHints);
     }
 
-    /** Returns the limit of the gossip state that a node with these options has in this JVM. */
-    public static long maxStateBytes(GossipNodeOptions options) {
-        return initializedProvider().maxStateBytes(options);
+    /** Returns the limit of the gossip state that a node with these options has with a heap of this size. */
+    public static long maxStateBytes(GossipNodeOptions options, long heapBytes) {
+        return initializedProvider().maxStateBytes(options, heapBytes);
     }
 
     /** Returns the upper limit of the option {@code lock-lease}. */

@@ -2,6 +2,7 @@
 package io.gossip.transport.internal.peer;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.buffer.ByteBuf;
@@ -36,6 +37,7 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
     private static final long KEEP_ALIVE_ECHO_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final VertxContextAdapter context;
+    private final Environment environment;
     private final NodeIdentity self;
     private final @Nullable Function<PeerPortConnectionHandle, Listener> acceptor;
     private final Upgrade upgrade;
@@ -43,7 +45,7 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
     private @Nullable Channel channel;
     private End closeReason = End.CLOSED;
     private boolean awaitsKeepAlive;
-    private long answeredKeepAliveNanos = System.nanoTime() - KEEP_ALIVE_ECHO_NANOS;
+    private long answeredKeepAliveNanos;
 
     private NettyPeerPortConnection(
             VertxContextAdapter context,
@@ -52,10 +54,12 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
             Upgrade upgrade,
             @Nullable Listener listener) {
         this.context = context;
+        this.environment = Environment.of(context.vertx());
         this.self = self;
         this.acceptor = acceptor;
         this.upgrade = upgrade;
         this.listener = listener;
+        this.answeredKeepAliveNanos = environment.nanoTime() - KEEP_ALIVE_ECHO_NANOS;
     }
 
     /** Creates an outgoing connection. */
@@ -140,7 +144,7 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
         } else if (frame.isFor(PeerIdentityFrame.Purpose.IDENTIFY)) {
             handler.writeAndFlush(greeting(PeerIdentityFrame.Purpose.IDENTIFY));
             if (listener != null) {
-                answeredKeepAliveNanos = System.nanoTime();
+                answeredKeepAliveNanos = environment.nanoTime();
                 identified(frame.sender());
             }
         } else if (frame.isFor(PeerIdentityFrame.Purpose.LIVENESS) && listener == null) {
@@ -175,7 +179,7 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
     @Override
     public void exceptionCaught(ChannelHandlerContext handler, Throwable cause) {
         // A firewall that starts to reject traffic answers a keep-alive with a reset, whether or not the peer is alive.
-        boolean isProvoked = awaitsKeepAlive || System.nanoTime() - answeredKeepAliveNanos < KEEP_ALIVE_ECHO_NANOS;
+        boolean isProvoked = awaitsKeepAlive || environment.nanoTime() - answeredKeepAliveNanos < KEEP_ALIVE_ECHO_NANOS;
         if (cause instanceof IOException && isProvoked && closeReason == End.CLOSED) {
             closeReason = End.FAILED;
         }

@@ -3,6 +3,7 @@ package io.gossip.transport.internal.peer;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.environment.Environment.PortProbe;
 import java.util.function.Function;
 
 /**
@@ -43,12 +44,6 @@ public interface PeerPortConnectionHandle {
         CLOSED,
         /** The peer closed the connection deliberately. */
         RELEASED
-    }
-
-    /** A test of whether a process still holds a UDP port. */
-    interface PortProbe {
-        /** Ends the test, and returns whether the other machine has reported the port as closed. */
-        boolean finish();
     }
 
     /** Opens and accepts connections. {@link PeerPortConnectionManager} implements it, and tests replace it. */

@@ -3,6 +3,7 @@ package io.gossip.transport.internal.peer;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.bootstrap.Bootstrap;
@@ -52,6 +53,7 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
     };
 
     private final VertxContextAdapter context;
+    private final Environment environment;
     private final NodeIdentity self;
     private final ConnectionSecurity security;
     private @Nullable Channel serverChannel;
@@ -63,6 +65,7 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
 
     private PeerPortConnectionManager(VertxContextAdapter context, NodeIdentity self, ConnectionSecurity security) {
         this.context = context;
+        this.environment = Environment.of(context.vertx());
         this.self = self;
         this.security = security;
     }
@@ -114,7 +117,8 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
         if (acceptor == null) {
             acceptor = liveness -> IGNORE;
         }
-        BestEffortPeerChannel opened = new BestEffortPeerChannel(context, System::nanoTime, this, receiver, number());
+        BestEffortPeerChannel opened =
+                new BestEffortPeerChannel(context, environment::nanoTime, this, receiver, number());
         messages = opened;
         return opened;
     }
@@ -214,8 +218,8 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
     }
 
     @Override
-    public PeerPortConnectionHandle.PortProbe probe(GossipAddress target) {
-        return UdpPortProbe.start(socketAddress(target));
+    public Environment.PortProbe probe(GossipAddress target) {
+        return environment.probeUdp(socketAddress(target));
     }
 
     private PeerPortConnectionHandle open(

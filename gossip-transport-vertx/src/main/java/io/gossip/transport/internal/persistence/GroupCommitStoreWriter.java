@@ -2,6 +2,7 @@
 package io.gossip.transport.internal.persistence;
 
 import io.gossip.config.internal.text.ErrorTextSanitizer;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
@@ -62,6 +63,7 @@ public final class GroupCommitStoreWriter {
     private static final int BURST_FACTOR = 4;
 
     private final NodeEventLoopContext context;
+    private final Environment environment;
     private final MemberStore store;
     private final Logger logger;
     private final RateLimitedLog rateLimitedLog;
@@ -83,9 +85,10 @@ public final class GroupCommitStoreWriter {
 
     public GroupCommitStoreWriter(NodeEventLoopContext context, MemberStore store, Logger logger, Limits limits) {
         this.context = context;
+        this.environment = Environment.of(context.vertx());
         this.store = store;
         this.logger = logger;
-        this.rateLimitedLog = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
+        this.rateLimitedLog = new RateLimitedLog(logger, environment::nanoTime, LOG_PERIOD_NANOS);
         this.limits = limits;
         this.waiting = new CoalescingStateChangeBuffer(limits.waitingBytes(), () -> allKeys.get());
         this.next = context.promise();
@@ -182,7 +185,7 @@ public final class GroupCommitStoreWriter {
         Promise<Void> done = next;
         next = context.promise();
         batchInProgress = done.future();
-        long startNanos = System.nanoTime();
+        long startNanos = environment.nanoTime();
         TimerHandle watch = context.setTimer(limits.batchMillis(), () -> overdue(startNanos));
         Future<Void> append = context.callBlocking(() -> {
             store.append(batch);
@@ -307,7 +310,7 @@ public final class GroupCommitStoreWriter {
         if (since == null || published.state() == State.CLOSED) {
             return published;
         }
-        long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - since);
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(environment.nanoTime() - since);
         return new StoreHealth(
                 State.FAILING,
                 published.failures(),

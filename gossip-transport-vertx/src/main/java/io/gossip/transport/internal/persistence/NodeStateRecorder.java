@@ -176,11 +176,10 @@ public final class NodeStateRecorder {
      * <p>The engine does not know the wall-clock time at which the time to live of a visible key began, so it restarts
      * now. A rejected key keeps the time that was stored at startup.
      */
-    public List<MemberMemory.Key> keys(Gossiper engine) {
+    public List<MemberMemory.Key> keys(Gossiper engine, long nowNanos) {
         Instant now = clock.instant();
         List<KeyMutation> visible = Objects.requireNonNull(
-                engine.withState(access -> access.keys(self, ""), System.nanoTime())
-                        .value(),
+                engine.withState(access -> access.keys(self, ""), nowNanos).value(),
                 "the engine did not return the keys to persist; please report this bug");
         Stream<MemberMemory.Key> current = visible.stream()
                 .filter(entry -> isPersisted(entry.key(), form))

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,11 +35,15 @@ public final class EncryptedTransport implements Transport {
     private PlainDatagrams plain;
 
     public EncryptedTransport(
-            Transport delegate, ReplayProtectedDatagramEncryption encryption, PlainDatagrams plain, Logger logger) {
+            Transport delegate,
+            ReplayProtectedDatagramEncryption encryption,
+            PlainDatagrams plain,
+            LongSupplier nanoClock,
+            Logger logger) {
         this.delegate = delegate;
         this.encryption = encryption;
         this.plain = plain;
-        this.log = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
+        this.log = new RateLimitedLog(logger, nanoClock, LOG_PERIOD_NANOS);
     }
 
     void setPlaintextPolicy(PlainDatagrams value) {

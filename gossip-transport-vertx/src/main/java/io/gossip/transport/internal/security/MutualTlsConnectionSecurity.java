@@ -2,18 +2,15 @@
 package io.gossip.transport.internal.security;
 
 import io.gossip.config.internal.text.ErrorTextSanitizer;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -30,13 +27,12 @@ public final class MutualTlsConnectionSecurity implements ConnectionSecurity {
     private static final long LOG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final int HANDSHAKE_THREADS = 2;
     private static final int MAX_WAITING_HANDSHAKES = 4_096;
-    private static final long IDLE_SECONDS = 10;
 
     /**
      * A separate pool, because any client can start a handshake, which takes milliseconds and must not delay gossip or
      * the application's workers.
      */
-    private static final Executor HANDSHAKES = handshakes();
+    private final Environment.Pool handshakes;
 
     private final Set<TlsAuthorizationGate> gates = ConcurrentHashMap.newKeySet();
     private final RateLimitedLog log;
@@ -45,21 +41,16 @@ public final class MutualTlsConnectionSecurity implements ConnectionSecurity {
     private volatile boolean sendsPlaintext;
 
     /** Creates an instance that initially rejects plaintext connections. */
-    public MutualTlsConnectionSecurity(SecretDerivedTlsCredentials credentials, Logger logger) {
+    public MutualTlsConnectionSecurity(
+            SecretDerivedTlsCredentials credentials, Environment environment, Logger logger) {
+        this.handshakes = environment.newPool("gossip-tls", HANDSHAKE_THREADS, MAX_WAITING_HANDSHAKES);
         this.credentials = credentials;
-        this.log = new RateLimitedLog(logger, System::nanoTime, LOG_PERIOD_NANOS);
+        this.log = new RateLimitedLog(logger, environment::nanoTime, LOG_PERIOD_NANOS);
     }
 
-    private static Executor handshakes() {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                HANDSHAKE_THREADS,
-                HANDSHAKE_THREADS,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(MAX_WAITING_HANDSHAKES),
-                new DefaultThreadFactory("gossip-tls", true));
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+    /** Ends the handshake threads as soon as they are idle. Later handshakes still work. */
+    void release() {
+        handshakes.release();
     }
 
     @Override
@@ -116,7 +107,7 @@ public final class MutualTlsConnectionSecurity implements ConnectionSecurity {
     }
 
     SslHandler handler(boolean isClient) {
-        return new SslHandler(credentials.engine(isClient), HANDSHAKES);
+        return new SslHandler(credentials.engine(isClient), handshakes);
     }
 
     synchronized void logRejection(Channel channel, String reason) {

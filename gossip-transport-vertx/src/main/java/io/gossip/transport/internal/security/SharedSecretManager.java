@@ -7,6 +7,7 @@ import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.Transport;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
@@ -53,13 +54,14 @@ public final class SharedSecretManager {
             SecretFile content,
             Logger logger,
             long pollMillis) {
+        Environment environment = Environment.of(context.vertx());
         this.file = file;
         this.content = content;
         this.plain = plain;
         this.encryption = new ReplayProtectedDatagramEncryption(clusterId, content.secrets(), new SecureRandom());
-        this.transport = new EncryptedTransport(delegate, encryption, plain, logger);
-        this.tls =
-                new MutualTlsConnectionSecurity(new SecretDerivedTlsCredentials(clusterId, content.secrets()), logger);
+        this.transport = new EncryptedTransport(delegate, encryption, plain, environment::nanoTime, logger);
+        this.tls = new MutualTlsConnectionSecurity(
+                new SecretDerivedTlsCredentials(clusterId, content.secrets()), environment, logger);
         this.logger = logger;
         this.watcher = new SecretFileWatcher(context, this, file, changeDetector, logger, pollMillis);
         applyPlaintextPolicy();
@@ -109,6 +111,7 @@ public final class SharedSecretManager {
 
     public void stop() {
         watcher.stop();
+        tls.release();
     }
 
     public void setPlaintextPolicy(PlainDatagrams value) {

@@ -3,6 +3,7 @@ package io.gossip.transport.internal.timer;
 
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +23,12 @@ public final class GossipRoundScheduler {
 
     /** Timers with nanosecond resolution. */
     public interface NanoTimers {
-        /** Runs the task at a time of {@link System#nanoTime}. */
-        ScheduledFuture<?> runAt(long dueNanos, Runnable task);
+        /** Runs the task after the delay, or as soon as possible if that is not positive. */
+        ScheduledFuture<?> runAfter(long delayNanos, Runnable task);
     }
 
     private final NanoTimers timers;
+    private final LongSupplier nanoClock;
     private final RandomGenerator jitter;
     private final Runnable round;
     private long intervalNanos;
@@ -37,8 +39,10 @@ public final class GossipRoundScheduler {
     private long dueNanos;
     private @Nullable ScheduledFuture<?> timer;
 
-    public GossipRoundScheduler(NanoTimers timers, RandomGenerator jitter, Runnable round, long intervalMillis) {
+    public GossipRoundScheduler(
+            NanoTimers timers, LongSupplier nanoClock, RandomGenerator jitter, Runnable round, long intervalMillis) {
         this.timers = timers;
+        this.nanoClock = nanoClock;
         this.jitter = jitter;
         this.round = round;
         this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(intervalMillis);
@@ -46,14 +50,14 @@ public final class GossipRoundScheduler {
 
     /** Runs the first round after this delay, unless {@link #start} is called earlier. */
     public void startWithin(long millis) {
-        timer = timers.runAt(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis), this::start);
+        timer = timers.runAfter(TimeUnit.MILLISECONDS.toNanos(millis), this::start);
     }
 
     public void start() {
         if (!started && !stopped) {
             started = true;
             cancelTimer();
-            dueNanos = System.nanoTime();
+            dueNanos = nanoClock.getAsLong();
             tick();
         }
     }
@@ -70,9 +74,9 @@ public final class GossipRoundScheduler {
             intervalNanos = nanos;
             if (started && !stopped) {
                 cancelTimer();
-                long now = System.nanoTime();
+                long now = nanoClock.getAsLong();
                 dueNanos = changedDueNanos(lastDueNanos, now, nanos, jitter.nextDouble());
-                timer = timers.runAt(dueNanos, this::tick);
+                timer = runAt(dueNanos, this::tick);
             }
         }
     }
@@ -80,6 +84,10 @@ public final class GossipRoundScheduler {
     /** Sets the delay until the next round, which applies if it is shorter than the interval. Called during a round. */
     public void next(long nanos) {
         nextNanos = nanos;
+    }
+
+    private ScheduledFuture<?> runAt(long nanos, Runnable task) {
+        return timers.runAfter(nanos - nanoClock.getAsLong(), task);
     }
 
     private void cancelTimer() {
@@ -93,11 +101,11 @@ public final class GossipRoundScheduler {
             round.run();
         } finally {
             // The scheduler cannot have been stopped meanwhile, because a close() from a handler runs later.
-            long now = System.nanoTime();
+            long now = nanoClock.getAsLong();
             Schedule turn = Schedule.after(dueNanos, now, Math.min(nextNanos, intervalNanos), jitter.nextDouble());
             lastDueNanos = turn.lastNanos();
             dueNanos = turn.dueNanos();
-            timer = timers.runAt(turn.runNanos(), this::tick);
+            timer = runAt(turn.runNanos(), this::tick);
         }
     }
 

@@ -6,6 +6,7 @@ import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.timer.TimerScheduler;
 import io.vertx.core.Closeable;
 import io.vertx.core.Completable;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
@@ -66,6 +67,10 @@ public final class NodeEventLoopContext implements TimerScheduler, GossipRoundSc
 
     public Vertx vertx() {
         return vertx;
+    }
+
+    public Context vertxContext() {
+        return context;
     }
 
     /**
@@ -135,15 +140,11 @@ public final class NodeEventLoopContext implements TimerScheduler, GossipRoundSc
         return TimerHandleFactory.setTimer(context, delayMillis, task);
     }
 
-    /**
-     * Runs a task at a time of {@link System#nanoTime}. Tasks with the same time wake the event loop only once, unlike
-     * millisecond timers.
-     */
+    /** Tasks that are due at the same time wake the event loop only once, unlike millisecond timers. */
     @Override
-    public ScheduledFuture<?> runAt(long dueNanos, Runnable task) {
+    public ScheduledFuture<?> runAfter(long delayNanos, Runnable task) {
         return context.nettyEventLoop()
-                .schedule(
-                        () -> context.emit(ignored -> task.run()), dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+                .schedule(() -> context.emit(ignored -> task.run()), delayNanos, TimeUnit.NANOSECONDS);
     }
 
     private static IllegalStateException vertxClosed(RejectedExecutionException cause) {

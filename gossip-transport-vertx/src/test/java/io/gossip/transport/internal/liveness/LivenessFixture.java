@@ -6,6 +6,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.peer.PeerIdentityFrame;
 import io.gossip.transport.internal.peer.PeerPortConnectionHandle;
 import io.gossip.transport.internal.timer.TimerHandle;
@@ -131,7 +132,7 @@ final class LivenessFixture
     }
 
     @Override
-    public PeerPortConnectionHandle.PortProbe probe(GossipAddress target) {
+    public Environment.PortProbe probe(GossipAddress target) {
         openProbes++;
         return () -> {
             openProbes--;

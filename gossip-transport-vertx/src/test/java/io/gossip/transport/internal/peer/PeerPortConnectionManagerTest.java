@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.security.MutualTlsConnectionSecurity;
 import io.gossip.transport.internal.security.SecretDerivedTlsCredentials;
 import io.gossip.transport.internal.security.SharedSecret;
@@ -27,6 +28,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -41,11 +43,11 @@ class PeerPortConnectionManagerTest {
         private final NodeIdentity caller = member("a", 1);
         private final NodeIdentity called = member("b", -1);
         private final Vertx vertx;
-        private final Supplier<ConnectionSecurity> security;
+        private final Function<Vertx, ConnectionSecurity> security;
         private final PeerPortConnectionManager port;
 
         /** {@code security} creates the connection security of one member. */
-        Sockets(boolean preferNative, Supplier<ConnectionSecurity> security) {
+        Sockets(boolean preferNative, Function<Vertx, ConnectionSecurity> security) {
             this.security = security;
             vertx = Vertx.vertx(
                     new VertxOptions().setPreferNativeTransport(preferNative).setEventLoopPoolSize(1));
@@ -246,7 +248,7 @@ class PeerPortConnectionManagerTest {
         }
 
         private PeerPortConnectionManager open(NodeIdentity self) {
-            return get(onLoop(() -> PeerPortConnectionManager.open(vertx, self, ANY_PORT, security.get())));
+            return get(onLoop(() -> PeerPortConnectionManager.open(vertx, self, ANY_PORT, security.apply(vertx))));
         }
 
         private PeerPortConnectionHandle connect(
@@ -266,14 +268,14 @@ class PeerPortConnectionManagerTest {
     @Nested
     class OnNio extends Sockets {
         OnNio() {
-            super(false, () -> ConnectionSecurity.NONE);
+            super(false, vertx -> ConnectionSecurity.NONE);
         }
     }
 
     @Nested
     class OnNativeTransport extends Sockets {
         OnNativeTransport() {
-            super(true, () -> ConnectionSecurity.NONE);
+            super(true, vertx -> ConnectionSecurity.NONE);
         }
     }
 
@@ -285,9 +287,11 @@ class PeerPortConnectionManagerTest {
             super(true, WithTls::tls);
         }
 
-        static MutualTlsConnectionSecurity tls() {
+        static MutualTlsConnectionSecurity tls(Vertx vertx) {
             return new MutualTlsConnectionSecurity(
-                    new SecretDerivedTlsCredentials("cluster", SECRETS), System.getLogger("tls"));
+                    new SecretDerivedTlsCredentials("cluster", SECRETS),
+                    Environment.of(vertx),
+                    System.getLogger("tls"));
         }
     }
 
@@ -297,9 +301,9 @@ class PeerPortConnectionManagerTest {
         private static final AtomicInteger MEMBERS = new AtomicInteger();
 
         DuringTlsRollout() {
-            super(false, () -> {
+            super(false, vertx -> {
                 boolean sendsPlaintext = MEMBERS.incrementAndGet() % 2 == 0;
-                MutualTlsConnectionSecurity tls = WithTls.tls();
+                MutualTlsConnectionSecurity tls = WithTls.tls(vertx);
                 tls.setPlaintextPolicy(true, sendsPlaintext);
                 return tls;
             });

@@ -4,6 +4,7 @@ package io.gossip.transport.internal.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -213,9 +214,11 @@ class MutualTlsConnectionSecurityTest {
         return Stream.of(texts).map(SharedSecret::of).toList();
     }
 
-    private static MutualTlsConnectionSecurity member(String cluster, String... secrets) {
+    private MutualTlsConnectionSecurity member(String cluster, String... secrets) {
         return new MutualTlsConnectionSecurity(
-                new SecretDerivedTlsCredentials(cluster, secrets(secrets)), System.getLogger("tls"));
+                new SecretDerivedTlsCredentials(cluster, secrets(secrets)),
+                Environment.of(vertx),
+                System.getLogger("tls"));
     }
 
     private int serve(ConnectionSecurity security) {

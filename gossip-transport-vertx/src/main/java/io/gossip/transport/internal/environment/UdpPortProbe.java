@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport.internal.peer;
+package io.gossip.transport.internal.environment;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -12,14 +12,14 @@ import java.nio.channels.DatagramChannel;
  * "port unreachable", which only a connected socket gets to see. A paused process still holds its port, and later drops the
  * probe. Never blocks.
  */
-final class UdpPortProbe implements PeerPortConnectionHandle.PortProbe {
+final class UdpPortProbe implements Environment.PortProbe {
     private final DatagramChannel channel;
 
     private UdpPortProbe(DatagramChannel channel) {
         this.channel = channel;
     }
 
-    static PeerPortConnectionHandle.PortProbe start(InetSocketAddress target) {
+    static Environment.PortProbe start(InetSocketAddress target) {
         try {
             UdpPortProbe probe = new UdpPortProbe(DatagramChannel.open());
             try {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport.internal.address;
+package io.gossip.transport.internal.environment;
 
 import java.net.InetAddress;
 import java.util.List;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport.internal.peer;
+package io.gossip.transport.internal.environment;
 
 /**
  * The datagram that tests whether a process still listens on a gossip port: a single zero byte. It is never encrypted

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport.internal.address;
+package io.gossip.transport.internal.environment;
 
 import io.netty.util.NetUtil;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * <p><b>Threads:</b> immutable.
  */
-public final class SystemRoutingTable implements HostRoutingTable {
+final class SystemRoutingTable implements HostRoutingTable {
     private static final int DISCARD_PORT = 9;
 
     @Override

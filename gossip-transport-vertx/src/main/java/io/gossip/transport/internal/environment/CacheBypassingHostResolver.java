@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport.internal.hostlookup;
+package io.gossip.transport.internal.environment;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.environment;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.security.SecureRandom;
+import java.util.List;
+
+/** The real machine. It holds no state, so all Vert.x instances share it. */
+final class SystemEnvironment implements Environment {
+    static final Environment INSTANCE = new SystemEnvironment();
+
+    private SystemEnvironment() {}
+
+    @Override
+    public long nanoTime() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public long currentTimeMillis() {
+        return System.currentTimeMillis();
+    }
+
+    @Override
+    public long newRandomSeed() {
+        return new SecureRandom().nextLong();
+    }
+
+    @Override
+    public long maxHeapBytes() {
+        return Runtime.getRuntime().maxMemory();
+    }
+
+    @Override
+    public Pool newPool(String name, int threads, int maxQueued) {
+        return new SystemPool(name, threads, maxQueued);
+    }
+
+    /** Uses the JDK's resolver, which honours {@code /etc/hosts} and the search list. It blocks, so it runs on a worker. */
+    @Override
+    public Future<List<byte[]>> resolve(Context context, String host) {
+        CacheBypassingHostResolver resolver = resolverOf(context);
+        return context.executeBlocking(() -> resolver.resolve(host, System.nanoTime()), false);
+    }
+
+    /** A resolver remembers the names that it was asked for. In the node's context, it is freed with the node. */
+    private static synchronized CacheBypassingHostResolver resolverOf(Context context) {
+        CacheBypassingHostResolver resolver = context.get(CacheBypassingHostResolver.class);
+        if (resolver == null) {
+            resolver = new CacheBypassingHostResolver(System.getProperty(CacheBypassingHostResolver.HOSTS_FILE));
+            context.put(CacheBypassingHostResolver.class, resolver);
+        }
+        return resolver;
+    }
+
+    @Override
+    public HostRoutingTable routes() {
+        return new SystemRoutingTable();
+    }
+
+    @Override
+    public PortProbe probeUdp(InetSocketAddress target) {
+        return UdpPortProbe.start(target);
+    }
+
+    @Override
+    public boolean isUdpPortInUse(InetSocketAddress address) {
+        try {
+            new DatagramSocket(address).close();
+            return false;
+        } catch (IOException inUse) {
+            return true;
+        }
+    }
+}
