@@ -206,6 +206,7 @@ public final class ClusterManagerRuntime {
         return node.withState(access -> {
                     names.stream()
                             .filter(Utf8::isWellFormed)
+                            .sorted() // the order of an immutable set differs between JVMs
                             .forEach(name -> controlKeys.set(
                                     access, MapKindConflictDetector.EVENTUAL_KEY_PREFIX + name, Optional.of("")));
                     return names;

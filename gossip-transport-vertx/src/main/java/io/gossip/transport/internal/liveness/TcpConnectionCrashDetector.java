@@ -13,7 +13,6 @@ import io.gossip.transport.internal.timer.TimerScheduler;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +72,7 @@ public final class TcpConnectionCrashDetector {
     private final CrashReportTracker receivedReports;
     private final CrashVerifier verifier;
     private final Deque<String> reportedCrashes = new ArrayDeque<>();
-    private final Set<Incoming> incoming = new HashSet<>();
+    private final Set<Incoming> incoming = new LinkedHashSet<>();
     private final Map<NodeIdentity, Outgoing> outgoing = new HashMap<>();
     private boolean neighbourJustCrashed;
     private boolean isStopped;

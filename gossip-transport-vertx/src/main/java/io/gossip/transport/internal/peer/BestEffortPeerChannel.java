@@ -12,7 +12,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,7 +57,7 @@ public final class BestEffortPeerChannel {
     private final int port;
     private final Map<NodeIdentity, Outbox> outboxes = new HashMap<>();
     private final Map<NodeIdentity, Long> lastReceivedNanos = new HashMap<>();
-    private final Set<Channel> incoming = new HashSet<>();
+    private final Set<Channel> incoming = new LinkedHashSet<>();
     private boolean isClosed;
 
     BestEffortPeerChannel(

@@ -9,8 +9,10 @@ import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -34,7 +36,7 @@ public final class MutualTlsConnectionSecurity implements ConnectionSecurity {
      */
     private final Environment.Pool handshakes;
 
-    private final Set<TlsAuthorizationGate> gates = ConcurrentHashMap.newKeySet();
+    private final Set<TlsAuthorizationGate> gates = Collections.synchronizedSet(new LinkedHashSet<>());
     private final RateLimitedLog log;
     private volatile SecretDerivedTlsCredentials credentials;
     private volatile boolean acceptsPlaintext;
@@ -77,7 +79,7 @@ public final class MutualTlsConnectionSecurity implements ConnectionSecurity {
     public void setPlaintextPolicy(boolean accepts, boolean sends) {
         sendsPlaintext = sends;
         acceptsPlaintext = accepts;
-        gates.forEach(TlsAuthorizationGate::recheckPlaintext);
+        openGates().forEach(TlsAuthorizationGate::recheckPlaintext);
     }
 
     /** {@return the credentials for new connections} */
@@ -95,7 +97,14 @@ public final class MutualTlsConnectionSecurity implements ConnectionSecurity {
      * that all members have announced.
      */
     public void closeUntrusted(Set<String> serials) {
-        gates.forEach(gate -> gate.recheckPeer(serials));
+        openGates().forEach(gate -> gate.recheckPeer(serials));
+    }
+
+    /** Returns a copy, oldest first, because a gate that closes its connection leaves the set. */
+    private List<TlsAuthorizationGate> openGates() {
+        synchronized (gates) {
+            return List.copyOf(gates);
+        }
     }
 
     boolean acceptsPlaintext() {

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.timer;
 
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
 
 /** A group of timers that can be cancelled together. Confined to their context. */
 public final class CancellableTimerGroup {
     private final TimerScheduler timers;
-    private final Set<TimerHandle> pending = new HashSet<>();
+    private final Set<TimerHandle> pending = new LinkedHashSet<>();
 
     public CancellableTimerGroup(TimerScheduler timers) {
         this.timers = timers;

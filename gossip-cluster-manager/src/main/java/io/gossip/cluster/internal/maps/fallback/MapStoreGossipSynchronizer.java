@@ -186,7 +186,7 @@ final class MapStoreGossipSynchronizer {
     }
 
     /** {@return the keys of a bucket that are in the gossip state} */
-    Set<QualifiedMapKey> publishedKeys(int bucket) {
+    List<QualifiedMapKey> publishedKeys(int bucket) {
         return copies.keys(bucket);
     }
 

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +42,8 @@ final class PublishedEntryIndex {
     }
 
     /** {@return a copy of the keys in a bucket, from 0 to below {@link LocalMapEntryStore#BUCKETS}} */
-    Set<QualifiedMapKey> keys(int bucket) {
-        return Set.copyOf(buckets.getOrDefault(bucket, Map.of()).keySet());
+    List<QualifiedMapKey> keys(int bucket) {
+        return List.copyOf(buckets.getOrDefault(bucket, Map.of()).keySet());
     }
 
     /** Sets what a member publishes for a key; null for nothing. */
