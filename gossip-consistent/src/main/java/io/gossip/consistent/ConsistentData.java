@@ -26,10 +26,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Linearizable maps and counters, and locks with fencing tokens. Up to three members, the <i>voters</i>, replicate them
@@ -66,8 +67,10 @@ public final class ConsistentData implements GroupPart {
     /** Effectively infinite. Longer durations would overflow the timers. */
     private static final Duration MAX_DURATION = Duration.ofDays(36_500);
 
-    /** The instance of each running node. A node that joined twice could cast two votes in one election. */
-    private static final Map<GossipNode, Future<ConsistentData>> JOINED = new ConcurrentHashMap<>();
+    /** The instance of a running node, attached to that node. A node that joined twice could cast two votes in one election. */
+    private static final class Joined {
+        final AtomicReference<@Nullable Future<ConsistentData>> instance = new AtomicReference<>();
+    }
 
     private final RaftMemberSettings settings;
     private final GossipRaftMemberEnvironment environment;
@@ -106,12 +109,13 @@ public final class ConsistentData implements GroupPart {
                             "Cannot join the Raft group: expectedMembers must be set to the number of members at the first start of the cluster"));
         }
         Promise<ConsistentData> created = Promise.promise();
-        Future<ConsistentData> existing = JOINED.putIfAbsent(node, created.future());
+        Joined joined = NodeInternals.of(node).attachIfAbsent(Joined.class, Joined::new);
+        Future<ConsistentData> existing = joined.instance.compareAndExchange(null, created.future());
         if (existing == null) {
             // Called from the node's context, so that its handlers run there even if that is a dedicated event loop.
             node.withState(access -> create(node, expected).onComplete(created)).onFailure(created::tryFail);
-            created.future().onFailure(failure -> JOINED.remove(node));
-            node.termination().onComplete(ended -> JOINED.remove(node));
+            created.future().onFailure(failure -> joined.instance.set(null));
+            node.termination().onComplete(ended -> joined.instance.set(null));
         }
         Promise<ConsistentData> response = NodeInternals.of(node).callbacks().promise();
         (existing == null ? created.future() : existing).onComplete(response);

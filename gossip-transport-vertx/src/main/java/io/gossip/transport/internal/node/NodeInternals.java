@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,6 +114,11 @@ public abstract class NodeInternals {
      */
     public final <T> void attach(Class<T> type, T extension) {
         extensions.put(type, type.cast(extension));
+    }
+
+    /** Returns the extension of exactly this type, after attaching a new one if there is none. */
+    public final <T> T attachIfAbsent(Class<T> type, Supplier<T> factory) {
+        return type.cast(extensions.computeIfAbsent(type, absent -> factory.get()));
     }
 
     /** Returns the extension that was {@linkplain #attach attached} under exactly this type, if any. */
