@@ -597,7 +597,47 @@
               <configuration>
                 <signaturesFiles>
                   <signaturesFile>${maven.multiModuleProjectDirectory}/config/forbidden-apis/deterministic.txt</signaturesFile>
+                  <signaturesFile>${maven.multiModuleProjectDirectory}/config/forbidden-apis/secure-random.txt</signaturesFile>
                 </signaturesFiles>
+              </configuration>
+            </execution>
+            <!-- The modules that a cluster manager runs give the next two executions their goal. -->
+            <execution>
+              <id>environment</id>
+              <phase>process-classes</phase>
+              <configuration>
+                <signaturesFiles>
+                  <signaturesFile>${maven.multiModuleProjectDirectory}/config/forbidden-apis/deterministic.txt</signaturesFile>
+                  <signaturesFile>${maven.multiModuleProjectDirectory}/config/forbidden-apis/environment.txt</signaturesFile>
+                </signaturesFiles>
+                <failOnMissingClasses>false</failOnMissingClasses>
+                <excludes>
+                  <exclude>io/gossip/transport/internal/environment/CacheBypassingHostResolver.class</exclude>
+                  <exclude>io/gossip/transport/internal/environment/SystemEnvironment.class</exclude>
+                  <exclude>io/gossip/transport/internal/environment/SystemPool.class</exclude>
+                  <exclude>io/gossip/transport/internal/environment/SystemRoutingTable.class</exclude>
+                  <exclude>io/gossip/transport/internal/environment/UdpPortProbe.class</exclude>
+                </excludes>
+              </configuration>
+            </execution>
+            <execution>
+              <id>secure-random</id>
+              <phase>process-classes</phase>
+              <configuration>
+                <signaturesFiles>
+                  <signaturesFile>${maven.multiModuleProjectDirectory}/config/forbidden-apis/secure-random.txt</signaturesFile>
+                </signaturesFiles>
+                <failOnMissingClasses>false</failOnMissingClasses>
+                <excludes>
+                  <exclude>io/gossip/cluster/internal/maps/ReplicationMessageAuthenticator.class</exclude>
+                  <exclude>io/gossip/transport/internal/environment/SystemEnvironment.class</exclude>
+                  <exclude>io/gossip/transport/internal/security/Ed25519KeyPairFactory*.class</exclude>
+                  <exclude>io/gossip/transport/internal/security/IdentityKeyFile.class</exclude>
+                  <exclude>io/gossip/transport/internal/security/ReplayProtectedDatagramEncryption.class</exclude>
+                  <exclude>io/gossip/transport/internal/security/SecretDerivedCertificateAuthority.class</exclude>
+                  <exclude>io/gossip/transport/internal/security/SecretDerivedTlsCredentials.class</exclude>
+                  <exclude>io/gossip/transport/internal/security/SharedSecretManager.class</exclude>
+                </excludes>
               </configuration>
             </execution>
             <execution>
