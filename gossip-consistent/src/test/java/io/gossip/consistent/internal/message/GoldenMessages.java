@@ -1,0 +1,350 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.message;
+
+import static io.gossip.consistent.internal.microraft.RaftModelFactoryProvider.FACTORY;
+
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Accept;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Accepted;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Call;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Forward;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Forwarded;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.GroupExists;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.LockGranted;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Outcome;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Prepare;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Promise;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Raft;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Reply;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.StartReplica;
+import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.RaftLogRequest;
+import io.gossip.consistent.internal.state.RaftStateMachine;
+import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
+import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
+import io.microraft.MembershipChangeMode;
+import io.microraft.RaftEndpoint;
+import io.microraft.model.log.LogEntry;
+import io.microraft.model.log.RaftGroupMembersView;
+import io.microraft.model.log.SnapshotChunk;
+import io.microraft.model.message.RaftMessage;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages whose bytes {@link GoldenBytesTest} pins, by name.
+ *
+ * <p>The fields of a message have different values, so that swapping two of them changes the bytes. Responses and
+ * snapshots come from a real state machine, because their fields are generic, and what a field means for a verb or a
+ * kind is part of the format. Each step depends on the earlier ones, so add a new operation after the snapshots.
+ */
+final class GoldenMessages {
+    private static final String GROUP = "group";
+    private static final long TIME_MILLIS = 1_700_000_000_000L;
+    private static final int TERM = 3;
+    private static final VoterId SENDER = new VoterId("ä", 300);
+    private static final VoterId LEARNER = new VoterId("c", 7);
+    private static final List<RaftEndpoint> VOTERS = List.of(SENDER, new VoterId("b", 0));
+    private static final List<RaftEndpoint> MEMBERS = List.of(SENDER, new VoterId("b", 0), LEARNER);
+
+    private final Map<String, ConsistentDataMessage> messages = new LinkedHashMap<>();
+    private final RaftStateMachine state = new RaftStateMachine((member, owner, requestId, token) -> {});
+    private long index = 1_000;
+    private long requestNumber = 10;
+    private long session;
+
+    private GoldenMessages() {}
+
+    static Map<String, ConsistentDataMessage> all() {
+        GoldenMessages golden = new GoldenMessages();
+        golden.addBootstrap();
+        golden.addClientMessages();
+        golden.addElection();
+        golden.addReplication();
+        golden.addVoterChanges();
+        golden.addWrites();
+        golden.addReads();
+        golden.addSnapshots();
+        return Collections.unmodifiableMap(golden.messages);
+    }
+
+    private void addBootstrap() {
+        PaxosBallot ballot = new PaxosBallot(5, "a");
+        InitialRaftGroupConfiguration voters = new InitialRaftGroupConfiguration(GROUP, List.of("a", "b"));
+        add("bootstrap/prepare", new Prepare(ballot));
+        add("bootstrap/promise", new Promise(ballot, PaxosBallot.NONE, null));
+        add("bootstrap/promise-with-value", new Promise(ballot, new PaxosBallot(4, "b"), voters));
+        add("bootstrap/accept", new Accept(ballot, voters));
+        add("bootstrap/accepted", new Accepted(ballot));
+        add("bootstrap/group-exists", new GroupExists(GROUP));
+        add("bootstrap/start-replica", new StartReplica(voters, 300));
+    }
+
+    private void addClientMessages() {
+        add("client/retry", new Reply(6, Outcome.RETRY, "b", null));
+        add("client/session-ended", new Reply(6, Outcome.SESSION_ENDED, null, null));
+        add("client/declined", new Reply(6, Outcome.DECLINED, "b", null));
+        add("client/state-full", new Reply(6, Outcome.STATE_FULL, "b", StateMachineResponse.of(false, 64 << 20)));
+        add("client/lock-held", new Reply(6, Outcome.LOCK_HELD, "b", null));
+        Map<String, ConsistentDataMessage> relayed = new LinkedHashMap<>();
+        relayed.put("call", new Call(GROUP, new ClientRequest(5, 6, 4, StateMachineOperation.add("counter", 7))));
+        relayed.put(
+                "reply", new Reply(6, Outcome.SUCCESS, "b", new StateMachineResponse(true, -1, "", Map.of("k", "v"))));
+        relayed.put("lock-granted", new LockGranted(5, 6, Long.MAX_VALUE));
+        relayed.forEach((name, message) -> {
+            add("client/" + name, message);
+            add("client/forward-" + name, new Forward("b", message));
+            add("client/forwarded-" + name, new Forwarded("a", message));
+        });
+    }
+
+    private void addElection() {
+        add(
+                "raft/pre-vote-request",
+                FACTORY.createPreVoteRequestBuilder()
+                        .setGroupId(GROUP)
+                        .setSender(SENDER)
+                        .setTerm(TERM)
+                        .setLastLogTerm(2)
+                        .setLastLogIndex(1_000)
+                        .build());
+        add(
+                "raft/trigger-leader-election",
+                FACTORY.createTriggerLeaderElectionRequestBuilder()
+                        .setGroupId(GROUP)
+                        .setSender(SENDER)
+                        .setTerm(TERM)
+                        .setLastLogTerm(2)
+                        .setLastLogIndex(1_000)
+                        .build());
+        for (boolean flag : List.of(true, false)) {
+            add(
+                    "raft/pre-vote-response-" + flag,
+                    FACTORY.createPreVoteResponseBuilder()
+                            .setGroupId(GROUP)
+                            .setSender(SENDER)
+                            .setTerm(TERM)
+                            .setGranted(flag)
+                            .build());
+            add(
+                    "raft/vote-request-" + flag,
+                    FACTORY.createVoteRequestBuilder()
+                            .setGroupId(GROUP)
+                            .setSender(SENDER)
+                            .setTerm(TERM)
+                            .setLastLogTerm(2)
+                            .setLastLogIndex(1_000)
+                            .setSticky(flag)
+                            .build());
+            add(
+                    "raft/vote-response-" + flag,
+                    FACTORY.createVoteResponseBuilder()
+                            .setGroupId(GROUP)
+                            .setSender(SENDER)
+                            .setTerm(TERM)
+                            .setGranted(flag)
+                            .build());
+        }
+    }
+
+    private void addReplication() {
+        add("raft/heartbeat", append());
+        add(
+                "raft/append-two-entries",
+                append(
+                        entry(RaftLogRequest.byLeader(TIME_MILLIS, StateMachineOperation.tick())),
+                        entry(RaftLogRequest.byLeader(TIME_MILLIS + 1, StateMachineOperation.endSession(5)))));
+        add(
+                "raft/append-success",
+                FACTORY.createAppendEntriesSuccessResponseBuilder()
+                        .setGroupId(GROUP)
+                        .setSender(SENDER)
+                        .setTerm(TERM)
+                        .setLastLogIndex(1_000)
+                        .setQuerySequenceNumber(8)
+                        .setFlowControlSequenceNumber(9)
+                        .build());
+        add(
+                "raft/append-failure",
+                FACTORY.createAppendEntriesFailureResponseBuilder()
+                        .setGroupId(GROUP)
+                        .setSender(SENDER)
+                        .setTerm(TERM)
+                        .setExpectedNextIndex(1_000)
+                        .setQuerySequenceNumber(8)
+                        .setFlowControlSequenceNumber(9)
+                        .build());
+        add(
+                "raft/install-snapshot-response",
+                FACTORY.createInstallSnapshotResponseBuilder()
+                        .setGroupId(GROUP)
+                        .setSender(SENDER)
+                        .setTerm(TERM)
+                        .setSnapshotIndex(1_000)
+                        .setRequestedSnapshotChunkIndex(4)
+                        .setQuerySequenceNumber(8)
+                        .setFlowControlSequenceNumber(9)
+                        .build());
+    }
+
+    private void addVoterChanges() {
+        for (MembershipChangeMode mode : List.of(
+                MembershipChangeMode.ADD_LEARNER,
+                MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER,
+                MembershipChangeMode.REMOVE_MEMBER)) {
+            add(
+                    "log/" + mode,
+                    append(entry(FACTORY.createUpdateRaftGroupMembersOpBuilder()
+                            .setMembers(MEMBERS)
+                            .setVotingMembers(VOTERS)
+                            .setEndpoint(LEARNER)
+                            .setMode(mode)
+                            .build())));
+        }
+    }
+
+    /** The name of an operation begins with that of its factory method. */
+    private void addWrites() {
+        long ended = perform("openSession-without-lease", StateMachineOperation.openSession("b", 0))
+                .number();
+        session = perform("openSession", StateMachineOperation.openSession("a", 5_000))
+                .number();
+        perform("endSession", StateMachineOperation.endSession(ended));
+        perform("tick", StateMachineOperation.tick());
+        perform("put", StateMachineOperation.put(Verb.PUT, "map", "k", null, "one", 0));
+        perform("put-expiring", StateMachineOperation.put(Verb.PUT, "map", "€😀", null, "", 60_000));
+        perform("put-removal", StateMachineOperation.put(Verb.PUT, "map", "absent", null, null, 0));
+        perform("put-if-absent", StateMachineOperation.put(Verb.PUT_IF_ABSENT, "map", "k", null, "lost", 0));
+        perform("put-if-present", StateMachineOperation.put(Verb.PUT_IF_PRESENT, "map", "k", null, "two", 0));
+        perform("put-if-equal", StateMachineOperation.put(Verb.PUT_IF_EQUAL, "map", "k", "two", "three", 0));
+        perform("clear", StateMachineOperation.clear("other"));
+        perform("add", StateMachineOperation.add("counter", -2));
+        perform("setIfEqual", StateMachineOperation.setIfEqual("counter", -2, Long.MIN_VALUE));
+        perform("setIfEqual-unequal", StateMachineOperation.setIfEqual("counter", 1, 2));
+        perform("tryAcquire", StateMachineOperation.tryAcquire("lock", 41));
+        perform("acquire", StateMachineOperation.acquire("lock", 42));
+        perform("acquire-behind", StateMachineOperation.acquire("lock", 43));
+        perform("release", StateMachineOperation.release("lock", 41));
+    }
+
+    private void addReads() {
+        perform("get", StateMachineOperation.get("map", "k"));
+        perform("get-absent", StateMachineOperation.get("map", "absent"));
+        perform("size", StateMachineOperation.size("map"));
+        perform("getCounter", StateMachineOperation.getCounter("counter"));
+        perform("lockStatus", StateMachineOperation.lockStatus("lock", 42));
+        perform("lockStatus-waiting", StateMachineOperation.lockStatus("lock", 43));
+        perform("lockStatus-unknown", StateMachineOperation.lockStatus("lock", 44));
+        perform("keepAlive", StateMachineOperation.keepAlive("a", 300, false, -1, 0));
+        perform("keepAlive-with-hints", StateMachineOperation.keepAlive("a", 300, true, 0, 77));
+        perform("firstPage", StateMachineOperation.firstPage("map", false));
+        // The leader answers these two itself.
+        call("firstPage-of-keys", StateMachineOperation.firstPage("map", true));
+        call("nextPage", StateMachineOperation.nextPage(17, 500));
+    }
+
+    private void addSnapshots() {
+        add("snapshot/offer", installSnapshot(null));
+        add("snapshot/state", installSnapshot(chunk(state.snapshot().get(0))));
+        add(
+                "log/exported-state",
+                append(entry(state.exportedState(TIME_MILLIS + 9_000).get(0))));
+        add("log/raised-tokens", append(entry(RaftStateMachine.raiseTokens(TIME_MILLIS, 77))));
+    }
+
+    /** Adds the call of an operation, its log entry if it is a write, and the response of the state machine. */
+    private StateMachineResponse perform(String name, StateMachineOperation operation) {
+        ClientRequest request = call(name, operation);
+        StateMachineResponse response;
+        if (operation.verb().isRead()) {
+            response = state.read(request);
+        } else {
+            RaftLogRequest logged = new RaftLogRequest(TIME_MILLIS + index, request);
+            add("log/" + name, append(entry(logged)));
+            response = Objects.requireNonNull(state.apply(index, logged));
+        }
+        add("reply/" + name, new Reply(request.number(), Outcome.SUCCESS, null, response));
+        return response;
+    }
+
+    private ClientRequest call(String name, StateMachineOperation operation) {
+        // Requests from 19 on stay unsettled, so that the snapshot has responses with and without a text.
+        requestNumber++;
+        ClientRequest request = new ClientRequest(session, requestNumber, Math.min(requestNumber - 1, 19), operation);
+        add("call/" + name, new Call(GROUP, request));
+        return request;
+    }
+
+    private LogEntry entry(Object operation) {
+        return FACTORY.createLogEntryBuilder()
+                .setTerm(1)
+                .setIndex(++index)
+                .setOperation(operation)
+                .build();
+    }
+
+    private static RaftMessage append(LogEntry... entries) {
+        return FACTORY.createAppendEntriesRequestBuilder()
+                .setGroupId(GROUP)
+                .setSender(SENDER)
+                .setTerm(TERM)
+                .setPreviousLogTerm(2)
+                .setPreviousLogIndex(1_000)
+                .setCommitIndex(999)
+                .setLogEntries(List.of(entries))
+                .setQuerySequenceNumber(8)
+                .setFlowControlSequenceNumber(9)
+                .build();
+    }
+
+    private static RaftMessage installSnapshot(@Nullable SnapshotChunk chunk) {
+        return FACTORY.createInstallSnapshotRequestBuilder()
+                .setGroupId(GROUP)
+                .setSender(SENDER)
+                .setTerm(TERM)
+                .setSenderLeader(chunk == null)
+                .setSnapshotTerm(2)
+                .setSnapshotIndex(2_000)
+                .setTotalSnapshotChunkCount(5)
+                .setSnapshotChunk(chunk)
+                .setSnapshottedMembers(List.of(SENDER))
+                .setGroupMembersView(view())
+                .setQuerySequenceNumber(8)
+                .setFlowControlSequenceNumber(9)
+                .build();
+    }
+
+    private static SnapshotChunk chunk(List<StateMachineSnapshotEntry> records) {
+        return FACTORY.createSnapshotChunkBuilder()
+                .setTerm(2)
+                .setIndex(2_000)
+                .setSnapshotChunkIndex(4)
+                .setSnapshotChunkCount(5)
+                .setGroupMembersView(view())
+                .setOperation(records)
+                .build();
+    }
+
+    private static RaftGroupMembersView view() {
+        return FACTORY.createRaftGroupMembersViewBuilder()
+                .setLogIndex(900)
+                .setMembers(MEMBERS)
+                .setVotingMembers(VOTERS)
+                .build();
+    }
+
+    private void add(String name, RaftMessage message) {
+        add(name, new Raft(77, message));
+    }
+
+    private void add(String name, ConsistentDataMessage message) {
+        if (messages.put(name, message) != null) {
+            throw new IllegalArgumentException("two messages are named " + name);
+        }
+    }
+}
