@@ -109,7 +109,8 @@ public final class ConfigCommand implements Callable<Integer> {
             ValidatedNodeConfig.of(ConfigSources.ofFile(checked).read());
             streams.line(checked + ": no errors found");
         } else if (task.schema) {
-            streams.line(ConfigJsonSchemaGenerator.of(ProgramOptionTable.KEYS).toPrettyString());
+            streams.line(
+                    ConfigJsonSchemaGenerator.of(ProgramOptionTable.ALL_KEYS).toPrettyString());
         } else {
             streams.line(ConfigReferenceGenerator.markdown(ProgramOptionTable.ALL_KEYS));
         }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.key.ConfigKeyCatalog;
 import io.gossip.config.internal.text.DelimitedTextSplitter;
+import io.gossip.transport.option.ConfigKeyMetadata.Scope;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ final class ConfigJsonSchemaGenerator {
         keys.all().forEach(key -> properties.put(key.name(), property(key)));
         JsonObject schema = new JsonObject()
                 .put("$schema", "https://json-schema.org/draft/2020-12/schema")
-                .put("title", "Configuration of gossip node")
+                .put("title", "Configuration of a gossip member")
                 .put("type", "object")
                 .put("additionalProperties", false)
                 .put("properties", properties);
@@ -30,7 +31,9 @@ final class ConfigJsonSchemaGenerator {
 
     private static Map<String, Object> property(ConfigKey key) {
         Map<String, Object> property = new LinkedHashMap<>();
-        property.put("description", key.plainDescription() + " Default: " + key.defaultText() + ".");
+        String scope =
+                key.metadata().scopes().contains(Scope.PROGRAM) ? "" : " Only for applications, not for gossip node.";
+        property.put("description", key.plainDescription() + " Default: " + key.defaultText() + "." + scope);
         switch (key.shape()) {
             case SINGLE -> {
                 property.putAll(value(key));

@@ -14,11 +14,13 @@ import com.networknt.schema.SpecificationVersion;
 import io.gossip.cli.CommandResult;
 import io.gossip.config.internal.fileparser.ConfigFileReader;
 import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.key.ConfigKeyCatalog;
 import io.gossip.config.internal.source.ConfigException;
 import io.gossip.config.internal.source.EnvironmentVariableSettings;
 import io.gossip.config.internal.source.ParsedConfigFile;
 import io.gossip.config.internal.source.RawSetting;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.NodeOptionTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -163,6 +165,41 @@ final class ConfigDocumentsTest {
 
         assertThat(violations(text)).isEmpty();
         assertThatCode(() -> ValidatedNodeConfig.of(sources.read())).doesNotThrowAnyException();
+    }
+
+    @Test
+    void theSchemaHasEveryKeyThatAnApplicationReads() throws IOException {
+        assertThat(new ObjectMapper()
+                        .readTree(SCHEMA.toFile())
+                        .path("properties")
+                        .fieldNames())
+                .toIterable()
+                .containsAll(ConfigKeyCatalog.of(NodeOptionTable.OPTIONS).all().stream()
+                        .map(ConfigKey::name)
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "expected-members: 3",
+                "lock-lease: 10s",
+                "bootstrap-timeout: never",
+                "bootstrap-timeout: 2m",
+                "quorum-recovery: available",
+                "max-consistent-bytes: 128MiB",
+                "bus-port: 7282",
+                "local-discovery: false"
+            })
+    void theSchemaAcceptsKeysOfApplicationsThatTheProgramRejects(String text) throws IOException {
+        Path file = Files.writeString(directory.resolve("gossip.yaml"), text);
+        ConfigSources sources = ConfigSources.ofFile(file);
+
+        assertThat(violations(text)).isEmpty();
+        assertThat(ConfigFileReader.read(file, ConfigKeyCatalog.of(NodeOptionTable.OPTIONS))
+                        .errors())
+                .isEmpty();
+        assertThatThrownBy(() -> ValidatedNodeConfig.of(sources.read())).isInstanceOf(ConfigException.class);
     }
 
     @Test
