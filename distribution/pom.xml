@@ -27,6 +27,27 @@
       <artifactId>gossip-cli</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- Their meters are part of the external interface, although the program does not contain them. -->
+    <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-cluster-manager</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-consistent</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-messaging</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-test-kit</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- What Kubernetes knows. -->
     <dependency>
       <groupId>io.fabric8</groupId>

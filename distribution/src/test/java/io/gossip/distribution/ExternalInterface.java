@@ -23,13 +23,16 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Lists the program's external interface by querying it: commands, options, exit statuses, settings, HTTP routes with
- * their response fields, and meters. Each item is one line.
+ * their response fields, and meters. The settings and meters include those that only an {@link Application} has. Each
+ * item is one line.
  */
 final class ExternalInterface {
     private static final Pattern COMMAND = Pattern.compile("(?m)^ {2}([a-z][a-z-]*)(?:,| {2})");
     private static final Pattern OPTION =
             Pattern.compile("(?m)^ {2,6}(?:-\\w, )?(--[\\w-]+(?:=[^\\s,]+)?(?:, --[\\w-]+)*)");
     private static final Pattern NAME = Pattern.compile("--[\\w-]+");
+    private static final Pattern SETTING = Pattern.compile(
+            "(?ms)^#### `([\\w-]+)`$.*?^- Applies to: ([^.]+)\\. Change: \\w+\\.(?: JSON: `([\\w.]+)`)?");
     private static final Pattern METER = Pattern.compile("(?m)^(gossip_\\w+)(?:\\{(.*)})? ");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
     private static final List<String> EXITS = List.of(
@@ -48,12 +51,13 @@ final class ExternalInterface {
         this.program = program;
     }
 
-    static SortedSet<String> of(Path program) throws IOException, InterruptedException {
+    static SortedSet<String> of(Path program, Path dataDirectory) throws IOException, InterruptedException {
         ExternalInterface outside = new ExternalInterface(program);
         outside.readHelp();
         outside.readExits();
         outside.readSettings();
-        outside.readServer();
+        outside.readServer(dataDirectory);
+        outside.readMeters(Application.meters());
         return outside.lines;
     }
 
@@ -86,25 +90,45 @@ final class ExternalInterface {
         }
     }
 
+    /** The table has every row of the option tables. A line without a component is a setting of the program. */
     private void readSettings() {
-        JsonNode schema = Manifests.tree(SourceTree.run(List.of(program.toString(), "config", "--schema")));
-        schema.path("properties").propertyNames().forEach(name -> lines.add("setting " + name));
+        String table = SourceTree.run(List.of(program.toString(), "config", "--table"));
+        Matcher settings = SETTING.matcher(table);
+        while (settings.find()) {
+            String setting = "setting " + settings.group(1);
+            for (String component : settings.group(2).split(", ", -1)) {
+                lines.add(component.equals("program") ? setting : setting + " of the " + component);
+            }
+            if (settings.group(3) != null) {
+                lines.add(setting + " as " + settings.group(3));
+            }
+        }
     }
 
-    private void readServer() throws IOException, InterruptedException {
-        List<String> arguments = List.of("node", "--listen-addr=127.0.0.1:0", "--gossip-addr=127.0.0.1:0");
+    private void readServer(Path dataDirectory) throws IOException, InterruptedException {
+        // Only a member with a data directory has the meters of the store.
+        List<String> arguments = List.of(
+                "node",
+                "--listen-addr=127.0.0.1:0",
+                "--gossip-addr=127.0.0.1:0",
+                "--node-id=member",
+                "--data-dir=" + dataDirectory);
         try (Program member = Program.start(program, arguments, Map.of())) {
             new Api(Manifests.tree(get(member, "/openapi.json"))).read();
-            Matcher meters = METER.matcher(get(member, "/metrics"));
-            while (meters.find()) {
-                String labels = meters.group(2) == null ? "" : meters.group(2);
-                lines.add("meter " + meters.group(1)
-                        + LABEL.matcher(labels)
-                                .results()
-                                .map(label -> label.group(1))
-                                .sorted()
-                                .collect(Collectors.joining(",", "{", "}")));
-            }
+            readMeters(get(member, "/metrics"));
+        }
+    }
+
+    private void readMeters(String scrape) {
+        Matcher meters = METER.matcher(scrape);
+        while (meters.find()) {
+            String labels = meters.group(2) == null ? "" : meters.group(2);
+            lines.add("meter " + meters.group(1)
+                    + LABEL.matcher(labels)
+                            .results()
+                            .map(label -> label.group(1))
+                            .sorted()
+                            .collect(Collectors.joining(",", "{", "}")));
         }
     }
 

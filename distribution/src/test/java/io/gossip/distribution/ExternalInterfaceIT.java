@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExternalInterfaceIT {
     private static final Path FILES = SourceTree.path("distribution/src/test/outside");
     private static final Path TODAY = FILES.resolve("today.txt");
+    private static final Pattern METER_NAME = Pattern.compile("\"(gossip(?:\\.[a-z0-9]+)+)\"");
 
     @TempDir
     static Path directory;
@@ -31,7 +34,8 @@ class ExternalInterfaceIT {
     @BeforeAll
     static void look() throws IOException, InterruptedException {
         SourceTree.run(List.of("tar", "-xzf", SourceTree.property("gossip.tarball"), "-C", directory.toString()));
-        outside = ExternalInterface.of(directory.resolve("gossip-" + SourceTree.version() + "/bin/gossip"));
+        outside = ExternalInterface.of(
+                directory.resolve("gossip-" + SourceTree.version() + "/bin/gossip"), directory.resolve("data"));
     }
 
     @Test
@@ -46,6 +50,20 @@ class ExternalInterfaceIT {
                                 + " -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false",
                         TODAY)
                 .containsExactlyElementsOf(Files.readAllLines(TODAY));
+    }
+
+    /** A meter that is registered only under some condition would otherwise stay out of the list unnoticed. */
+    @Test
+    void listsEveryMeterThatTheSourcesName() throws IOException {
+        assertThat(meterNamesInSources())
+                .contains("gossip.rounds", "gossip.manager.up", "gossip.proxy.frames")
+                .allSatisfy(name -> {
+                    Pattern line = Pattern.compile(
+                            "meter " + name.replace('.', '_') + "(_bytes|_seconds)?(_total|_count)?\\{.*");
+                    assertThat(outside.stream().anyMatch(line.asMatchPredicate()))
+                            .withFailMessage("Nothing registered %s. Use its feature in Application.", name)
+                            .isTrue();
+                });
     }
 
     /** The exceptions are corrections of wrong results, each with its reason in the line above it. */
@@ -64,5 +82,24 @@ class ExternalInterfaceIT {
         released.removeAll(corrections);
 
         assertThat(outside).containsAll(released);
+    }
+
+    private static SortedSet<String> meterNamesInSources() throws IOException {
+        SortedSet<String> names = new TreeSet<>();
+        try (DirectoryStream<Path> modules = Files.newDirectoryStream(SourceTree.path("."), "gossip-*")) {
+            for (Path module : modules) {
+                Path sources = module.resolve("src/main/java");
+                if (Files.isDirectory(sources)) {
+                    try (Stream<Path> files = Files.walk(sources)) {
+                        files.filter(file -> file.toString().endsWith(".java"))
+                                .map(SourceTree::read)
+                                .filter(text -> text.contains("import io.micrometer.") || text.contains(".metrics;"))
+                                .flatMap(text -> METER_NAME.matcher(text).results())
+                                .forEach(name -> names.add(name.group(1)));
+                    }
+                }
+            }
+        }
+        return names;
     }
 }
