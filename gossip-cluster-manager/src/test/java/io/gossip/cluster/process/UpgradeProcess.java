@@ -23,6 +23,11 @@ import org.jspecify.annotations.Nullable;
 public final class UpgradeProcess {
     private static final String NAME = "upgrade";
 
+    /** More than the gossip fallback can carry, so a session arrives only if the versions replicate over the peer port. */
+    private static final String SESSION = "x".repeat(100_000);
+
+    private static final long SESSION_TIMEOUT_MILLIS = 3_600_000;
+
     private final Vertx vertx;
     private final ConsistentData data;
     private @Nullable GossipLock held;
@@ -78,6 +83,19 @@ public final class UpgradeProcess {
                 map().compose(AsyncMap::entries)
                         .map(entries -> new TreeMap<>(entries)
                                 .entrySet().stream().map(Object::toString).collect(Collectors.joining(" ")));
+            case "put-session" ->
+                sessions()
+                        .compose(map -> map.put(path[2], SESSION, SESSION_TIMEOUT_MILLIS))
+                        .map("stored");
+            case "remove-session" ->
+                sessions().compose(map -> map.remove(path[2])).map(SESSION::equals);
+            case "sessions" ->
+                sessions()
+                        .compose(AsyncMap::entries)
+                        .map(entries -> entries.keySet().stream()
+                                .sorted()
+                                .map(id -> SESSION.equals(entries.get(id)) ? id : id + "=damaged")
+                                .collect(Collectors.joining(" ")));
             case "lock" -> lock(Long.parseLong(path[2]));
             case "unlock" -> unlock();
             default -> Future.failedFuture("unknown operation " + path[1]);
@@ -86,6 +104,10 @@ public final class UpgradeProcess {
 
     private Future<AsyncMap<String, String>> map() {
         return vertx.sharedData().getClusterWideMap(NAME);
+    }
+
+    private Future<AsyncMap<String, String>> sessions() {
+        return vertx.sharedData().getClusterWideMap("vertx-web.sessions");
     }
 
     private Future<Long> lock(long timeoutMillis) {
