@@ -22,6 +22,7 @@ record RunSettings(
         List<String> extraJvmFlags,
         int warmUpSeconds,
         int measuredSeconds,
+        int turns,
         int joins,
         int timeLimitSeconds,
         Path raw) {
@@ -61,11 +62,15 @@ record RunSettings(
                         .toList(),
                 takeNumber(options, "--warm-up", 40, 0, MAX_SECONDS),
                 takeNumber(options, "--seconds", 15, 0, MAX_SECONDS),
+                takeNumber(options, "--turns", 0, 0, MAX_SECONDS),
                 takeNumber(options, "--joins", 3, 0, MAX_JOINS),
                 takeNumber(options, "--time-limit", 240, 1, MAX_SECONDS),
                 Path.of(take(options, "--raw", BenchmarkPaths.DEFAULT_RAW.toString())));
         if (!options.isEmpty()) {
             throw new IllegalArgumentException("unknown options " + options.keySet());
+        }
+        if (settings.turns() > 0 && settings.measuredSeconds() == 0) {
+            throw new IllegalArgumentException("--turns needs --seconds of at least 1");
         }
         return settings;
     }

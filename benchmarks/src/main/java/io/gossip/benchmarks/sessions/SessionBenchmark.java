@@ -42,14 +42,18 @@ public final class SessionBenchmark {
                 .addShutdownHook(
                         new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));
 
+        Files.createDirectories(BenchmarkPaths.LOGS);
+        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+        if (settings.turns() > 0) {
+            SideRun.takeTurns(settings, out);
+            return;
+        }
         List<SideResult> results = measureAll(settings);
-        new PrintStream(System.out, true, StandardCharsets.UTF_8)
-                .println(new SessionReport(settings, results).toMarkdown());
+        out.println(new SessionReport(settings, results).toMarkdown());
         System.exit(results.stream().allMatch(result -> result.failures().isEmpty()) ? 0 : EXIT_SIDE_FAILED);
     }
 
     private static List<SideResult> measureAll(RunSettings settings) throws IOException {
-        Files.createDirectories(BenchmarkPaths.LOGS);
         append(settings, ""); // An unwritable file must show before the first side has run.
         JsonObject run = new JsonObject()
                 .put("runStarted", Instant.now().toString())

@@ -17,13 +17,11 @@ import java.util.concurrent.CompletableFuture;
 
 /** The process of a {@link SessionServer}, and the client of its routes. */
 final class SessionServerProcess {
-    /** The member with index i listens on this port plus i. */
-    static final int FIRST_HTTP_PORT = 8_080;
-
     private static final Duration READY_POLL_INTERVAL = Duration.ofMillis(20);
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Side side;
     private final int index;
     private final Deadline deadline;
     private final Path log;
@@ -31,6 +29,7 @@ final class SessionServerProcess {
 
     /** Starts the process and does not wait for it. */
     SessionServerProcess(Side side, int index, RunSettings settings, Deadline deadline) throws IOException {
+        this.side = side;
         this.index = index;
         this.deadline = deadline;
         this.log = BenchmarkPaths.LOGS.resolve(side.id() + "-" + index + ".log");
@@ -141,6 +140,6 @@ final class SessionServerProcess {
     }
 
     private int port() {
-        return FIRST_HTTP_PORT + index;
+        return side.httpPort(index);
     }
 }

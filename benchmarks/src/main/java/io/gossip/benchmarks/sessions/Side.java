@@ -15,11 +15,12 @@ import java.util.stream.Stream;
 
 /** A cluster manager under test, with its class path and the few settings that it needs to run on the loopback. */
 enum Side {
-    GOSSIP("gossip", "gossip-cluster-manager"),
-    RELEASE("release", "gossip-cluster-manager"),
-    INFINISPAN("Infinispan", "infinispan-core-jakarta"),
-    HAZELCAST("Hazelcast", "hazelcast");
+    GOSSIP("gossip", "gossip-cluster-manager", 0),
+    RELEASE("release", "gossip-cluster-manager", 100),
+    INFINISPAN("Infinispan", "infinispan-core-jakarta", 200),
+    HAZELCAST("Hazelcast", "hazelcast", 300);
 
+    private static final int FIRST_HTTP_PORT = 8_080;
     private static final int FIRST_GOSSIP_PORT = 7_280;
     private static final int FIRST_JGROUPS_PORT = 7_800;
     /** An upper bound for what one entry counts against {@code max-map-bytes}. */
@@ -27,10 +28,12 @@ enum Side {
 
     private final String product;
     private final Pattern versionedJar;
+    private final int portOffset;
 
-    Side(String product, String artifact) {
+    Side(String product, String artifact, int portOffset) {
         this.product = product;
         this.versionedJar = Pattern.compile(artifact + "-(\\d.*)\\.jar");
+        this.portOffset = portOffset;
     }
 
     static Side withId(String id) {
@@ -47,6 +50,11 @@ enum Side {
     /** Returns whether this is another project's product. */
     boolean isPeer() {
         return this == INFINISPAN || this == HAZELCAST;
+    }
+
+    /** Returns the HTTP port of a member. The sides have different ports, so that they can run at the same time. */
+    int httpPort(int index) {
+        return FIRST_HTTP_PORT + portOffset + index;
     }
 
     boolean isBuilt() {
@@ -86,13 +94,13 @@ enum Side {
 
     private List<String> gossipProperties(int index, RunSettings settings) {
         List<String> properties = new ArrayList<>();
-        properties.add("-Dgossip.gossip-addr=" + SessionServer.HOST + ":" + (FIRST_GOSSIP_PORT + index));
+        properties.add("-Dgossip.gossip-addr=" + SessionServer.HOST + ":" + (FIRST_GOSSIP_PORT + portOffset + index));
         if (index > 0) {
-            properties.add("-Dgossip.seed=" + SessionServer.HOST + ":" + FIRST_GOSSIP_PORT);
+            properties.add("-Dgossip.seed=" + SessionServer.HOST + ":" + (FIRST_GOSSIP_PORT + portOffset));
         }
         // The default limit, a quarter of the heap, stays wherever the entries fit into it.
         long mapBytes = settings.entries() * MAP_BYTES_PER_ENTRY;
-        if (this == GOSSIP && mapBytes > settings.heapBytes() / 4) {
+        if (mapBytes > settings.heapBytes() / 4) {
             properties.add("-Dgossip.max-map-bytes=" + mapBytes);
         }
         return properties;

@@ -2,10 +2,12 @@
 package io.gossip.benchmarks.sessions;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -43,6 +45,56 @@ final class SideRun {
     /** Measures a side. A failure ends its measurement and is recorded in the result. */
     static SideResult measure(Side side, RunSettings settings) throws IOException {
         return new SideRun(side, settings).run();
+    }
+
+    /**
+     * Keeps the clusters of all sides running and loads one at a time, so that a change in the machine's speed affects them alike.
+     * Prints the lines for {@code benchmarks/table.awk}.
+     *
+     * @throws IllegalStateException if a side fails a request or loses an update
+     */
+    static void takeTurns(RunSettings settings, PrintStream out) throws IOException {
+        List<SideRun> runs = new ArrayList<>();
+        try {
+            for (Side side : settings.sides()) {
+                SideRun run = new SideRun(side, settings);
+                runs.add(run);
+                run.step("start", run.cluster::start);
+                run.step("sessions", run::createSessions);
+            }
+            for (int turn = -settings.warmUpSeconds() / settings.measuredSeconds(); turn < settings.turns(); turn++) {
+                for (SideRun run : runs) {
+                    String lines = run.takeTurn();
+                    out.print(turn < 0 ? "" : lines);
+                }
+                Collections.reverse(runs); // A steady drift in the machine's speed then favors no side.
+            }
+            for (SideRun run : runs) {
+                run.step("check", run::checkSessions);
+                if (!run.result.failures().isEmpty()) {
+                    throw new IllegalStateException(run.result.title() + " failed: " + run.result.failures());
+                }
+            }
+        } finally {
+            runs.forEach(run -> run.cluster.close());
+        }
+    }
+
+    private String takeTurn() throws IOException {
+        Wrk wrk = new Wrk(result.side(), settings, deadline, sessionIds);
+        long cpuBefore = cluster.sum(SessionServerProcess::cpuNanos);
+        Wrk.Load load = wrk.run(settings.measuredSeconds());
+        long cpuNanos = cluster.sum(SessionServerProcess::cpuNanos) - cpuBefore;
+        awaitNoPendingVisits();
+        if (load.errors() > 0) {
+            throw new IllegalStateException(result.title() + " failed: " + load.errors() + " requests failed");
+        }
+        return String.format(
+                Locale.ROOT,
+                "session throughput\t%1$s\trequests/s\t%2$.0f%nCPU time per session request\t%1$s\tµs\t%3$.2f%n",
+                result.side().id(),
+                load.perSecond(),
+                cpuNanos / 1e3 / Math.max(1, load.successes()));
     }
 
     private SideResult run() {
@@ -89,7 +141,7 @@ final class SideRun {
     }
 
     private void measureLoad() throws IOException {
-        Wrk wrk = new Wrk(settings, deadline, sessionIds);
+        Wrk wrk = new Wrk(result.side(), settings, deadline, sessionIds);
         long warmUpErrors = warmUp(wrk);
         long jitBefore = counter("jitMillis");
         long threadsBefore = counter("threadsStarted");

@@ -21,15 +21,20 @@ final class Wrk {
         }
     }
 
+    private final Side side;
+    private final Path directory;
     private final RunSettings settings;
     private final Deadline deadline;
 
     /** Prepares the load on these sessions, which are listed per member. */
-    Wrk(RunSettings settings, Deadline deadline, List<List<String>> sessionIds) throws IOException {
+    Wrk(Side side, RunSettings settings, Deadline deadline, List<List<String>> sessionIds) throws IOException {
+        this.side = side;
+        this.directory =
+                Files.createDirectories(BenchmarkPaths.WORK.resolve("ids").resolve(side.id()));
         this.settings = settings;
         this.deadline = deadline;
         for (int member = 0; member < sessionIds.size(); member++) {
-            Files.write(BenchmarkPaths.WORK.resolve("sessions-" + member + ".txt"), sessionIds.get(member));
+            Files.write(directory.resolve("sessions-" + member + ".txt"), sessionIds.get(member));
         }
     }
 
@@ -42,8 +47,8 @@ final class Wrk {
                         "--duration=" + seconds + "s",
                         "--timeout=10s",
                         "--script=" + BenchmarkPaths.WRK_SCRIPT,
-                        "http://" + SessionServer.HOST + ":" + SessionServerProcess.FIRST_HTTP_PORT,
-                        BenchmarkPaths.WORK.toString())
+                        "http://" + SessionServer.HOST + ":" + side.httpPort(0),
+                        directory.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
