@@ -36,6 +36,7 @@
     <module>gossip-cluster-common</module>
     <module>gossip-consistent</module>
     <module>gossip-cluster-manager</module>
+    <module>testing/virtual-cluster</module>
     <module>gossip-eventbus</module>
     <module>gossip-web</module>
     <module>gossip-messaging</module>
@@ -206,6 +207,11 @@
       <dependency>
         <groupId>io.gossip</groupId>
         <artifactId>gossip-cluster-manager</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gossip</groupId>
+        <artifactId>gossip-virtual-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -696,6 +702,7 @@
                   <exclude>io/gossip/cli/**</exclude>
                   <exclude>io/gossip/examples/**</exclude>
                   <exclude>io/gossip/transport/internal/logging/VertxAwareLoggerFactory.class</exclude>
+                  <exclude>io/gossip/virtual/LogCapture.class</exclude>
                 </excludes>
               </configuration>
             </execution>
@@ -895,7 +902,7 @@
                 <execution>
                   <id>default-cli</id>
                   <configuration>
-                    <skippedModules>gossip-bom,gossip-test-kit,gossip-cli,gossip-distribution,gossip-examples,gossip-benchmarks,gossip-interop,gossip-browser-tests</skippedModules>
+                    <skippedModules>gossip-bom,gossip-test-kit,gossip-virtual-cluster,gossip-explorer,gossip-cli,gossip-distribution,gossip-examples,gossip-benchmarks,gossip-interop,gossip-browser-tests</skippedModules>
                   </configuration>
                 </execution>
               </executions>
