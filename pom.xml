@@ -37,6 +37,7 @@
     <module>gossip-consistent</module>
     <module>gossip-cluster-manager</module>
     <module>testing/virtual-cluster</module>
+    <module>testing/explorer</module>
     <module>gossip-eventbus</module>
     <module>gossip-web</module>
     <module>gossip-messaging</module>
@@ -681,6 +682,7 @@
                   <exclude>io/gossip/benchmarks/**</exclude>
                   <exclude>io/gossip/cli/**</exclude>
                   <exclude>io/gossip/examples/**</exclude>
+                  <exclude>io/gossip/explorer/Explore.class</exclude>
                 </excludes>
               </configuration>
             </execution>

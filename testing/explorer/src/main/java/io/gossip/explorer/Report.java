@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import io.gossip.explorer.run.Outcome;
+import io.gossip.explorer.run.Runner;
+import io.gossip.explorer.scenario.RandomScenario;
+import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a search needs to know of one run. It travels between JVMs as one line of JSON.
+ *
+ * @param randomSeed the seed of the scenario
+ * @param trace the hash of the run
+ * @param virtualMillis its length
+ * @param counts the steps that had an effect, the cases that were checked and the exemptions that were used, by the name of their constant
+ * @param violations the first violation that each checker found, by its name; or what aborted the run
+ */
+record Report(
+        long randomSeed, long trace, long virtualMillis, Map<String, Long> counts, Map<String, String> violations) {
+    /** The name under which a run is reported that did not reach its verdicts, for example because a task blocked. */
+    static final String ABORTED = "ABORTED";
+
+    /** Runs the random scenario of a seed. */
+    static Report of(long randomSeed) {
+        Outcome outcome;
+        try {
+            outcome = Runner.run(RandomScenario.of(randomSeed));
+        } catch (RuntimeException | AssertionError failure) {
+            StringWriter stack = new StringWriter();
+            failure.printStackTrace(new PrintWriter(stack));
+            return new Report(randomSeed, 0, 0, Map.of(), Map.of(ABORTED, stack.toString()));
+        }
+        Map<String, Long> counts = new TreeMap<>();
+        outcome.fired().forEach((action, count) -> counts.put(action.name(), (long) count));
+        outcome.verdicts().forEach((checker, verdict) -> counts.put(checker.name(), verdict.checked()));
+        outcome.exemptions().forEach(reason -> counts.put(reason.name(), 1L));
+        Map<String, String> violations = new TreeMap<>();
+        outcome.violated()
+                .forEach(checker ->
+                        violations.put(checker.name(), outcome.verdict(checker).toString()));
+        return new Report(randomSeed, outcome.trace(), (long) outcome.history().ended, counts, violations);
+    }
+
+    String toJson() {
+        return JsonObject.of(
+                        "seed",
+                        randomSeed,
+                        "trace",
+                        trace,
+                        "millis",
+                        virtualMillis,
+                        "counts",
+                        counts,
+                        "violations",
+                        violations)
+                .encode();
+    }
+
+    static Report parse(String line) {
+        JsonObject json = new JsonObject(line);
+        Map<String, Long> counts = new TreeMap<>();
+        json.getJsonObject("counts")
+                .forEach(count -> counts.put(count.getKey(), ((Number) count.getValue()).longValue()));
+        Map<String, String> violations = new TreeMap<>();
+        json.getJsonObject("violations")
+                .forEach(violation -> violations.put(violation.getKey(), (String) violation.getValue()));
+        return new Report(json.getLong("seed"), json.getLong("trace"), json.getLong("millis"), counts, violations);
+    }
+}

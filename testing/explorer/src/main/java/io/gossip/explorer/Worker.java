@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+/** A JVM that runs one random scenario after the other. Simulations cannot overlap within a JVM, so each core needs one. */
+final class Worker implements AutoCloseable {
+    private final Process process;
+
+    Worker() {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        try {
+            process = new ProcessBuilder(
+                            java,
+                            "-ea",
+                            "-Xmx1g",
+                            "-Xmn256m",
+                            "-XX:+UseSerialGC",
+                            "-XX:-OmitStackTraceInFastThrow", // else the text of an exception would depend on the JIT
+                            // compiler
+                            "-Dslf4j.internal.verbosity=ERROR",
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            Worker.class.getName())
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot start " + java, e);
+        }
+    }
+
+    /** Runs the scenario of a seed, and blocks until it is over. */
+    Report run(long randomSeed) {
+        try {
+            process.outputWriter(StandardCharsets.UTF_8)
+                    .append(randomSeed + "\n")
+                    .flush();
+            String line = process.inputReader(StandardCharsets.UTF_8).readLine();
+            if (line == null) {
+                throw new IOException("it has ended");
+            }
+            return Report.parse(line);
+        } catch (IOException e) {
+            throw new UncheckedIOException("The JVM that ran seed " + randomSeed + " has failed: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly();
+    }
+
+    /** Reads seeds from standard input, and writes a report for each. */
+    public static void main(String[] arguments) throws IOException {
+        BufferedReader seeds = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        PrintStream reports = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+        for (String seed = seeds.readLine(); seed != null; seed = seeds.readLine()) {
+            reports.println(Report.of(Long.parseLong(seed)).toJson());
+        }
+    }
+}

@@ -1,0 +1,329 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import static io.gossip.explorer.check.Checker.SETTLE_MILLIS;
+
+import io.gossip.explorer.history.Disturbance;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Hold;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.history.Life.Ending;
+import io.gossip.explorer.history.Operation;
+import io.gossip.explorer.scenario.Action;
+import io.gossip.explorer.scenario.Step;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * All exceptions to the rules of the checkers, with their reasons. An exemption describes a situation in which no implementation of the
+ * documented design could keep the rule. It never names a fault of the product.
+ */
+public final class Exemptions {
+    /** The reasons. The summary of a search counts the scenarios in which each was used. */
+    public enum Reason {
+        /** Data is in memory only, so it is lost when all members that have it crash. That includes the crash of every member. */
+        LAST_COPY_CRASHED,
+        /** A member that stops can hand its entries only to one that is ready and stays. */
+        NOBODY_STAYED,
+        /** A stop has a time limit. If a fault prevents the handover, the member leaves and says so. A failed start says so too. */
+        LOSS_REPORTED,
+        /** Wall clocks order the writes that have not seen each other, so a wrong clock can make an earlier one win. */
+        WRONG_CLOCK,
+        /** Sessions and the event bus are eventually consistent. During a fault, and until it has settled, operations may fail or be stale. */
+        NOT_SETTLED,
+        /** A member cannot get data from a seed node that a fault hides or that goes away, and must start nevertheless. */
+        SEED_UNREACHABLE,
+        /** A frozen member can neither finish an operation nor notice that its lock is lost. Fencing tokens cover the latter. */
+        FROZEN,
+        /**
+         * Raft needs a majority of its voters, whose logs are in memory. If more than one is lost or unreachable at a time, the group may
+         * have to be replaced, with a loss of data. Members that start during a fault may also bootstrap a second group.
+         */
+        GROUP_AT_RISK,
+        /** New members do not bootstrap a group, until {@code bootstrap-timeout}, while a silent address may hide an existing one. */
+        BOOTSTRAP_WAIT,
+        /**
+         * Vert.x 5.2 logs "Promise already completed" when it cannot write an event bus message to a closed socket, because {@code SendContext.tryFail} always returns false. The send has been failed correctly by then.
+         */
+        VERTX_SEND_FAILURE
+    }
+
+    /** The time limit of a DNS lookup, beyond which the name counts as unavailable. */
+    private static final long LOOKUP_MILLIS = 5_000;
+
+    /** The time that a member gets after a freeze to notice what has happened. */
+    private static final long THAW_MILLIS = 1_000;
+
+    /** The time that a new Raft group gets to add its other voters, because a first start does not wait for that. */
+    private static final long FORMATION_MILLIS = 5_000;
+
+    /** The bootstrap timeout, and the time to settle. */
+    private static final long BOOTSTRAP_MILLIS = 60_000 + SETTLE_MILLIS;
+
+    private final History history;
+    private final Set<Reason> used = EnumSet.noneOf(Reason.class);
+
+    /** When each Raft group first completed an operation. */
+    private final Map<String, Double> births = new HashMap<>();
+
+    /** The times at which the Raft group may have been lost, or have got a rival. */
+    private final TreeSet<Double> risks = new TreeSet<>();
+
+    public Exemptions(History history) {
+        this.history = history;
+        for (Operation operation : history.operations) {
+            if (operation.group != null && operation.hasSucceeded()) {
+                births.merge(operation.group, operation.returned, Math::min);
+            }
+        }
+        for (Life life : history.lives) {
+            if (!history.isFaultless(
+                    life.started - SETTLE_MILLIS, Math.min(life.ended, life.started + BOOTSTRAP_MILLIS))) {
+                risks.add(life.started);
+            }
+            if (life.ending != Ending.NONE && !isSafeStop(life) && !isSingleCrash(life) && !isRestartOfOneOfTwo(life)) {
+                risks.add(life.ended);
+            }
+        }
+    }
+
+    /** {@return the reasons that have excused something so far} */
+    public Set<Reason> used() {
+        return Collections.unmodifiableSet(used);
+    }
+
+    private boolean applies(Reason reason, boolean condition) {
+        if (condition) {
+            used.add(reason);
+        }
+        return condition;
+    }
+
+    // ---- Sessions and the event bus
+
+    /** {@return whether a read need not see the last acknowledged one of that many writes to its session} */
+    boolean mayLose(Operation write, int writes, Operation read) {
+        for (Life last : history.lastCopies.getOrDefault(write, List.of())) {
+            if (last.ended <= read.returned && mayTakeLastCopy(last)) {
+                return true;
+            }
+        }
+        return applies(
+                Reason.WRONG_CLOCK,
+                writes > 1
+                        && history.disturbances.stream()
+                                .anyMatch(fault ->
+                                        fault.step().action() == Action.JUMP_CLOCK && fault.from() <= write.returned));
+    }
+
+    private boolean mayTakeLastCopy(Life last) {
+        return applies(Reason.LAST_COPY_CRASHED, last.ending == Ending.CRASHED)
+                || applies(Reason.NOBODY_STAYED, staying(last) == 0)
+                || applies(
+                        Reason.LOSS_REPORTED,
+                        last.ending == Ending.FAILED || (last.hasReportedLoss && !isSettled(last.leaving, last.ended)));
+    }
+
+    /** {@return whether a read may be stale} A member that is its own only seed node is ready before the others have found it. */
+    boolean mayBeStale(Operation read) {
+        return applies(
+                Reason.NOT_SETTLED, !isSettled(read.invoked, read.returned) || hasStart(read.invoked, read.returned));
+    }
+
+    /** {@return whether two consumers may own a key at some time in the interval} */
+    boolean mayChangeOwner(double from, double to) {
+        return applies(
+                Reason.NOT_SETTLED,
+                !isSettled(from, to)
+                        || hasStart(from, to)
+                        || history.lives.stream()
+                                .anyMatch(life -> life.leaving <= to && life.ended >= from - SETTLE_MILLIS));
+    }
+
+    boolean mayMissSeed(History.Join join) {
+        double from = join.life().started;
+        double to = join.life().ready;
+        long lookupMillis = 0;
+        boolean isHidden = !join.seed().serves(from, to);
+        for (Disturbance fault : history.disturbances) {
+            Step step = fault.step();
+            if (fault.overlaps(from, to) && step.action() != Action.JUMP_CLOCK) {
+                isHidden |= step.involves(join.life().member) || step.involves(join.seed().member);
+                if (step.action().targetsName() && step.target() == join.name()) {
+                    lookupMillis += step.action() == Action.FAIL_LOOKUPS ? LOOKUP_MILLIS : step.amount();
+                }
+            }
+        }
+        return applies(Reason.SEED_UNREACHABLE, isHidden || lookupMillis >= LOOKUP_MILLIS);
+    }
+
+    private boolean isSettled(double from, double to) {
+        return history.isFaultless(from - SETTLE_MILLIS, to)
+                && crashes(from - SETTLE_MILLIS, to).isEmpty();
+    }
+
+    private boolean hasStart(double from, double to) {
+        return history.lives.stream()
+                .anyMatch(life -> life.started <= to && Math.min(life.ready, life.ended) >= from - SETTLE_MILLIS);
+    }
+
+    // ---- Time limits and availability
+
+    /** {@return the part of an interval that does not count towards a member's time limit} */
+    double excusedMillis(Life life, double from, double to) {
+        double frozen = history.frozenMillis(life, from, to);
+        return applies(Reason.FROZEN, frozen > 0) ? frozen : 0;
+    }
+
+    boolean mayFail(Operation operation) {
+        if (applies(Reason.NOT_SETTLED, !isSettled(operation.invoked, operation.returned))) {
+            return true;
+        }
+        History.Recovery recovery = history.recovery;
+        boolean isAfterRecovery = recovery != null && operation.invoked > recovery.finished();
+        return operation.kind.isConsistent()
+                && !isAfterRecovery
+                && applies(
+                        Reason.GROUP_AT_RISK,
+                        !hasGroupAt(operation.invoked) || risks.floor(operation.returned) != null);
+    }
+
+    boolean mayEscape(String stackTrace) {
+        return applies(
+                Reason.VERTX_SEND_FAILURE,
+                stackTrace.contains("Promise already completed")
+                        && (stackTrace.contains("OutboundConnection.writeMessage")
+                                || stackTrace.contains("ChannelOutboundBuffer.safeFail")));
+    }
+
+    boolean mayNeedOperator(double time) {
+        return applies(Reason.GROUP_AT_RISK, risks.floor(time) != null);
+    }
+
+    boolean mayAwaitBootstrap(double time) {
+        Stream<String> unaccounted = history.lives.stream()
+                .filter(life ->
+                        life.ended <= time && (life.ending != Ending.STOPPED || !isSettled(life.leaving, life.ended)))
+                .map(life -> life.address);
+        return applies(
+                Reason.BOOTSTRAP_WAIT,
+                Stream.concat(history.seedAddresses.stream(), unaccounted)
+                        .anyMatch(address -> history.lives.stream()
+                                .noneMatch(life -> life.address.equals(address) && life.ended > time)));
+    }
+
+    // ---- Consistent data
+
+    /** {@return whether the group that served an operation need not have the data of another, or that is unknown} */
+    boolean mayHaveReplaced(String group, Operation later) {
+        History.Recovery recovery = history.recovery;
+        return !group.equals(later.group)
+                && applies(
+                        Reason.GROUP_AT_RISK,
+                        (recovery != null && recovery.operatorActed() <= later.returned)
+                                || !risks.subSet(
+                                                Math.min(births.getOrDefault(group, 0.0), later.returned),
+                                                later.returned)
+                                        .isEmpty());
+    }
+
+    /** {@return whether two holders may overlap in an interval} */
+    boolean mayOverlap(Hold first, Hold second, double from, double to) {
+        boolean isSameGroup = first.group != null && first.group.equals(second.group);
+        return applies(Reason.FROZEN, wasFrozen(first.life, to) || wasFrozen(second.life, to))
+                || applies(Reason.GROUP_AT_RISK, !isSameGroup && risks.floor(from) != null);
+    }
+
+    private boolean wasFrozen(Life life, double time) {
+        return history.frozenMillis(life, time - THAW_MILLIS, time) > 0;
+    }
+
+    /** {@return whether the group may fail to work at some time within that long after a crash} */
+    boolean mayLoseQuorum(Life crashed, long millis) {
+        double until = crashed.ended + millis;
+        boolean isFollowed = !history.isFaultless(crashed.ended, until)
+                || history.lives.stream()
+                        .anyMatch(
+                                life -> !life.equals(crashed) && life.leaving <= until && life.ended >= crashed.ended);
+        return applies(Reason.GROUP_AT_RISK, !isSingleCrash(crashed) || isFollowed);
+    }
+
+    private boolean isSafeStop(Life life) {
+        return life.ending == Ending.STOPPED && staying(life) >= 1 && isGroupWhole(life);
+    }
+
+    private boolean isSingleCrash(Life life) {
+        return life.ending != Ending.STOPPED && staying(life) >= 2 && isGroupWhole(life);
+    }
+
+    /** The manual promises a recovery without loss if one of two members comes back at its address. */
+    private boolean isRestartOfOneOfTwo(Life life) {
+        Life next = history.lives.stream()
+                .filter(other -> other.started >= life.ended)
+                .findFirst()
+                .orElse(null);
+        if (next == null || !next.address.equals(life.address) || !hasGroupAt(life.leaving - FORMATION_MILLIS)) {
+            return false;
+        }
+        double from = life.leaving - SETTLE_MILLIS;
+        double to = next.ready + FORMATION_MILLIS;
+        List<Life> others = history.lives.stream()
+                .filter(other ->
+                        !other.equals(life) && !other.equals(next) && other.started <= to && other.ended >= from)
+                .toList();
+        return others.size() == 1
+                && others.get(0).serves(from, to)
+                && life.ready <= from
+                && next.leaving > to
+                && history.isFaultless(from, to);
+    }
+
+    /** {@return whether the group has formed, no fault hinders it, and a completed start has followed each recent crash} */
+    private boolean isGroupWhole(Life ending) {
+        double from = ending.leaving - SETTLE_MILLIS;
+        List<Life> crashes = crashes(from, ending.ended).stream()
+                .filter(life -> !life.equals(ending))
+                .toList();
+        for (Life crash : crashes) {
+            long since =
+                    crashes.stream().filter(other -> other.ended >= crash.ended).count();
+            long replacements = history.lives.stream()
+                    .filter(life -> life.started >= crash.ended && life.ready <= ending.leaving)
+                    .count();
+            if (replacements < since) {
+                return false;
+            }
+        }
+        boolean isAmidStop = ending.ending != Ending.STOPPED
+                && history.lives.stream().anyMatch(life -> life.leaving <= ending.ended && life.ended > ending.ended);
+        return !isAmidStop
+                && hasGroupAt(ending.leaving - FORMATION_MILLIS)
+                && births.values().stream()
+                        .noneMatch(birth -> birth > ending.leaving - FORMATION_MILLIS && birth <= ending.leaving)
+                && history.isFaultless(from, ending.ended);
+    }
+
+    private boolean hasGroupAt(double time) {
+        return births.values().stream().anyMatch(birth -> birth <= time);
+    }
+
+    private List<Life> crashes(double from, double to) {
+        return history.lives.stream()
+                .filter(life -> life.ending == Ending.CRASHED || life.ending == Ending.FAILED)
+                .filter(life -> life.ended >= from && life.ended <= to)
+                .toList();
+    }
+
+    /** {@return the number of members that were ready when one began to leave, and stayed until it had ended} */
+    private long staying(Life leaving) {
+        return history.lives.stream()
+                .filter(life -> life.serves(leaving.leaving, leaving.ended))
+                .count();
+    }
+}

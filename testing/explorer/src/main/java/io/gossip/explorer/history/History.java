@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.history;
+
+import io.gossip.explorer.scenario.Action;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Everything that the checkers know of a run. Each list is in the order of time. */
+public final class History {
+    /** The time of something that has not happened. */
+    public static final double NEVER = Double.POSITIVE_INFINITY;
+
+    /**
+     * What a member lacked, when it became ready, of the sessions that one of its seed nodes had during the whole start.
+     *
+     * @param life the new member
+     * @param seed the seed node
+     * @param name the number of the DNS name that leads to the seed node; 0 for a literal address
+     * @param offered the number of those sessions
+     * @param missing the number of them that it lacked
+     */
+    public record Join(Life life, Life seed, int name, int offered, int missing) {}
+
+    /**
+     * The handling of a keyed request.
+     *
+     * @param request its body
+     * @param key the key that the consumer saw
+     * @param life the consumer
+     */
+    public record Delivery(String request, String key, Life life) {}
+
+    /**
+     * How the cluster came back after the last fault. Each stage follows only if the one before did not help.
+     *
+     * @param healed when the faults had ended, and the missing members had been started
+     * @param trouble what did not work within the bound; null if everything did
+     * @param awaitedBootstrap whether there was no Raft group, so that the run also waited for the bootstrap timeout
+     * @param operatorActed when an operator restarted the Raft group, or {@link #NEVER}
+     * @param lastingTrouble what still did not work after that; null if everything did
+     * @param finished when the last stage ended
+     */
+    public record Recovery(
+            double healed,
+            @Nullable String trouble,
+            boolean awaitedBootstrap,
+            double operatorActed,
+            @Nullable String lastingTrouble,
+            double finished) {}
+
+    public final List<Life> lives = new ArrayList<>();
+    public final List<Disturbance> disturbances = new ArrayList<>();
+    public final List<Operation> operations = new ArrayList<>();
+    public final List<Hold> holds = new ArrayList<>();
+    public final List<Join> joins = new ArrayList<>();
+    public final List<Delivery> deliveries = new ArrayList<>();
+
+    /** For an acknowledged write to a session, the processes that ended while no other had it. */
+    public final Map<Operation, List<Life>> lastCopies = new HashMap<>();
+
+    /** The members' addresses that are literal seed nodes. */
+    public final List<String> seedAddresses = new ArrayList<>();
+
+    /** The exceptions that no code of a member handled. */
+    public final List<String> unhandled = new ArrayList<>();
+
+    public @Nullable Recovery recovery;
+
+    /** When the run ended. */
+    public double ended = NEVER;
+
+    /** {@return whether no fault was active at any time in the interval} A wrong wall clock is no excuse for anything here. */
+    public boolean isFaultless(double from, double to) {
+        return disturbances.stream()
+                .noneMatch(fault -> fault.step().action() != Action.JUMP_CLOCK && fault.overlaps(from, to));
+    }
+
+    /** {@return for how long in the interval some threads of a member could not run} Overlapping faults count twice. */
+    public double frozenMillis(Life life, double from, double to) {
+        return disturbances.stream()
+                .filter(fault -> fault.step().action().freezes() && fault.step().involves(life.member))
+                .mapToDouble(fault -> Math.max(0, Math.min(to, fault.to()) - Math.max(from, fault.from())))
+                .sum();
+    }
+
+    /** {@return the operations of some kinds by their key, in the order of their invocation} */
+    public Map<String, List<Operation>> byKey(Predicate<Operation.Kind> kinds) {
+        return operations.stream()
+                .filter(operation -> kinds.test(operation.kind))
+                .collect(Collectors.groupingBy(operation -> operation.key, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** {@return a time as the timeline shows it} */
+    public static String format(double millis) {
+        return millis == NEVER ? "the end" : String.format(Locale.ROOT, "%.4f s", millis / 1_000);
+    }
+}

@@ -1,0 +1,231 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.run;
+
+import static java.time.Duration.ofSeconds;
+
+import io.gossip.cluster.KeyedBus;
+import io.gossip.consistent.ClusterSingleton;
+import io.gossip.consistent.ConsistentData;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Hold;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.history.Operation;
+import io.gossip.explorer.history.Operation.Kind;
+import io.gossip.transport.group.GroupStatus;
+import io.gossip.virtual.Member;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeoutException;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The application of one process. It uses the public API as the guides do, and records what it sees. */
+final class Application {
+    static final String SESSIONS = "vertx-web.sessions";
+
+    /** Longer than any scenario, and than any jump of a clock. */
+    private static final long SESSION_MILLIS = Duration.ofHours(12).toMillis();
+
+    private static final int SESSION_CHARACTERS = 1_000;
+    private static final long REQUEST_MILLIS = 5_000;
+    private static final Duration LOCK_TIMEOUT = ofSeconds(3);
+    private static final long MAX_HOLD_MILLIS = 1_500;
+    static final String SINGLETON = "singleton";
+
+    private final Member member;
+    private final Life life;
+    private final History history;
+    private final DoubleSupplier clock;
+    private final SplittableRandom random;
+    private final Replica replica;
+    private @Nullable KeyedBus keyed;
+    private @Nullable ConsistentData data;
+    private boolean isDeployed;
+    private int pending;
+
+    Application(Member member, Life life, History history, DoubleSupplier clock, SplittableRandom random) {
+        this.member = member;
+        this.life = life;
+        this.history = history;
+        this.clock = clock;
+        this.random = random;
+        this.replica = new Replica(member.manager());
+    }
+
+    Member member() {
+        return member;
+    }
+
+    Life life() {
+        return life;
+    }
+
+    Replica replica() {
+        return replica;
+    }
+
+    /** {@return whether a load balancer would send it requests} It does not notice a pause. */
+    boolean isServing() {
+        return isDeployed && life.leaving == History.NEVER;
+    }
+
+    /** {@return the number of operations that have not returned} */
+    int pending() {
+        return pending;
+    }
+
+    /** Deploys the keyed consumer and the singleton. The member must be ready. */
+    void deploy(boolean hasConsistentData) {
+        replica.attach();
+        member.call(vertx -> vertx.deployVerticle(new Consumers())
+                        .compose(deployed -> hasConsistentData ? deploySingleton(vertx) : Future.succeededFuture()))
+                .onSuccess(deployed -> isDeployed = true)
+                .onFailure(failure -> {
+                    if (life.leaving == History.NEVER) {
+                        history.unhandled.add(life + " could not deploy its verticles: " + failure);
+                    }
+                });
+    }
+
+    private final class Consumers extends VerticleBase {
+        @Override
+        public Future<?> start() {
+            keyed = KeyedBus.create(member.manager(), "requests");
+            return keyed.<String>consumer(message -> {
+                        history.deliveries.add(new History.Delivery(message.body(), KeyedBus.key(message), life));
+                        message.reply(message.body() + " " + life);
+                    })
+                    .completion();
+        }
+    }
+
+    private Future<String> deploySingleton(Vertx vertx) {
+        return ConsistentData.join(Objects.requireNonNull(member.node())).compose(joined -> {
+            data = joined;
+            return vertx.deployVerticle(new ClusterSingleton(joined, SINGLETON, Singleton::new));
+        });
+    }
+
+    private final class Singleton extends VerticleBase {
+        private final long token;
+        private @Nullable Hold hold;
+
+        Singleton(long token) {
+            this.token = token;
+        }
+
+        @Override
+        public Future<?> start() {
+            hold = beginHold(SINGLETON, token);
+            return Future.succeededFuture();
+        }
+
+        @Override
+        public Future<?> stop() {
+            release(Objects.requireNonNull(hold));
+            return Future.succeededFuture();
+        }
+    }
+
+    private Hold beginHold(String name, long token) {
+        Hold hold = new Hold(name, life, token, clock.getAsDouble());
+        history.holds.add(hold);
+        group().onSuccess(group -> hold.group = group);
+        return hold;
+    }
+
+    private void release(Hold hold) {
+        hold.released = Math.min(hold.released, clock.getAsDouble());
+    }
+
+    /** Runs an operation and records it. The result completes when it has returned, or the process has ended, and never fails. */
+    Future<Operation> invoke(Kind kind, String key, @Nullable String argument) {
+        Operation operation = new Operation(kind, life, key, argument, clock.getAsDouble());
+        history.operations.add(operation);
+        pending++;
+        return member.call(vertx -> {
+                    Future<@Nullable String> before = kind.isConsistent() ? group() : Future.succeededFuture();
+                    return perform(vertx, operation).andThen(result -> {
+                        if (kind.isConsistent() && result.succeeded()) {
+                            Future.join(before, group()).onSuccess(both -> {
+                                String after = both.resultAt(1);
+                                operation.group = before.result() == null
+                                                || before.result().equals(after)
+                                        ? after
+                                        : null;
+                            });
+                        }
+                    });
+                })
+                .transform(result -> {
+                    pending--;
+                    if (!member.hasEnded()) {
+                        operation.returned = clock.getAsDouble();
+                        operation.result = result.result() == null
+                                ? null
+                                : result.result().toString().stripTrailing();
+                        operation.failure = result.failed() ? result.cause().toString() : null;
+                    }
+                    return Future.succeededFuture(operation);
+                });
+    }
+
+    private Future<?> perform(Vertx vertx, Operation operation) {
+        String key = operation.key;
+        String value = String.valueOf(operation.argument);
+        Supplier<Future<AsyncMap<String, String>>> map =
+                () -> vertx.sharedData().getAsyncMap(operation.kind.isOnSession() ? SESSIONS : "orders");
+        return switch (operation.kind) {
+            case SESSION_PUT -> map.get().compose(sessions -> sessions.put(key, padded(value), SESSION_MILLIS));
+            case SESSION_GET, MAP_GET -> map.get().compose(entries -> entries.get(key));
+            case SESSION_REMOVE, MAP_REMOVE -> map.get().compose(entries -> entries.remove(key));
+            case MAP_PUT -> map.get().compose(orders -> orders.put(key, value));
+            case MAP_PUT_IF_ABSENT -> map.get().compose(orders -> orders.putIfAbsent(key, value));
+            case MAP_REPLACE -> map.get().compose(orders -> orders.replace(key, value));
+            case COUNTER_GET -> vertx.sharedData().getCounter(key).compose(Counter::get);
+            case COUNTER_INCREMENT -> vertx.sharedData().getCounter(key).compose(Counter::incrementAndGet);
+            case KEYED_REQUEST ->
+                Objects.requireNonNull(keyed)
+                        .request(key, value, new DeliveryOptions().setSendTimeout(REQUEST_MILLIS))
+                        .map(Message::body);
+            case LOCK -> lock(vertx, key);
+        };
+    }
+
+    private static String padded(String value) {
+        return value + " ".repeat(SESSION_CHARACTERS - value.length());
+    }
+
+    private Future<String> lock(Vertx vertx, String name) {
+        return data().lock(name, LOCK_TIMEOUT)
+                .map(lock -> {
+                    Hold hold = beginHold(name, lock.token());
+                    lock.lost().onSuccess(lost -> release(hold));
+                    vertx.setTimer(random.nextLong(1, MAX_HOLD_MILLIS), timer -> {
+                        release(hold);
+                        lock.release();
+                    });
+                    return "token " + lock.token();
+                })
+                .recover(failure -> failure instanceof TimeoutException
+                        ? Future.succeededFuture("held")
+                        : Future.failedFuture(failure));
+    }
+
+    private Future<@Nullable String> group() {
+        return data().status().<@Nullable String>map(GroupStatus::group);
+    }
+
+    ConsistentData data() {
+        return Objects.requireNonNull(data, "The scenario has no consistent data");
+    }
+}

@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.run;
+
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.history.Life.Ending;
+import io.gossip.explorer.scenario.Scenario;
+import io.gossip.explorer.scenario.Seeds;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.virtual.Host;
+import io.gossip.virtual.Member;
+import io.gossip.virtual.Simulation;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** The numbered members of a scenario: their hosts, their settings, and the process that each runs. */
+final class Cluster {
+    private final Simulation simulation;
+    private final Scenario scenario;
+    private final History history;
+    private final Map<Integer, Host> hosts = new HashMap<>();
+    private final Map<Integer, Application> running = new TreeMap<>();
+    private final GossipNodeOptions options = new GossipNodeOptions();
+    private Consumer<Application> onStart = application -> {};
+    private int moves;
+
+    Cluster(Simulation simulation, Scenario scenario, History history) {
+        this.simulation = simulation;
+        this.scenario = scenario;
+        this.history = history;
+        List<Host> initial =
+                IntStream.rangeClosed(1, scenario.size()).mapToObj(this::host).toList();
+        List<Host> literal = switch (scenario.seeds()) {
+            case FIRST -> List.of(host(1));
+            case ALL -> initial;
+            case NAME, TWO_NAMES, PLAIN_NODE -> List.of();
+        };
+        for (Host seed : literal) {
+            options.addSeedNode(seed.gossipAddress());
+            history.seedAddresses.add(seed.address());
+        }
+        for (int name = 1; name <= scenario.seeds().names(); name++) {
+            int number = name;
+            simulation
+                    .nameServer()
+                    .put(
+                            seedName(name),
+                            () -> seeds(number).stream()
+                                    .map(seed -> seed.member().host())
+                                    .toList());
+            options.addSeedNode(seedName(name) + ":7280");
+        }
+        if (scenario.seeds() == Seeds.PLAIN_NODE) {
+            options.addSeedNode(host(0).gossipAddress());
+            simulation.await(host(0).startNode(options).ready());
+        }
+        if (scenario.hasConsistentData()) {
+            options.setExpectedMembers(scenario.size());
+        }
+    }
+
+    static String seedName(int number) {
+        return "name-" + number + ".test";
+    }
+
+    double now() {
+        return simulation.nowNanos() / 1e6;
+    }
+
+    /** Sets the observer of new processes. */
+    void onStart(Consumer<Application> observer) {
+        onStart = observer;
+    }
+
+    Host host(int member) {
+        return hosts.computeIfAbsent(member, number -> simulation.addHost("m" + number));
+    }
+
+    /** {@return the process of a member, unless it has ended} */
+    Optional<Application> process(int member) {
+        return Optional.ofNullable(running.get(member));
+    }
+
+    List<Application> running() {
+        return List.copyOf(running.values());
+    }
+
+    List<Application> serving() {
+        return running.values().stream().filter(Application::isServing).toList();
+    }
+
+    /** {@return the running members that a seed name resolves to, or for 0 those at the literal seed addresses} */
+    List<Application> seeds(int name) {
+        return running.values().stream()
+                .filter(application -> name == 0
+                        ? history.seedAddresses.contains(application.life().address)
+                        : name == 1 || application.life().member == 1)
+                .toList();
+    }
+
+    /** Starts a member, and returns false if it is still running. */
+    boolean start(int number, boolean isElsewhere) {
+        if (number == 0 || running.containsKey(number)) {
+            return false;
+        }
+        if (isElsewhere && (number != 1 || history.seedAddresses.isEmpty())) {
+            host(number).powerOff();
+            hosts.put(number, simulation.addHost("m" + number + "-" + ++moves));
+        }
+        Member member = host(number).start(options);
+        Life life = new Life(number, member.toString(), member.host().address(), now());
+        history.lives.add(life);
+        Application application =
+                new Application(member, life, history, this::now, simulation.random("application " + life));
+        running.put(number, application);
+        member.ready().onSuccess(ready -> {
+            life.ready = now();
+            application.deploy(scenario.hasConsistentData());
+        });
+        member.ended().onSuccess(ended -> {
+            running.remove(number);
+            if (life.ending == Ending.NONE) {
+                life.end(now(), life.ready == History.NEVER ? Ending.FAILED : Ending.STOPPED);
+            }
+        });
+        onStart.accept(application);
+        return true;
+    }
+
+    void stop(Application application) {
+        Life life = application.life();
+        if (life.ready == History.NEVER) {
+            life.end(now(), Ending.CRASHED); // it has no shutdown hook yet
+        }
+        life.leaving = Math.min(life.leaving, now());
+        application.member().stop();
+    }
+
+    void kill(Application application) {
+        application.life().end(now(), Ending.CRASHED);
+        application.member().kill();
+    }
+
+    void powerOff(Application application) {
+        application.life().end(now(), Ending.CRASHED);
+        application.member().host().powerOff();
+    }
+}

@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.run;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+
+import io.gossip.explorer.history.Disturbance;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.scenario.Action;
+import io.gossip.explorer.scenario.Step;
+import io.gossip.virtual.Fault;
+import io.gossip.virtual.Host;
+import io.gossip.virtual.Member;
+import io.gossip.virtual.Network;
+import io.gossip.virtual.Port;
+import io.gossip.virtual.Simulation;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Carries out the steps of a scenario. */
+final class Injector {
+    static final Duration WAIT_LIMIT = ofMinutes(2);
+
+    private final Simulation simulation;
+    private final Cluster cluster;
+    private final Clients clients;
+    private final History history;
+    private final Map<Action, Integer> fired = new EnumMap<>(Action.class);
+
+    Injector(Simulation simulation, Cluster cluster, Clients clients, History history) {
+        this.simulation = simulation;
+        this.cluster = cluster;
+        this.clients = clients;
+        this.history = history;
+    }
+
+    /** {@return how many steps of each kind have had an effect} */
+    Map<Action, Integer> fired() {
+        return fired;
+    }
+
+    void perform(Step step) {
+        if (apply(step)) {
+            fired.merge(step.action(), 1, Integer::sum);
+        }
+    }
+
+    private boolean apply(Step step) {
+        Optional<Application> process = cluster.process(step.target());
+        Optional<Member> member = process.map(Application::member);
+        Network network = simulation.network();
+        Supplier<Host> host = () -> cluster.host(step.target());
+        Supplier<Host> second = () -> cluster.host((int) step.amount());
+        String name = Cluster.seedName(step.target());
+        return switch (step.action()) {
+            case SLEEP -> !simulation.runUntil(() -> false, ofMillis(step.millis()));
+            case AWAIT_READY -> ifPresent(member, starting -> await(starting.ready()));
+            case AWAIT_END ->
+                ifPresent(
+                        process.filter(running -> running.life().leaving != History.NEVER),
+                        stopping -> await(stopping.member().ended()));
+            case FILL -> ifPresent(process, application -> fill(application, step.amount()));
+            case START -> cluster.start(step.target(), false);
+            case START_ELSEWHERE -> cluster.start(step.target(), true);
+            case STOP -> ifPresent(process, cluster::stop);
+            case KILL -> ifPresent(process, cluster::kill);
+            case POWER_OFF -> ifPresent(process, cluster::powerOff);
+            case PAUSE -> ifPresent(member, running -> last(step, running.pause()));
+            case STALL_APPLICATION -> ifPresent(member, running -> last(step, running.stallApplication()));
+            case STALL_NODE -> ifPresent(member, running -> last(step, running.stallNode()));
+            case SUSPEND -> last(step, host.get().suspend());
+            case ISOLATE -> last(step, network.partition(List.of(host.get())));
+            case ISOLATE_PAIR -> last(step, network.partition(List.of(host.get(), second.get())));
+            case CUT -> step.target() != step.amount() && last(step, network.cut(host.get(), second.get()));
+            case BLOCK_GOSSIP -> last(step, host.get().block(Port.GOSSIP));
+            case BLOCK_PEER_PORT -> last(step, host.get().block(Port.PEER));
+            case BLOCK_BUS -> last(step, host.get().block(Port.BUS));
+            case LOSE -> last(step, network.lose(host.get(), (int) step.amount()));
+            case DELAY -> last(step, network.delay(host.get(), ofMillis(step.amount())));
+            case THROTTLE -> last(step, network.throttle(host.get(), step.amount()));
+            case JUMP_CLOCK -> last(step, host.get().jumpClock(ofMillis(step.amount())));
+            case DELAY_LOOKUPS -> last(step, simulation.nameServer().delay(name, ofMillis(step.amount())));
+            case FAIL_LOOKUPS -> last(step, simulation.nameServer().fail(name));
+        };
+    }
+
+    private static <T> boolean ifPresent(Optional<T> target, Consumer<T> action) {
+        target.ifPresent(action);
+        return target.isPresent();
+    }
+
+    /** Lets a fault last for the time of its step. */
+    private boolean last(Step step, Fault fault) {
+        history.disturbances.add(new Disturbance(step, cluster.now()));
+        fault.endAfter(ofMillis(step.millis()));
+        return true;
+    }
+
+    private void await(Future<?> future) {
+        simulation.runUntil(future::isComplete, WAIT_LIMIT);
+    }
+
+    private void fill(Application application, long sessions) {
+        simulation.runUntil(() -> application.isServing() || application.life().leaving != History.NEVER, WAIT_LIMIT);
+        if (application.isServing()) {
+            await(Future.join(Stream.generate(() -> clients.logIn(application))
+                    .limit(sessions)
+                    .toList()));
+        }
+    }
+}

@@ -1,0 +1,185 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.run;
+
+import static io.gossip.explorer.check.Checker.SETTLE_MILLIS;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.explorer.history.Disturbance;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Operation;
+import io.gossip.explorer.scenario.Scenario;
+import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.virtual.Simulation;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings a cluster back after the last step, as its operator would with the manual: it starts the missing members, waits, and restarts the
+ * Raft group if nothing else helps. It only records what was needed. The checkers decide whether that was acceptable.
+ */
+final class Operator {
+    /** The default of {@code bootstrap-timeout}. */
+    private static final long BOOTSTRAP_MILLIS = 60_000;
+
+    private static final Duration POLL = ofSeconds(1);
+
+    private final Simulation simulation;
+    private final Scenario scenario;
+    private final Cluster cluster;
+    private final Clients clients;
+    private final History history;
+
+    Operator(Simulation simulation, Scenario scenario, Cluster cluster, Clients clients, History history) {
+        this.simulation = simulation;
+        this.scenario = scenario;
+        this.cluster = cluster;
+        this.clients = clients;
+        this.history = history;
+    }
+
+    History.Recovery recover() {
+        double faultsEnd =
+                history.disturbances.stream().mapToDouble(Disturbance::to).max().orElse(0);
+        simulation.sleep(ofMillis((long) Math.max(0, faultsEnd - cluster.now()) + 1));
+        simulation.runUntil(() -> stopping().isEmpty(), Injector.WAIT_LIMIT);
+        stopping().forEach(cluster::kill);
+        startMissingMembers();
+        double healed = cluster.now();
+
+        String trouble = awaitHealth(SETTLE_MILLIS);
+        String lasting = trouble;
+        boolean lacksGroup = lasting != null && statuses().values().stream().anyMatch(status -> status.group() == null);
+        if (lasting != null) {
+            lasting = awaitHealth(BOOTSTRAP_MILLIS);
+        }
+        double acted = History.NEVER;
+        if (lasting != null && restartGroup()) {
+            acted = cluster.now();
+            lasting = awaitHealth(SETTLE_MILLIS);
+        }
+        return new History.Recovery(healed, trouble, lacksGroup, acted, lasting, cluster.now());
+    }
+
+    private List<Application> stopping() {
+        return cluster.running().stream()
+                .filter(application -> application.life().leaving != History.NEVER)
+                .toList();
+    }
+
+    private void startMissingMembers() {
+        for (int member = 1; member <= scenario.size(); member++) {
+            cluster.start(member, false);
+        }
+    }
+
+    /** {@return what still does not work after that time; null as soon as everything does} */
+    private @Nullable String awaitHealth(long millis) {
+        double deadline = cluster.now() + millis;
+        while (true) {
+            startMissingMembers(); // a start that began during a fault may fail only now
+            boolean isLastTry = cluster.now() >= deadline;
+            String trouble = findTrouble();
+            if (trouble == null || isLastTry) {
+                return trouble;
+            }
+            simulation.sleep(POLL);
+        }
+    }
+
+    private @Nullable String findTrouble() {
+        List<Application> members = cluster.running();
+        for (Application application : members) {
+            if (!application.isServing()) {
+                return application.life() + " is not ready";
+            }
+            int known = application.member().manager().getNodes().size();
+            if (known != members.size()) {
+                return application.life() + " knows " + known + " of " + members.size() + " members";
+            }
+            ClusterManagerStatus status = NodeInternals.of(
+                            Objects.requireNonNull(application.member().node()))
+                    .extension(ClusterManagerStatusSupplier.class)
+                    .orElseThrow()
+                    .status();
+            if (!status.isUp()) {
+                return application.life() + " is down: " + status.problems();
+            }
+        }
+        for (Map.Entry<Application, GroupStatus> status : statuses().entrySet()) {
+            if (status.getValue().trouble() != null) {
+                return status.getKey().life() + " reports: " + status.getValue().trouble();
+            }
+        }
+        long singletons = history.holds.stream()
+                .filter(hold -> hold.name.equals(Application.SINGLETON) && hold.to() == History.NEVER)
+                .count();
+        return scenario.hasConsistentData() && singletons != 1
+                ? "the singleton runs " + singletons + " times"
+                : tryEverything(members);
+    }
+
+    private @Nullable String tryEverything(List<Application> members) {
+        List<Future<Operation>> attempts = new ArrayList<>();
+        for (Application application : members) {
+            attempts.add(clients.logIn(application));
+            attempts.add(clients.request(application));
+            if (scenario.hasConsistentData()) {
+                attempts.add(clients.count(application, Operation.Kind.COUNTER_INCREMENT));
+                attempts.add(clients.lock(application));
+            }
+        }
+        if (!simulation.runUntil(Future.join(attempts)::isComplete, ofMillis(SETTLE_MILLIS))) {
+            return "an operation does not return";
+        }
+        return attempts.stream()
+                .map(Future::result)
+                .filter(operation -> !operation.hasSucceeded())
+                .map(Operation::toString)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private Map<Application, GroupStatus> statuses() {
+        Map<Application, GroupStatus> statuses = new LinkedHashMap<>();
+        if (scenario.hasConsistentData()) {
+            for (Application application : cluster.serving()) {
+                statuses.put(
+                        application,
+                        simulation.await(application
+                                .member()
+                                .call(vertx -> application.data().status())));
+            }
+        }
+        return statuses;
+    }
+
+    /** Restarts the group at the first member that accepts the command, beginning with the voters. Returns whether one did. */
+    private boolean restartGroup() {
+        Map<Application, GroupStatus> statuses = statuses();
+        List<Application> candidates = statuses.keySet().stream()
+                .sorted(Comparator.comparing(application ->
+                        !Objects.requireNonNull(statuses.get(application)).isVoter()))
+                .toList();
+        for (Application application : candidates) {
+            Future<Boolean> restart =
+                    application.member().call(vertx -> application.data().restart(true));
+            simulation.await(restart::isComplete);
+            simulation.timeline().note("an operator restarts the group at " + application.life() + ": " + restart);
+            if (restart.succeeded()) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.run;
+
+import io.gossip.cluster.GossipClusterManager;
+import io.gossip.cluster.internal.lifecycle.ClusterManagerRuntime;
+import io.gossip.cluster.internal.maps.MapReplicationRuntime;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
+import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import io.gossip.common.internal.serialization.MapKeyValueSerializer;
+import java.lang.reflect.Field;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks into a member's copy of the sessions. The API cannot say what a member has while it is paused, joining or leaving, and that is
+ * when it matters who has the last copy of a write.
+ */
+final class Replica {
+    private final GossipClusterManager manager;
+    private @Nullable LocalMapEntryStore store;
+
+    Replica(GossipClusterManager manager) {
+        this.manager = manager;
+    }
+
+    /** Finds the store. Call it before the member leaves, because the manager then forgets it. */
+    void attach() {
+        if (store == null
+                && read(GossipClusterManager.class, "runtime", manager) instanceof ClusterManagerRuntime runtime) {
+            store = ((MapReplicationRuntime) Objects.requireNonNull(read(ClusterManagerRuntime.class, "maps", runtime)))
+                    .store();
+        }
+    }
+
+    private static @Nullable Object read(Class<?> type, String name, Object owner) {
+        try {
+            Field field = type.getDeclaredField(name);
+            field.setAccessible(true);
+            return field.get(owner);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(
+                    "Cannot read " + type.getSimpleName() + "." + name + ". Adapt this class to its change", e);
+        }
+    }
+
+    private @Nullable VersionedMapEntry entry(String session) {
+        attach();
+        return store == null
+                ? null
+                : store.get(new QualifiedMapKey(Application.SESSIONS, MapKeyValueSerializer.write(session)));
+    }
+
+    /** {@return whether the member has a value or a tombstone for a session} */
+    boolean knows(String session) {
+        return entry(session) != null;
+    }
+
+    /** {@return the value of a session, without its padding; null if there is none} */
+    @Nullable
+    String value(String session) {
+        VersionedMapEntry entry = entry(session);
+        byte[] bytes = entry == null ? null : entry.value();
+        return bytes == null
+                ? null
+                : MapKeyValueSerializer.<String>decode(bytes, Replica.class.getClassLoader())
+                        .stripTrailing();
+    }
+}

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.run;
+
+import static java.time.Duration.ofMillis;
+
+import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.check.Exemptions;
+import io.gossip.explorer.check.Verdict;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.scenario.Scenario;
+import io.gossip.virtual.Simulation;
+import io.gossip.virtual.Timeline;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+
+/** Runs a scenario from its first step to the verdicts. */
+public final class Runner {
+    /** The time for which the clients go on after the cluster has settled. */
+    private static final long CALM_MILLIS = 3_000;
+
+    private final Simulation simulation;
+    private final Scenario scenario;
+    private final History history = new History();
+    private final Cluster cluster;
+    private final Clients clients;
+
+    private Runner(Simulation simulation, Scenario scenario) {
+        this.simulation = simulation;
+        this.scenario = scenario;
+        this.cluster = new Cluster(simulation, scenario, history);
+        this.clients = new Clients(simulation, cluster, history, scenario.hasConsistentData());
+        cluster.onStart(new CopyTracker(
+                cluster, clients.sessions(), history, scenario.seeds().names())::follow);
+    }
+
+    public static Outcome run(Scenario scenario) {
+        return Simulation.call(scenario.randomSeed(), simulation -> new Runner(simulation, scenario).run());
+    }
+
+    private Outcome run() {
+        Injector injector = new Injector(simulation, cluster, clients, history);
+        clients.start();
+        scenario.steps().forEach(injector::perform);
+        history.recovery = new Operator(simulation, scenario, cluster, clients, history).recover();
+        audit(history.recovery.healed());
+        readLogs();
+
+        Exemptions exemptions = new Exemptions(history);
+        Map<Checker, Verdict> verdicts = new EnumMap<>(Checker.class);
+        for (Checker checker : Checker.values()) {
+            verdicts.put(checker, checker.check(history, exemptions));
+        }
+        return new Outcome(
+                verdicts, exemptions.used(), injector.fired(), history, simulation.timeline(), simulation.trace());
+    }
+
+    private void audit(double healed) {
+        double lastChange = history.lives.stream()
+                .flatMapToDouble(life -> DoubleStream.of(life.ready, life.ended))
+                .filter(time -> time != History.NEVER)
+                .reduce(healed, Math::max);
+        simulation.sleep(
+                ofMillis((long) Math.max(0, lastChange + Checker.SETTLE_MILLIS - cluster.now()) + CALM_MILLIS));
+        clients.stop();
+        awaitResponses();
+        simulation.timeline().note("audit");
+        clients.audit();
+        awaitResponses();
+        history.ended = cluster.now();
+    }
+
+    private void awaitResponses() {
+        List<Application> members = cluster.running();
+        simulation.runUntil(
+                () -> members.stream().allMatch(application -> application.pending() == 0),
+                ofMillis(Checker.SETTLE_MILLIS));
+    }
+
+    private void readLogs() {
+        Map<String, Life> lives = history.lives.stream().collect(Collectors.toMap(life -> life.name, life -> life));
+        for (Timeline.Entry entry : simulation.timeline().entries()) {
+            Life life = lives.get(entry.member());
+            if (life != null && entry.text().contains("entries may be lost")) {
+                life.hasReportedLoss = true;
+            }
+            if (entry.text().startsWith("Unhandled exception") && entry.thrown() != null) {
+                StringWriter stack = new StringWriter();
+                entry.thrown().printStackTrace(new PrintWriter(stack));
+                history.unhandled.add(entry.member() + " at " + History.format(entry.nanos() / 1e6) + ": " + stack);
+            }
+        }
+    }
+}

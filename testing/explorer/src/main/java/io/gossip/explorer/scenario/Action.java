@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.scenario;
+
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** What a step does. Each is described by the method of {@link Scenario} with the same name. */
+public enum Action {
+    SLEEP(Shape.TIME),
+    AWAIT_READY(Shape.MEMBER),
+    AWAIT_END(Shape.MEMBER),
+    FILL(Shape.MEMBER_AMOUNT),
+    START(Shape.MEMBER),
+    START_ELSEWHERE(Shape.MEMBER),
+    STOP(Shape.MEMBER),
+    KILL(Shape.MEMBER),
+    POWER_OFF(Shape.MEMBER),
+    PAUSE(Shape.FAULT),
+    SUSPEND(Shape.FAULT),
+    STALL_APPLICATION(Shape.FAULT),
+    STALL_NODE(Shape.FAULT),
+    ISOLATE(Shape.FAULT),
+    ISOLATE_PAIR(Shape.FAULT_AMOUNT),
+    CUT(Shape.FAULT_AMOUNT),
+    BLOCK_GOSSIP(Shape.FAULT),
+    BLOCK_PEER_PORT(Shape.FAULT),
+    BLOCK_BUS(Shape.FAULT),
+    LOSE(Shape.FAULT_AMOUNT),
+    DELAY(Shape.FAULT_AMOUNT),
+    THROTTLE(Shape.FAULT_AMOUNT),
+    JUMP_CLOCK(Shape.FAULT_AMOUNT),
+    DELAY_LOOKUPS(Shape.FAULT_AMOUNT),
+    FAIL_LOOKUPS(Shape.FAULT);
+
+    /** The components of a step that an action uses. */
+    enum Shape {
+        TIME,
+        MEMBER,
+        MEMBER_AMOUNT,
+        FAULT,
+        FAULT_AMOUNT
+    }
+
+    private final Shape shape;
+
+    Action(Shape shape) {
+        this.shape = shape;
+    }
+
+    Shape shape() {
+        return shape;
+    }
+
+    /** {@return whether this is a fault that ends by itself} */
+    public boolean isTimedFault() {
+        return shape == Shape.FAULT || shape == Shape.FAULT_AMOUNT;
+    }
+
+    /** {@return whether this keeps some or all threads of a member from running} */
+    public boolean freezes() {
+        return this == PAUSE || this == SUSPEND || this == STALL_APPLICATION || this == STALL_NODE;
+    }
+
+    /** {@return whether the target is a seed name rather than a member} */
+    public boolean targetsName() {
+        return this == DELAY_LOOKUPS || this == FAIL_LOOKUPS;
+    }
+
+    /** {@return whether the amount is a second member} */
+    public boolean hasSecondMember() {
+        return this == ISOLATE_PAIR || this == CUT;
+    }
+
+    /** {@return the name of the method of {@link Scenario}} */
+    public String methodName() {
+        return Pattern.compile("_(.)")
+                .matcher(name().toLowerCase(Locale.ROOT))
+                .replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,186 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.scenario;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What happens to a cluster while its clients work. Immutable: each method returns a longer scenario.
+ *
+ * <p>Members are numbered from 1. Only {@link #sleep}, {@link #fill} and the {@code await} steps take time. A fault ends by itself after
+ * its last argument, in milliseconds. A step that does not apply, such as the kill of a stopped member, does nothing, so any steps can be
+ * removed. After the last step, the run waits for the faults to end, starts the initial members that are missing, and audits the cluster.
+ *
+ * @param randomSeed decides everything that the steps leave open
+ * @param size the number of initial members
+ * @param seeds how members find each other
+ * @param hasConsistentData whether {@code expectedMembers} is set, to the size. All other settings are the defaults
+ * @param steps the steps in order
+ */
+public record Scenario(long randomSeed, int size, Seeds seeds, boolean hasConsistentData, List<Step> steps) {
+    public Scenario {
+        if (size < 2) {
+            throw new IllegalArgumentException("A scenario needs at least 2 initial members, but has " + size);
+        }
+        steps = List.copyOf(steps);
+    }
+
+    /** {@return a scenario with consistent data and no steps} */
+    public static Scenario of(long randomSeed, int size, Seeds seeds) {
+        return new Scenario(randomSeed, size, seeds, true, List.of());
+    }
+
+    /** Leaves {@code expectedMembers} unset, so that there are only sessions and keyed requests. */
+    public Scenario withoutConsistentData() {
+        return new Scenario(randomSeed, size, seeds, false, steps);
+    }
+
+    public Scenario withRandomSeed(long other) {
+        return new Scenario(other, size, seeds, hasConsistentData, steps);
+    }
+
+    Scenario withSteps(List<Step> others) {
+        return new Scenario(randomSeed, size, seeds, hasConsistentData, others);
+    }
+
+    Scenario then(Action action, int target, long amount, long millis) {
+        List<Step> longer = new ArrayList<>(steps);
+        longer.add(new Step(action, target, amount, millis));
+        return withSteps(longer);
+    }
+
+    /** Starts the initial members together, and waits until they are ready. */
+    public Scenario startAll() {
+        Scenario result = this;
+        for (Action action : List.of(Action.START, Action.AWAIT_READY)) {
+            for (int member = 1; member <= size; member++) {
+                result = result.then(action, member, 0, 0);
+            }
+        }
+        return result;
+    }
+
+    /** Stops a member gracefully, starts it at the same address, and waits until it is ready. */
+    public Scenario restart(int member) {
+        return stop(member).awaitEnd(member).start(member).awaitReady(member);
+    }
+
+    public Scenario sleep(long millis) {
+        return then(Action.SLEEP, 0, 0, millis);
+    }
+
+    /** Waits until the start of a member has succeeded or failed, for at most two minutes. */
+    public Scenario awaitReady(int member) {
+        return then(Action.AWAIT_READY, member, 0, 0);
+    }
+
+    /** Waits until a stopping member has ended, for at most two minutes. */
+    public Scenario awaitEnd(int member) {
+        return then(Action.AWAIT_END, member, 0, 0);
+    }
+
+    /** Stores sessions of 1 kB at a member, and waits for the results, for at most two minutes. */
+    public Scenario fill(int member, int sessions) {
+        return then(Action.FILL, member, sessions, 0);
+    }
+
+    /** Starts a member at the address that it had before, if any. */
+    public Scenario start(int member) {
+        return then(Action.START, member, 0, 0);
+    }
+
+    /** Starts a member at a new address, and turns its former host off. Member 1 keeps an address that is a literal seed node. */
+    public Scenario startElsewhere(int member) {
+        return then(Action.START_ELSEWHERE, member, 0, 0);
+    }
+
+    /** Begins a graceful stop. */
+    public Scenario stop(int member) {
+        return then(Action.STOP, member, 0, 0);
+    }
+
+    public Scenario kill(int member) {
+        return then(Action.KILL, member, 0, 0);
+    }
+
+    public Scenario powerOff(int member) {
+        return then(Action.POWER_OFF, member, 0, 0);
+    }
+
+    public Scenario pause(int member, long millis) {
+        return then(Action.PAUSE, member, 0, millis);
+    }
+
+    public Scenario suspend(int member, long millis) {
+        return then(Action.SUSPEND, member, 0, millis);
+    }
+
+    public Scenario stallApplication(int member, long millis) {
+        return then(Action.STALL_APPLICATION, member, 0, millis);
+    }
+
+    public Scenario stallNode(int member, long millis) {
+        return then(Action.STALL_NODE, member, 0, millis);
+    }
+
+    /** Partitions one member from all others. */
+    public Scenario isolate(int member, long millis) {
+        return then(Action.ISOLATE, member, 0, millis);
+    }
+
+    /** Partitions two members, which still reach each other, from all others. */
+    public Scenario isolatePair(int member, int other, long millis) {
+        return then(Action.ISOLATE_PAIR, member, other, millis);
+    }
+
+    /** Drops the packets in one direction. */
+    public Scenario cut(int from, int to, long millis) {
+        return then(Action.CUT, from, to, millis);
+    }
+
+    public Scenario blockGossip(int member, long millis) {
+        return then(Action.BLOCK_GOSSIP, member, 0, millis);
+    }
+
+    public Scenario blockPeerPort(int member, long millis) {
+        return then(Action.BLOCK_PEER_PORT, member, 0, millis);
+    }
+
+    public Scenario blockBus(int member, long millis) {
+        return then(Action.BLOCK_BUS, member, 0, millis);
+    }
+
+    public Scenario lose(int member, int percent, long millis) {
+        return then(Action.LOSE, member, percent, millis);
+    }
+
+    public Scenario delay(int member, long latencyMillis, long millis) {
+        return then(Action.DELAY, member, latencyMillis, millis);
+    }
+
+    public Scenario throttle(int member, long bytesPerSecond, long millis) {
+        return then(Action.THROTTLE, member, bytesPerSecond, millis);
+    }
+
+    public Scenario jumpClock(int member, long offsetMillis, long millis) {
+        return then(Action.JUMP_CLOCK, member, offsetMillis, millis);
+    }
+
+    /** Makes each lookup of a {@linkplain Seeds seed name} take longer. */
+    public Scenario delayLookups(int name, long delayMillis, long millis) {
+        return then(Action.DELAY_LOOKUPS, name, delayMillis, millis);
+    }
+
+    public Scenario failLookups(int name, long millis) {
+        return then(Action.FAIL_LOOKUPS, name, 0, millis);
+    }
+
+    /** {@return a Java expression for this scenario} */
+    @Override
+    public String toString() {
+        StringBuilder code = new StringBuilder("Scenario.of(" + randomSeed + "L, " + size + ", Seeds." + seeds + ")");
+        code.append(hasConsistentData ? "" : ".withoutConsistentData()");
+        steps.forEach(step -> code.append("\n        ").append(step));
+        return code.toString();
+    }
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static io.gossip.explorer.Expect.passes;
+import static io.gossip.explorer.Expect.violates;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.check.Exemptions;
+import io.gossip.explorer.run.Outcome;
+import io.gossip.explorer.scenario.Scenario;
+import io.gossip.explorer.scenario.Seeds;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** What happens to the Raft group when members crash and meet. A test that calls {@code violates} shows an open fault of the product. */
+class GroupScenarioTest {
+    private static Scenario cluster(int size, Seeds seeds) {
+        return Scenario.of(1, size, seeds).startAll().sleep(10_000);
+    }
+
+    @Test
+    void aRollingRestartFailsNoOperation() {
+        Outcome outcome = passes(cluster(3, Seeds.NAME).restart(1).restart(2).restart(3), Checker.AVAILABILITY);
+
+        assertThat(outcome.exemptions()).doesNotContain(Exemptions.Reason.GROUP_AT_RISK);
+    }
+
+    @Test
+    void oneOfThreeMembersMayCrash() {
+        passes(cluster(3, Seeds.ALL).powerOff(1).sleep(15_000), Checker.QUORUM);
+    }
+
+    @Test
+    void oneOfTwoMembersMayCrashAndRestartAtItsAddress() {
+        Outcome outcome =
+                passes(cluster(2, Seeds.ALL).sleep(30_000).kill(1).sleep(2_000).start(1), Checker.LINEARIZABILITY);
+
+        assertThat(outcome.history().operations.stream()
+                        .map(operation -> operation.group)
+                        .filter(Objects::nonNull)
+                        .distinct())
+                .hasSize(2);
+    }
+
+    @Test
+    void aMemberOfAnEarlierDeploymentErasesTheWorkingGroup() {
+        violates(
+                cluster(2, Seeds.FIRST)
+                        .kill(1)
+                        .start(1)
+                        .sleep(10_000) // the group recovers once
+                        .pause(2, 30_000)
+                        .kill(1)
+                        .start(1)
+                        .start(3), // a redeployment while member 2 hangs
+                Checker.LINEARIZABILITY);
+    }
+
+    @Test
+    void theBootstrapWaitsAfterAllMembersHaveCrashedBesideAPlainSeedNode() {
+        violates(
+                cluster(3, Seeds.PLAIN_NODE)
+                        .kill(1)
+                        .kill(2)
+                        .kill(3)
+                        .sleep(5_000)
+                        .startAll(),
+                Checker.RECOVERY);
+    }
+
+    @Test
+    void aCrashRightAfterACompletedStartLosesTheQuorum() {
+        violates(
+                cluster(3, Seeds.ALL)
+                        .kill(3)
+                        .start(3)
+                        .awaitReady(3)
+                        .sleep(100)
+                        .kill(2)
+                        .sleep(15_000),
+                Checker.QUORUM);
+    }
+}

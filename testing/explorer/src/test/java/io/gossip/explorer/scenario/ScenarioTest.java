@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ScenarioTest {
+    private static final List<Scenario> RANDOM =
+            LongStream.range(0, 500).mapToObj(RandomScenario::of).toList();
+
+    private static Set<Action> actions(Scenario scenario) {
+        return scenario.steps().stream().map(Step::action).collect(Collectors.toSet());
+    }
+
+    @Test
+    void randomScenariosUseEveryActionButEachOnlySome() {
+        assertThat(RANDOM.stream().flatMap(scenario -> actions(scenario).stream()))
+                .contains(Action.values());
+        assertThat(RANDOM.stream().map(ScenarioTest::actions).distinct().count())
+                .isGreaterThan(RANDOM.size() / 2);
+    }
+
+    @Test
+    void everyRandomScenarioLastsAMinuteAndSomeFaultsOutlastATombstone() {
+        assertThat(RANDOM)
+                .allMatch(scenario -> scenario.steps().stream()
+                                .filter(step -> step.action() == Action.SLEEP)
+                                .mapToLong(Step::millis)
+                                .sum()
+                        >= 60_000)
+                .anyMatch(scenario -> scenario.steps().stream()
+                        .anyMatch(step -> step.action() == Action.ISOLATE && step.millis() > 600_000));
+    }
+
+    @Test
+    void thePrintedCallsBuildTheSameScenario() throws ReflectiveOperationException {
+        for (Scenario scenario : RANDOM.subList(0, 100)) {
+            Object built = scenario.withSteps(List.of());
+            for (String line : scenario.toString().lines().skip(1).toList()) {
+                String[] words = line.strip().substring(1).split("[(,)] ?", 0);
+                Method method = Stream.of(Scenario.class.getMethods())
+                        .filter(candidate -> candidate.getName().equals(words[0]))
+                        .findFirst()
+                        .orElseThrow();
+                built = method.invoke(
+                        built, Stream.of(words).skip(1).map(Integer::valueOf).toArray());
+            }
+            assertThat(built).isEqualTo(scenario);
+        }
+    }
+
+    @Test
+    void shrinkingKeepsOnlyWhatTheFailureNeeds() {
+        Scenario empty = Scenario.of(1, 3, Seeds.ALL);
+        Scenario failing = empty.startAll()
+                .sleep(9_000)
+                .pause(2, 64_000)
+                .restart(3)
+                .kill(1)
+                .isolate(3, 5_000);
+        Predicate<Scenario> fails = scenario -> actions(scenario).contains(Action.KILL)
+                && scenario.steps().stream().anyMatch(step -> step.action() == Action.PAUSE && step.millis() > 5_000);
+
+        assertThat(Shrinker.shrink(failing, fails, 100))
+                .isEqualTo(empty.pause(2, 8_000).kill(1));
+        assertThat(Shrinker.shrink(failing, fails, 0)).isEqualTo(failing);
+    }
+}
