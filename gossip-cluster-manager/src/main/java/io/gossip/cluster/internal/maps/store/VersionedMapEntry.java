@@ -88,7 +88,7 @@ public record VersionedMapEntry(
 
     /** {@return the size that counts against the limit} */
     public long bytes() {
-        return OVERHEAD_BYTES + key.key().length() + (value == null ? 0L : value.length);
+        return OVERHEAD_BYTES + key.map().length() + key.key().length() + (value == null ? 0L : value.length);
     }
 
     VersionedMapEntry expired() {
