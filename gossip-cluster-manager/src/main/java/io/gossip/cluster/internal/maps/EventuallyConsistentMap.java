@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** An eventually consistent map, in which the last write wins. It rejects the conditional operations. */
@@ -47,15 +49,26 @@ public final class EventuallyConsistentMap<K, V> extends AbstractSerializingMap<
 
     @Override
     public Future<Void> clear() {
-        return encodedKeys().compose(keys -> removeAll(keys.iterator()));
+        return encodedKeys().compose(keys -> removeAll(keys.iterator(), new AtomicReference<>()));
     }
 
-    private Future<Void> removeAll(Iterator<String> keys) {
+    /** A timeout says that this member has the write, so it is reported only after all keys have been removed here. */
+    private Future<Void> removeAll(Iterator<String> keys, AtomicReference<@Nullable Throwable> timeout) {
+        if (!keys.hasNext()) {
+            Throwable failure = timeout.get();
+            return failure == null ? Future.succeededFuture() : Future.failedFuture(failure);
+        }
         List<Future<?>> batch = new ArrayList<>();
         while (keys.hasNext() && batch.size() < REMOVALS_PER_BATCH) {
-            batch.add(removeEncoded(keys.next()));
+            batch.add(removeEncoded(keys.next()).recover(failure -> {
+                if (!(failure instanceof TimeoutException)) {
+                    return Future.failedFuture(failure);
+                }
+                timeout.compareAndSet(null, failure);
+                return Future.succeededFuture();
+            }));
         }
-        return batch.isEmpty() ? Future.succeededFuture() : Future.all(batch).compose(removed -> removeAll(keys));
+        return Future.all(batch).compose(removed -> removeAll(keys, timeout));
     }
 
     @Override
