@@ -44,12 +44,11 @@ record GossipEncodedMapEntry(String text, long timestamp, long expiresAtWallMill
                 Long.toString(timestamp, RADIX) + "  -", timestamp, VersionedMapEntry.NEVER, -1);
     }
 
-    static GossipEncodedMapEntry of(VersionedMapEntry entry, long nowMillis, long wallMillis) {
+    static GossipEncodedMapEntry of(VersionedMapEntry entry, long expiry) {
         byte[] value = entry.value();
         if (value == null) {
             return removal(entry.timestamp());
         }
-        long expiry = VersionedMapEntry.expiry(wallMillis, entry.remainingMillis(nowMillis));
         String header = Long.toString(entry.timestamp(), RADIX) + " "
                 + (expiry == VersionedMapEntry.NEVER ? "" : Long.toString(expiry, RADIX)) + " =";
         return new GossipEncodedMapEntry(
@@ -96,7 +95,18 @@ record GossipEncodedMapEntry(String text, long timestamp, long expiresAtWallMill
         return timestamp != other.timestamp ? timestamp > other.timestamp : isRemoval() && !other.isRemoval();
     }
 
-    /** {@return whether both are copies of one write; their expiry may differ, since each publisher computes it} */
+    /** {@return whether this is a value, and the same write as an entry of the store} */
+    boolean isCopyOf(VersionedMapEntry entry) {
+        try {
+            return !isRemoval()
+                    && timestamp == entry.timestamp()
+                    && VersionedMapEntry.checksumOf(value()) == entry.checksum();
+        } catch (IllegalArgumentException malformed) {
+            return false;
+        }
+    }
+
+    /** {@return whether both are copies of one write; their expiry may differ if two members published it at once} */
     boolean isSameWrite(GossipEncodedMapEntry other) {
         if (timestamp != other.timestamp || isRemoval() || other.isRemoval()) {
             return timestamp == other.timestamp && isRemoval() == other.isRemoval();

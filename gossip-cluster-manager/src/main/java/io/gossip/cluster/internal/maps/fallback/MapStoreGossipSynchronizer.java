@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The keys of a dead member stay in the gossip state for hours, long after the store has dropped the tombstones that
  * supersede them. So they are imported only from members that were seen live, and a stale value is hidden behind a
  * published removal, because release 0.2 would bring it back.
+ *
+ * <p>Release 0.2 takes the expiry for a part of the version. It ignores a copy that expires earlier than one that it has
+ * seen, and drops the key when only such copies are left. So the published expiry of a write never decreases.
  */
 final class MapStoreGossipSynchronizer {
     /** The time that the successor of a member has to take over its entries. */
@@ -32,6 +35,12 @@ final class MapStoreGossipSynchronizer {
 
     /** No datagram is larger, so a larger value need not be encoded to find that out. */
     private static final int MAX_VALUE_BYTES = 65_507;
+
+    /** A first publication extends the time to live by the age of the write, divided by this. */
+    private static final int AGE_PER_MARGIN = 1_000;
+
+    /** The margin at an age of about a day. It limits the effect of a writer whose clock was far behind. */
+    private static final long MAX_MARGIN_MILLIS = 100_000;
 
     /** The result of {@link #reconcile}. */
     enum Result {
@@ -67,7 +76,7 @@ final class MapStoreGossipSynchronizer {
 
     void changed(GossipedReplicationPeerInfo publisher, QualifiedMapKey key, @Nullable String text) {
         GossipEncodedMapEntry entry = text == null ? null : GossipEncodedMapEntry.parse(text);
-        copies.set(key, publisher, entry);
+        setCopy(key, publisher, entry);
         if (entry != null && publisher.wasLive()) {
             importEntry(key, entry);
         }
@@ -81,7 +90,20 @@ final class MapStoreGossipSynchronizer {
     }
 
     void forget(GossipedReplicationPeerInfo publisher) {
-        copies.forEach(publisher, (key, entry) -> copies.set(key, publisher, null));
+        copies.forEach(publisher, (key, entry) -> setCopy(key, publisher, null));
+    }
+
+    private void setCopy(
+            QualifiedMapKey key, GossipedReplicationPeerInfo publisher, @Nullable GossipEncodedMapEntry entry) {
+        GossipEncodedMapEntry former = copies.of(key, publisher);
+        VersionedMapEntry current = store.get(key);
+        if (former != null
+                && current != null
+                && former.expiresAtWallMillis() > current.publishedExpiry()
+                && former.isCopyOf(current)) {
+            store.setPublishedExpiry(current, former.expiresAtWallMillis());
+        }
+        copies.set(key, publisher, entry);
     }
 
     private void importEntry(QualifiedMapKey key, GossipEncodedMapEntry entry) {
@@ -128,7 +150,7 @@ final class MapStoreGossipSynchronizer {
         redundant.clear();
     }
 
-    /** Of two members that publish the same write, one of release 0.2 keeps it, or else the smaller identity. */
+    /** Of two copies of a write, the one with the later expiry stays; else that of release 0.2, or of the smaller identity. */
     private boolean isRedundant(QualifiedMapKey key) {
         GossipEncodedMapEntry own = copies.of(key, self);
         if (own == null) {
@@ -137,10 +159,12 @@ final class MapStoreGossipSynchronizer {
         for (Copy copy : copies.of(key)) {
             GossipedReplicationPeerInfo other = copy.publisher();
             boolean hasPriority = !other.replicates() || other.identity().compareTo(self.identity()) < 0;
+            int byExpiry = Long.compare(copy.entry().expiresAtWallMillis(), own.expiresAtWallMillis());
+            boolean isPreferred = byExpiry == 0 ? hasPriority : byExpiry > 0;
             if (!other.equals(self)
                     && other.isLive()
                     && (copy.entry().supersedes(own)
-                            || (hasPriority && copy.entry().isSameWrite(own)))) {
+                            || (isPreferred && copy.entry().isSameWrite(own)))) {
                 return true;
             }
         }
@@ -153,7 +177,24 @@ final class MapStoreGossipSynchronizer {
         if (value != null && copies.of(entry.key()).isEmpty()) {
             checkBudget(value.length); // before the value is encoded in vain
         }
-        return publish(entry.key(), GossipEncodedMapEntry.of(entry, clock.nowMillis(), clock.wallMillis()), gossip);
+        return publish(entry.key(), GossipEncodedMapEntry.of(entry, expiryToPublish(entry)), gossip);
+    }
+
+    private long expiryToPublish(VersionedMapEntry entry) {
+        long known = entry.publishedExpiry();
+        for (Copy copy : copies.of(entry.key())) {
+            known = copy.entry().isCopyOf(entry) ? Math.max(known, copy.entry().expiresAtWallMillis()) : known;
+        }
+        if (known > 0) {
+            return known;
+        }
+        // The write may have been published before this member joined. A margin that grows with time puts this copy
+        // after that one, in spite of rounding and small differences between the clocks.
+        long wallMillis = clock.wallMillis();
+        long remainingMillis = entry.remainingMillis(clock.nowMillis());
+        long ageMillis = Math.max(0, wallMillis - entry.writtenAtWallMillis());
+        long marginMillis = Math.min(ageMillis / AGE_PER_MARGIN, MAX_MARGIN_MILLIS);
+        return VersionedMapEntry.expiry(wallMillis + marginMillis, remainingMillis);
     }
 
     private long publish(QualifiedMapKey key, GossipEncodedMapEntry entry, GossipKeyWriter gossip) {
@@ -181,7 +222,7 @@ final class MapStoreGossipSynchronizer {
             return Result.UNCHANGED;
         }
         gossip.set(GossipEncodedMapEntry.gossipKey(key), Optional.empty());
-        copies.set(key, self, null);
+        setCopy(key, self, null);
         return Result.WRITTEN;
     }
 

@@ -132,6 +132,11 @@ public final class LocalMapEntryStore {
         return Merge.APPLIED;
     }
 
+    /** Sets the {@link VersionedMapEntry#publishedExpiry} of the current entry of a key. */
+    public void setPublishedExpiry(VersionedMapEntry current, long wallMillis) {
+        buckets.get(current.key().bucket()).put(current.key(), current.withPublishedExpiry(wallMillis));
+    }
+
     /** Deletes the current entry of a key without leaving a tombstone. */
     public void purge(VersionedMapEntry current) {
         buckets.get(current.key().bucket()).remove(current.key());

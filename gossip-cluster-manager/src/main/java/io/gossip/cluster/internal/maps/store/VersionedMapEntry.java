@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param expiresAtMillis the time on this member's monotonic clock at which the value ends or ended, or {@link #NEVER}
  * @param origin the process that made the write
  * @param sequence grows with each write of that origin
+ * @param publishedExpiry the latest wall time of expiry with which a copy of this write has left the gossip state, or 0.
+ *     It is not replicated
  */
 public record VersionedMapEntry(
         QualifiedMapKey key,
@@ -25,7 +27,8 @@ public record VersionedMapEntry(
         int checksum,
         long expiresAtMillis,
         long origin,
-        long sequence) {
+        long sequence,
+        long publishedExpiry) {
     /** The expiry of an entry without a time to live. */
     public static final long NEVER = Long.MAX_VALUE;
 
@@ -37,6 +40,18 @@ public record VersionedMapEntry(
 
     /** Above every value's checksum, so a removal wins a tie. */
     private static final int REMOVAL_CHECKSUM = -1;
+
+    /** Creates an entry that has not been in the gossip state. */
+    public VersionedMapEntry(
+            QualifiedMapKey key,
+            byte @Nullable [] value,
+            long timestamp,
+            int checksum,
+            long expiresAtMillis,
+            long origin,
+            long sequence) {
+        this(key, value, timestamp, checksum, expiresAtMillis, origin, sequence, 0);
+    }
 
     /** {@return the checksum of a value, or that of a removal for null} */
     public static int checksumOf(byte @Nullable [] value) {
@@ -56,6 +71,11 @@ public record VersionedMapEntry(
     /** {@return the expiry for a remaining lifetime, which may be negative; centuries count as {@link #NEVER}} */
     public static long expiry(long nowMillis, long remainingMillis) {
         return remainingMillis > NEVER / 4 ? NEVER : nowMillis + Math.max(remainingMillis, -NEVER / 4);
+    }
+
+    /** {@return the wall time of the write, according to its writer} */
+    public long writtenAtWallMillis() {
+        return timestamp >> COUNTER_BITS;
     }
 
     /** {@return the inverse of {@link #expiry}} */
@@ -96,6 +116,11 @@ public record VersionedMapEntry(
     }
 
     VersionedMapEntry withKey(QualifiedMapKey equalKey) {
-        return new VersionedMapEntry(equalKey, value, timestamp, checksum, expiresAtMillis, origin, sequence);
+        return new VersionedMapEntry(
+                equalKey, value, timestamp, checksum, expiresAtMillis, origin, sequence, publishedExpiry);
+    }
+
+    VersionedMapEntry withPublishedExpiry(long wallMillis) {
+        return new VersionedMapEntry(key, value, timestamp, checksum, expiresAtMillis, origin, sequence, wallMillis);
     }
 }

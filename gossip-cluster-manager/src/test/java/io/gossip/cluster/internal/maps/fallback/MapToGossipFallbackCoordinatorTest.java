@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -40,6 +41,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     private final List<GossipedReplicationPeerInfo> others = new ArrayList<>();
     private final LocalMapEntryStore store = new LocalMapEntryStore(1 << 20);
     private long now;
+    private long clockErrorMillis;
     private final MapReplicator replica = new MapReplicator(SELF, store, this, new SplittableRandom(1));
     private final MapToGossipFallbackCoordinator fallback =
             new MapToGossipFallbackCoordinator(SELF, others, store, replica, this, () -> 100_000);
@@ -112,6 +114,65 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
         run(20_000);
         assertThat(value()).isNull();
         assertThat(published).as("expiry is not published as a removal").isEmpty();
+    }
+
+    private static String text(long timestamp, long expiry) {
+        return Long.toString(timestamp, 36) + " " + Long.toString(expiry, 36) + " =svalue";
+    }
+
+    private long publishedExpiry() {
+        return Objects.requireNonNull(GossipEncodedMapEntry.parse(published.getOrDefault(GOSSIP_KEY, "")))
+                .expiresAtWallMillis();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void publishesTheSameExpiryAgainWhenAnOldMemberReturns(boolean wasOwnCopy) {
+        GossipedReplicationPeerInfo frozen = old("a");
+        long timestamp = VersionedMapEntry.nextTimestamp(0, wallMillis());
+        String text = text(timestamp, wallMillis() + 600_000);
+        if (wasOwnCopy) {
+            replica.importWrite(KEY, MapKeyValueSerializer.encode("value"), timestamp, 600_000);
+        } else {
+            fallback.keyChanged(frozen, GOSSIP_KEY, text);
+            fallback.keyChanged(frozen, GOSSIP_KEY, null);
+        }
+        run(100);
+        frozen.setLive(false, now);
+        run(25_000);
+        assertThat(published).isEmpty();
+
+        clockErrorMillis = -100;
+        frozen.setLive(true, now);
+        run(100);
+
+        assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, text));
+    }
+
+    @Test
+    void publishesNoEarlierExpiryThanAMemberDidBeforeThisOneJoined() {
+        long expiry = wallMillis() + 600_000;
+        long timestamp = VersionedMapEntry.nextTimestamp(0, wallMillis());
+        run(25_000);
+        replica.importWrite(KEY, MapKeyValueSerializer.encode("value"), timestamp, expiry - wallMillis() - 2);
+
+        old("a");
+        run(100);
+
+        assertThat(publishedExpiry()).isBetween(expiry, expiry + 100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, true", "0, false", "1, false"})
+    void keepsItsCopyIfAnOldMemberTakesItsOwnForOutdated(long difference, boolean keeps) {
+        replica.importWrite(KEY, MapKeyValueSerializer.encode("value"), 1, 600_000);
+        GossipedReplicationPeerInfo a = old("a");
+        run(100);
+
+        fallback.keyChanged(a, GOSSIP_KEY, text(1, publishedExpiry() + difference));
+        run(100);
+
+        assertThat(published.containsKey(GOSSIP_KEY)).isEqualTo(keeps);
     }
 
     @Test
@@ -317,7 +378,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
 
     @Override
     public long wallMillis() {
-        return 1_800_000_000_000L + now;
+        return 1_800_000_000_000L + now + clockErrorMillis;
     }
 
     @Override
