@@ -58,8 +58,11 @@ final class MapStoreGossipSynchronizer {
     private final PublishedEntryIndex copies = new PublishedEntryIndex();
     /** Own copies that another member's copy has made redundant; a subset of the own keys. */
     private final Set<QualifiedMapKey> redundant = new HashSet<>();
+    /** Keys for which a stale value has just arrived, and that must not wait for the next scan; a subset of the index. */
+    private final Set<QualifiedMapKey> contradicted = new HashSet<>();
 
     private boolean hasRejectedImport;
+    private boolean hasReturnedReader;
 
     MapStoreGossipSynchronizer(
             GossipedReplicationPeerInfo self,
@@ -83,6 +86,33 @@ final class MapStoreGossipSynchronizer {
         if (isRedundant(key)) {
             redundant.add(key);
         }
+        VersionedMapEntry current = store.get(key);
+        if (entry != null
+                && !entry.isRemoval()
+                && current != null
+                && current.value() == null
+                && entry.timestamp() <= current.removedUpTo()) {
+            contradicted.add(key);
+        }
+    }
+
+    boolean hasContradictedKeys() {
+        return !contradicted.isEmpty();
+    }
+
+    /** {@return the removed keys for which a stale value has arrived since the last call} */
+    List<QualifiedMapKey> takeContradictedKeys() {
+        List<QualifiedMapKey> keys = List.copyOf(contradicted);
+        contradicted.clear();
+        return keys;
+    }
+
+    /**
+     * Sets whether a reader has been away. It may still have values whose copies are gone, and
+     * release 0.2 serves those for up to a minute, so all removals are published.
+     */
+    void setReturnedReader(boolean hasReturned) {
+        hasReturnedReader = hasReturned;
     }
 
     void importAll(GossipedReplicationPeerInfo publisher) {
@@ -275,21 +305,36 @@ final class MapStoreGossipSynchronizer {
             boolean isComplete,
             GossipKeyWriter gossip) {
         GossipEncodedMapEntry stale = latestStaleValue(key, tombstone, isComplete);
-        if (stale == null) {
-            GossipEncodedMapEntry own = copies.of(key, self);
-            boolean isRecentRemoval = own != null && own.isRemoval() && tombstone != null;
-            return isRecentRemoval ? Result.UNCHANGED : withdraw(key, gossip);
+        GossipEncodedMapEntry own = copies.of(key, self);
+        if (stale != null) {
+            // A removal wins a tie. The tombstone also supersedes the writes that have not arrived here yet.
+            long timestamp = tombstone == null ? stale.timestamp() : tombstone.removedUpTo();
+            List<Copy> hiding = copiesSince(key, GossipEncodedMapEntry.removal(timestamp));
+            // Without a tombstone, the key's owner may have joined too recently to know that the value is stale.
+            boolean isDue = tombstone == null ? !isPublished(hiding) : mustPublish(key, hiding, selector);
+            return isDue ? publishRemoval(key, timestamp, gossip) : Result.UNCHANGED;
         }
-        List<Copy> hiding = copies.of(key).stream()
-                .filter(copy -> copy.entry().supersedes(stale))
+        if (tombstone != null && tombstone.isRemoval() && hasReturnedReader) {
+            GossipEncodedMapEntry removal = GossipEncodedMapEntry.removal(tombstone.timestamp());
+            if (!isPublished(copiesSince(key, removal))) {
+                checkBudget(own == null ? PublishedEntryIndex.bytesOf(key, removal) : 0);
+                return publishRemoval(key, tombstone.timestamp(), gossip);
+            }
+        }
+        boolean isRecentRemoval = own != null && own.isRemoval() && tombstone != null;
+        return isRecentRemoval ? Result.UNCHANGED : withdraw(key, gossip);
+    }
+
+    /** {@return the copies of a removal and of later writes} */
+    private List<Copy> copiesSince(QualifiedMapKey key, GossipEncodedMapEntry removal) {
+        return copies.of(key).stream()
+                .filter(copy -> !removal.supersedes(copy.entry()))
                 .toList();
-        // Without a tombstone, the key's owner may have joined too recently to know that the value is stale.
-        if (tombstone == null ? isPublished(hiding) : !mustPublish(key, hiding, selector)) {
-            return Result.UNCHANGED;
-        }
-        // A removal wins a tie. With the stale timestamp, it cannot delete a value that has only expired here.
-        publish(key, GossipEncodedMapEntry.removal(stale.timestamp()), gossip);
-        replica.importWrite(key, null, stale.timestamp(), 0);
+    }
+
+    private Result publishRemoval(QualifiedMapKey key, long timestamp, GossipKeyWriter gossip) {
+        publish(key, GossipEncodedMapEntry.removal(timestamp), gossip);
+        replica.importWrite(key, null, timestamp, 0);
         return Result.WRITTEN;
     }
 
@@ -302,8 +347,7 @@ final class MapStoreGossipSynchronizer {
             GossipedReplicationPeerInfo publisher = copy.publisher();
             GossipEncodedMapEntry value = copy.entry();
             boolean isStale = tombstone != null
-                    ? value.timestamp() < tombstone.timestamp()
-                            || (value.timestamp() == tombstone.timestamp() && tombstone.isRemoval())
+                    ? value.timestamp() <= tombstone.removedUpTo()
                     : isComplete && (publisher.wasLive() || sinceChange(publisher) > settledMillis);
             if (isStale
                     && !publisher.equals(self)

@@ -48,6 +48,9 @@ public final class MapToGossipFallbackCoordinator {
     private Set<NodeIdentity> present = Set.of();
     private Set<NodeIdentity> servedReaders = Set.of();
     private Set<NodeIdentity> servedView = Set.of();
+    /** The listed members that have stopped being readers at some time, and so may have missed removals. */
+    private final Set<NodeIdentity> formerReaders = new HashSet<>();
+
     private long omitted;
     private long nextScanMillis;
     private int bucketsLeft;
@@ -130,6 +133,12 @@ public final class MapToGossipFallbackCoordinator {
         } else if (bucketsLeft == 0 && now >= nextScanMillis && (isActive() || entries.isPublishing())) {
             startScan();
         }
+        readers.stream().filter(reader -> !nowReaders.contains(reader)).forEach(formerReaders::add);
+        if (!formerReaders.isEmpty()) {
+            formerReaders.retainAll(
+                    others.stream().map(GossipedReplicationPeerInfo::identity).collect(Collectors.toSet()));
+        }
+        entries.setReturnedReader(nowReaders.stream().anyMatch(formerReaders::contains));
         readers = nowReaders;
         present = nowPresent;
         if (entries.retryRejectedImports()) {
@@ -191,7 +200,7 @@ public final class MapToGossipFallbackCoordinator {
 
     /** {@return whether {@link #step} has work to do} */
     public boolean hasWork() {
-        return bucketsLeft > 0 || entries.hasRedundantCopies();
+        return bucketsLeft > 0 || entries.hasRedundantCopies() || entries.hasContradictedKeys();
     }
 
     /**
@@ -201,11 +210,16 @@ public final class MapToGossipFallbackCoordinator {
      */
     public void step(GossipKeyWriter gossip, boolean isComplete) {
         entries.dropRedundantCopies(gossip);
+        OrphanedEntryPublisherSelector selector =
+                new OrphanedEntryPublisherSelector(self.identity(), others, publishingPeers());
+        for (QualifiedMapKey key : entries.takeContradictedKeys()) {
+            if (isActive()) {
+                entries.reconcile(key, selector, isComplete, gossip);
+            }
+        }
         if (bucketsLeft == 0) {
             return;
         }
-        OrphanedEntryPublisherSelector selector =
-                new OrphanedEntryPublisherSelector(self.identity(), others, publishingPeers());
         for (int work = 0; work < VISITS_PER_STEP && bucketsLeft > 0; bucketsLeft--) {
             cursor = (cursor + 1) % LocalMapEntryStore.BUCKETS;
             Set<QualifiedMapKey> keys = new HashSet<>(entries.publishedKeys(cursor));

@@ -93,6 +93,14 @@ public record VersionedMapEntry(
         return checksum == REMOVAL_CHECKSUM;
     }
 
+    /**
+     * {@return the timestamp of the latest removal that this tombstone implies} A value that has expired implies the
+     * removal of earlier writes only, because it may have time left at another member.
+     */
+    public long removedUpTo() {
+        return isRemoval() ? timestamp : timestamp - 1;
+    }
+
     /** {@return whether this entry wins against another one for the same key} */
     public boolean supersedes(VersionedMapEntry other) {
         return timestamp != other.timestamp

@@ -326,6 +326,63 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
         assertThat(value()).isNull();
     }
 
+    private static String removal(VersionedMapEntry tombstone) {
+        return Long.toString(tombstone.timestamp(), 36) + "  -";
+    }
+
+    @Test
+    void aLogoutDuringAPartitionSupersedesTheWritesOnTheOtherSide() {
+        GossipedReplicationPeerInfo a = old("a");
+        fallback.keyChanged(a, GOSSIP_KEY, "1  =ssession");
+        a.setLive(false, now);
+        run(20_000);
+        VersionedMapEntry logout = write(KEY, null);
+
+        a.setLive(true, now);
+        run(100);
+
+        assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, removal(logout)));
+    }
+
+    @Test
+    void aStaleValueThatArrivesAfterTheScanIsHiddenAtOnce() {
+        VersionedMapEntry logout = write(KEY, null);
+        GossipedReplicationPeerInfo a = old("a");
+        run(1_000);
+        assertThat(published).isEmpty();
+
+        fallback.keyChanged(a, GOSSIP_KEY, "1  =ssession");
+        run(100);
+
+        assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, removal(logout)));
+    }
+
+    @Test
+    void anOldMemberThatWasFrozenLearnsOfTheRemovalOfAValueThatIsNoLongerPublished() {
+        GossipedReplicationPeerInfo frozen = old("a");
+        run(100);
+        write(KEY, "session");
+        frozen.setLive(false, now);
+        run(20_000);
+        VersionedMapEntry logout = write(KEY, null);
+
+        frozen.setLive(true, now);
+        run(100);
+
+        assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, removal(logout)));
+    }
+
+    @Test
+    void anExpiredValueHidesEarlierWritesButNotItself() {
+        GossipedReplicationPeerInfo a = old("a");
+        replica.importWrite(KEY, MapKeyValueSerializer.encode("value"), 9, 0);
+        fallback.keyChanged(a, GOSSIP_KEY, "1  =searlier");
+
+        run(100);
+
+        assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, "8  -"));
+    }
+
     @Test
     void importsARejectedEntryWhenThereIsCapacityAgain() {
         QualifiedMapKey large = new QualifiedMapKey("m", "slarge");
