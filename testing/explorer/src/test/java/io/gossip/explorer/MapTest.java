@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.virtual.Host;
 import io.gossip.virtual.Member;
+import io.gossip.virtual.Port;
 import io.gossip.virtual.Simulation;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
@@ -63,6 +65,28 @@ class MapTest {
             assertThat(clear.cause()).isInstanceOf(TimeoutException.class);
             int left = simulation.await(call(writer, AsyncMap::size));
             assertThat(left).isZero();
+        });
+    }
+
+    @Test
+    void aJoiningMemberWithABlockedPeerPortFailsItselfAndNoWriteOfTheOthers() {
+        Simulation.run(1, simulation -> {
+            UnaryOperator<GossipNodeOptions> settings = options -> options.setMaxStateBytes(2L << 20);
+            Member writer = cluster(simulation, 1, settings).get(0);
+            simulation.await(call(writer, map -> forKeys(2_000, key -> map.put(key, KILOBYTE))));
+            Host blocked = simulation.addHost("blocked");
+            blocked.block(Port.PEER);
+            writer.host().block(Port.PEER);
+
+            Member joining = start(blocked, settings);
+            for (int i = 0; i < 200; i++) {
+                String key = "new " + i;
+                simulation.await(call(writer, map -> map.put(key, KILOBYTE)));
+                simulation.sleep(ofMillis(50));
+            }
+
+            simulation.await(joining.ended());
+            assertThat(joining.ready().cause()).hasMessageContaining("peer-port");
         });
     }
 }

@@ -8,6 +8,8 @@ import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.Collection;
 import java.util.HashSet;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * report shows that it is alive, so a crash or a full partition does not copy the store into gossip. While the fallback
  * is active, each write is also published, and a scan in small steps publishes this member's share of the older entries.
  * Soon after the last such member has gone, the scan deletes the keys.
+ *
+ * <p>The limits of the fallback apply to writes only while a reader has completed its join. Until then, a write that does
+ * not fit is left out like an older entry, which fails that member's join instead of the write.
  *
  * <p><b>Threads:</b> confined to one thread.
  */
@@ -44,6 +49,9 @@ public final class MapToGossipFallbackCoordinator {
     private final MapReplicatorEnvironment clock;
     private final MapStoreGossipSynchronizer entries;
 
+    /** The members that are on the bus without an address, which Vert.x announces after the join in every release. */
+    private final Set<NodeIdentity> joining = new HashSet<>();
+
     private Set<NodeIdentity> readers = Set.of();
     private Set<NodeIdentity> present = Set.of();
     private Set<NodeIdentity> servedReaders = Set.of();
@@ -51,6 +59,7 @@ public final class MapToGossipFallbackCoordinator {
     /** The listed members that have stopped being readers at some time, and so may have missed removals. */
     private final Set<NodeIdentity> formerReaders = new HashSet<>();
 
+    private boolean hasReadyReader;
     private long omitted;
     private long nextScanMillis;
     private int bucketsLeft;
@@ -88,6 +97,12 @@ public final class MapToGossipFallbackCoordinator {
         if (key != null) {
             entries.changed(publisher, key, value);
             hasProgress = true;
+        } else if (gossipKey.equals(EventBusReservedKeys.NODE)) {
+            if (value != null && EventBusReservedKeys.readNode(value).isEmpty()) {
+                joining.add(publisher.identity());
+            } else {
+                joining.remove(publisher.identity());
+            }
         }
     }
 
@@ -106,6 +121,7 @@ public final class MapToGossipFallbackCoordinator {
     /** Forgets which entries a member publishes; the imported ones stay in the store. */
     public void forget(GossipedReplicationPeerInfo publisher) {
         entries.forget(publisher);
+        joining.remove(publisher.identity());
     }
 
     /** Determines which members need the fallback, and starts a scan if the members have changed. */
@@ -113,12 +129,14 @@ public final class MapToGossipFallbackCoordinator {
         List<NodeIdentity> unreachable = replicator.status().unreachablePeers();
         Set<NodeIdentity> nowPresent = new HashSet<>(Set.of(self.identity()));
         Set<NodeIdentity> nowReaders = new HashSet<>();
+        hasReadyReader = false;
         for (GossipedReplicationPeerInfo member : others) {
             if (member.isPresent()) {
                 nowPresent.add(member.identity());
                 if (!member.replicates()
                         || (unreachable.contains(member.identity()) && member.cannotReach(self.identity()))) {
                     nowReaders.add(member.identity());
+                    hasReadyReader |= !joining.contains(member.identity());
                 }
             }
         }
@@ -190,12 +208,22 @@ public final class MapToGossipFallbackCoordinator {
     /**
      * Publishes a write before it is stored.
      *
-     * @return the version of the gossip state that has it
+     * @return the version of the gossip state that has it; 0 if it is left out because all readers are still joining
      * @throws FallbackBudgetExceededException if the budget has no capacity for it
-     * @throws io.gossip.core.engine.RefusedWriteException if the gossip state rejects it
+     * @throws RefusedWriteException if the gossip state rejects it
      */
     public long publish(VersionedMapEntry entry, GossipKeyWriter gossip) {
-        return entries.publish(entry, gossip);
+        try {
+            return entries.publish(entry, gossip);
+        } catch (FallbackBudgetExceededException | RefusedWriteException cannotCarry) {
+            if (hasReadyReader) {
+                throw cannotCarry;
+            }
+            entries.withdraw(entry.key(), gossip);
+            omitted++;
+            omittedInScan++;
+            return 0;
+        }
     }
 
     /** {@return whether {@link #step} has work to do} */

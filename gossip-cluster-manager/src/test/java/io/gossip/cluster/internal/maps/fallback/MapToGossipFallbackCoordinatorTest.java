@@ -255,6 +255,23 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
         write(carried, null);
     }
 
+    @Test
+    void leavesOutAWriteThatDoesNotFitUntilAReaderHasJoined() {
+        GossipedReplicationPeerInfo a = old("a");
+        fallback.keyChanged(a, EventBusReservedKeys.NODE, "{}");
+        run(100);
+        write(KEY, "small");
+
+        write(KEY, "x".repeat(200_000));
+
+        assertThat(published).isEmpty();
+        assertThat(fallback.omitted()).isOne();
+        fallback.keyChanged(a, EventBusReservedKeys.NODE, "{\"host\":\"a\",\"port\":1}");
+        run(100);
+        assertThatExceptionOfType(FallbackBudgetExceededException.class)
+                .isThrownBy(() -> write(KEY, "y".repeat(200_000)));
+    }
+
     @ParameterizedTest
     @CsvSource({"a, c, true", "c, d, false", "d, a, false", "d, c, true"})
     void takesOverOnlyFromItsPredecessor(String gone, String staying, boolean takesOver) {
