@@ -67,6 +67,7 @@ final class EngineDriver {
     private final Gossiper engine;
     private final SocketReopenSupervisor socket;
     private final PeriodicSeedRefresher seeds;
+    private final Promise<Void> firstSeedLookup = Promise.promise();
     private final GossipRoundScheduler rounds;
     private final LiveOrJoiningPeerTracker peers;
     private final ApplicationListenerDispatcher listeners;
@@ -142,7 +143,18 @@ final class EngineDriver {
         socket.begin(this::received, this::announce);
         rounds.startWithin(FIRST_LOOKUP_MILLIS);
         timers.set(ALONE_WARNING_MILLIS, this::warnIfAlone);
-        seeds.start(addresses -> handle(new Input.SeedNodesResolved(addresses))).onComplete(lookedUp -> rounds.start());
+        seeds.start(addresses -> handle(new Input.SeedNodesResolved(addresses))).onComplete(lookedUp -> {
+            rounds.start();
+            firstSeedLookup.complete();
+        });
+    }
+
+    Future<Void> firstSeedLookup() {
+        return firstSeedLookup.future();
+    }
+
+    Future<Void> refreshSeeds() {
+        return seeds.refresh();
     }
 
     List<String> retryUnresolvedSeeds() {

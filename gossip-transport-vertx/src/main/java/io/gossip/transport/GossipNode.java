@@ -570,6 +570,16 @@ public final class GossipNode {
         }
 
         @Override
+        public boolean hasLookedUpSeeds() {
+            return driver.firstSeedLookup().isComplete();
+        }
+
+        @Override
+        public Future<Void> refreshSeeds() {
+            return invoker.whileRunning(driver::refreshSeeds);
+        }
+
+        @Override
         public void registerGroup(GroupPart part) {
             handover.takePart(part);
         }

@@ -3,16 +3,38 @@ package io.gossip.explorer;
 
 import static io.gossip.explorer.Expect.passes;
 import static io.gossip.explorer.Expect.violates;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.run.Outcome;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What happens to sessions when members start and stop. A test that calls {@code violates} shows an open fault of the product. */
 class SessionScenarioTest {
     private static Scenario cluster(int size, Seeds seeds) {
-        return Scenario.of(1, size, seeds).withoutConsistentData().startAll();
+        return cluster(1, size, seeds);
+    }
+
+    private static Scenario cluster(long randomSeed, int size, Seeds seeds) {
+        return Scenario.of(randomSeed, size, seeds).withoutConsistentData().startAll();
+    }
+
+    /** {@return the first process of a member} */
+    private static Life life(Outcome outcome, int member) {
+        return outcome.history().lives.stream()
+                .filter(life -> life.member == member)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static double startMillis(Life life) {
+        return life.ready - life.started;
     }
 
     @Test
@@ -38,15 +60,42 @@ class SessionScenarioTest {
         violates(cluster(2, Seeds.FIRST).fill(1, 100).restart(1).restart(2), Checker.DURABILITY);
     }
 
-    @Test
-    void oneSlowSeedNameMakesAMemberReadyWithoutTheSessions() {
-        violates(
-                cluster(2, Seeds.TWO_NAMES)
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aSlowSeedNameDoesNotHoldBackAnother(long randomSeed) {
+        Outcome outcome = passes(
+                cluster(randomSeed, 2, Seeds.TWO_NAMES)
                         .fill(1, 100)
                         .delayLookups(2, 10_000, 30_000)
                         .start(3)
                         .awaitReady(3),
                 Checker.JOIN);
+        assertThat(startMillis(life(outcome, 3))).isLessThan(6_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aMemberDoesNotStartAloneDuringItsFirstLookup(long randomSeed) {
+        passes(
+                cluster(randomSeed, 2, Seeds.NAME)
+                        .fill(1, 100)
+                        .delayLookups(1, 4_500, 30_000)
+                        .start(3)
+                        .awaitReady(3),
+                Checker.JOIN);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Seeds.class)
+    void onlyTheFirstOfThreeMembersWaitsAtItsStart(Seeds seeds) {
+        Scenario scenario = Scenario.of(1, 3, seeds).withoutConsistentData();
+        for (int member = 1; member <= 3; member++) {
+            scenario = scenario.start(member).awaitReady(member);
+        }
+        Outcome outcome = passes(scenario.sleep(1_000), Checker.LATENCY);
+        assertThat(startMillis(life(outcome, 1))).isLessThan(3_200);
+        assertThat(startMillis(life(outcome, 2))).isLessThan(1_000);
+        assertThat(startMillis(life(outcome, 3))).isLessThan(1_000);
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -35,6 +36,9 @@ import java.util.Set;
  * synchronized over TCP, or when the member has published them through the gossip fallback. A member that knows that it
  * lacks either fails to join. A member that finds no other member, or fewer than the others see, joins and reports
  * that.
+ *
+ * <p>A seed name that is still being looked up may lead to the members that have the entries. Unless a ready member is
+ * known, the join therefore waits for the first lookup, and then for a response from the addresses that it has found.
  *
  * <p>Timeouts count the replica's running time, so a pause of this process is not mistaken for a failure of other
  * members.
@@ -57,6 +61,9 @@ final class JoinSyncBarrier {
     /** The wait for members that have not been heard from at all. */
     private static final long DISCOVERY_TIMEOUT_MILLIS = 3_000;
 
+    /** The wait for the first lookup of the seed names. */
+    private static final long LOOKUP_TIMEOUT_MILLIS = 5_000;
+
     /** The wait for a live member's data, without progress. It outlasts the detection of a failed member. */
     private static final long STALL_TIMEOUT_MILLIS = 30_000;
 
@@ -78,6 +85,7 @@ final class JoinSyncBarrier {
     private long lastProgressMillis;
     private long lastArrivalMillis;
     private long lastAloneMillis;
+    private long lastLookupMillis;
     private int polls;
     private int maxPresent;
     private boolean isAlone;
@@ -102,6 +110,7 @@ final class JoinSyncBarrier {
         startMillis = now();
         lastProgressMillis = startMillis;
         lastAloneMillis = startMillis;
+        lastLookupMillis = startMillis;
         local.start().onSuccess(checked -> poll()).onFailure(passed::tryFail);
         return passed.future();
     }
@@ -138,6 +147,10 @@ final class JoinSyncBarrier {
         }
         maxPresent = Math.max(present, maxPresent);
         lastAloneMillis = live.size() > 1 ? lastAloneMillis : now;
+        boolean isLookingUp = now - startMillis < LOOKUP_TIMEOUT_MILLIS
+                && !NodeInternals.of(node).hasLookedUpSeeds()
+                && maps.others().stream().noneMatch(member -> member.isPresent() && member.isReady());
+        lastLookupMillis = isLookingUp ? now : lastLookupMillis;
         if (present == 1) {
             return mayStartAlone(now);
         }
@@ -154,7 +167,8 @@ final class JoinSyncBarrier {
         }
         return hasRegistrations(stalledMillis)
                 && hasEntries(stalledMillis)
-                && (!hasSilentSeeds || now - startMillis > SEED_TIMEOUT_MILLIS)
+                && !isLookingUp
+                && (!hasSilentSeeds || now - lastLookupMillis > SEED_TIMEOUT_MILLIS)
                 && knowsAllMembers(now - lastArrivalMillis);
     }
 
@@ -176,7 +190,9 @@ final class JoinSyncBarrier {
         if (!hasSeeds && !local.hasNeighbours()) {
             return true;
         }
-        if (now - lastAloneMillis <= BUS_TIMEOUT_MILLIS && now - lastProgressMillis <= DISCOVERY_TIMEOUT_MILLIS) {
+        boolean isDiscovering =
+                now - lastAloneMillis <= BUS_TIMEOUT_MILLIS && now - lastProgressMillis <= DISCOVERY_TIMEOUT_MILLIS;
+        if (isDiscovering || (hasSeeds && now - lastLookupMillis <= BUS_TIMEOUT_MILLIS)) {
             return false;
         }
         requireOfferedEntries();

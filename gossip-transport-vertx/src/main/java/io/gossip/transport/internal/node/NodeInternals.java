@@ -105,6 +105,16 @@ public abstract class NodeInternals {
      */
     public abstract Future<List<String>> retryUnresolvedSeeds();
 
+    /** Returns whether the first lookup of the seeds has ended, successfully or not. */
+    public abstract boolean hasLookedUpSeeds();
+
+    /**
+     * Looks up the seeds now, unless a lookup is in progress.
+     *
+     * @return completes when that lookup has ended, successfully or not; fails if the node is closed
+     */
+    public abstract Future<Void> refreshSeeds();
+
     /** Registers the node's participation in the Raft group. The node leaves the group before it leaves the cluster. */
     public abstract void registerGroup(GroupPart part);
 

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Polls the seed source and resolves the seed names, before the first round and then periodically. While the node is
- * alone, it retries sooner with exponential backoff, because it may have no other way to find the cluster. Confined to
- * the node's context.
+ * alone, it retries sooner with exponential backoff, because it may have no other way to find the cluster. Each answer
+ * is reported when it arrives, so a slow name or source holds back no other seed. Confined to the node's context.
  */
 public final class PeriodicSeedRefresher {
     private static final long FIRST_RETRY_MILLIS = 1_000;
@@ -38,6 +38,8 @@ public final class PeriodicSeedRefresher {
 
     /** Numbers the lookups, so that the result of a superseded one is dropped. */
     private long lookups;
+
+    private Future<Void> latestLookup = Future.succeededFuture();
 
     private final Set<HostPort> failing = new HashSet<>();
     private final HostResolver resolver;
@@ -151,11 +153,19 @@ public final class PeriodicSeedRefresher {
      * {@return the names that have never resolved} If there are any, a lookup starts now, unless one is in progress.
      */
     public List<String> retryUnresolved() {
-        if (timer != TimerHandle.NONE && !unresolved().isEmpty()) {
+        if (!unresolved().isEmpty()) {
+            refresh();
+        }
+        return unresolved();
+    }
+
+    /** {@return completes when the lookup in progress, or else a new one, has ended} It never fails. */
+    public Future<Void> refresh() {
+        if (timer != TimerHandle.NONE) {
             timer.cancel();
             lookUp();
         }
-        return unresolved();
+        return latestLookup;
     }
 
     private List<String> unresolved() {
@@ -174,39 +184,47 @@ public final class PeriodicSeedRefresher {
     private Future<Void> lookUp() {
         timer = TimerHandle.NONE;
         long lookup = ++lookups;
-        if (seedPoller == null) {
-            return resolveNames(lookup);
-        }
-        return seedPoller.refresh().compose(seeds -> {
-            if (lookup != lookups) {
-                return Future.succeededFuture();
-            }
-            updateKnown();
-            return resolveNames(lookup);
-        });
-    }
-
-    private Future<Void> resolveNames(long lookup) {
-        Map<HostPort, Set<GossipAddress>> asked = known;
-        List<Future<Void>> answers =
-                names().stream().map(name -> lookUp(asked, name)).toList();
-        return Future.join(answers).transform(all -> {
+        List<HostPort> first = names().stream().filter(configured::contains).toList();
+        Future<Void> answers = resolveNames(lookup, first);
+        Future<Void> supplied = seedPoller == null
+                ? Future.succeededFuture()
+                : seedPoller.refresh().compose(seeds -> {
+                    if (lookup != lookups) {
+                        return Future.succeededFuture();
+                    }
+                    updateKnown();
+                    reportChanges();
+                    return resolveNames(
+                            lookup,
+                            names().stream()
+                                    .filter(name -> !first.contains(name))
+                                    .toList());
+                });
+        latestLookup = Future.join(answers, supplied).transform(all -> {
             if (lookup == lookups) { // otherwise the seeds have changed, and a newer lookup is in progress
-                reportChanges();
                 schedule();
             }
             return Future.<Void>succeededFuture();
         });
+        return latestLookup;
     }
 
-    private Future<Void> lookUp(Map<HostPort, Set<GossipAddress>> asked, HostPort name) {
+    private Future<Void> resolveNames(long lookup, List<HostPort> names) {
+        return Future.join(names.stream().map(name -> lookUp(lookup, name)).toList())
+                .mapEmpty();
+    }
+
+    private Future<Void> lookUp(long lookup, HostPort name) {
         return resolver.resolve(name.host()).transform(answer -> {
+            if (lookup != lookups) {
+                return Future.succeededFuture();
+            }
             if (answer.failed()) {
                 failed(name, ErrorTextSanitizer.oneLine(answer.cause()));
             } else if (answer.result().isEmpty()) {
                 failed(name, "no addresses");
             } else {
-                asked.put(
+                known.put(
                         name,
                         answer.result().stream()
                                 .map(ip -> GossipAddress.of(ip, name.port()))
@@ -214,6 +232,7 @@ public final class PeriodicSeedRefresher {
                 if (failing.remove(name)) {
                     logger.log(Level.INFO, "seed node " + name + " resolves again");
                 }
+                reportChanges();
             }
             return Future.succeededFuture();
         });

@@ -59,6 +59,34 @@ class PeriodicSeedRefresherTest {
     }
 
     @Test
+    void usesEachNameAsSoonAsItResolves() {
+        supply(List.of(Promise.<List<String>>promise().future()));
+        answers.put("slow", Promise.<List<byte[]>>promise().future());
+        answer("seed", IP_1);
+        refresh(60_000, "slow:5", "seed:5").start(reported::add);
+        assertThat(reported).containsExactly(Set.of(address("10.0.0.1:5")));
+    }
+
+    @Test
+    void aRefreshStartsALookupUnlessOneIsInProgress() {
+        answer("seed", IP_1);
+        PeriodicSeedRefresher seeds = refresh(60_000, "seed:5");
+        seeds.start(reported::add);
+        Promise<List<byte[]>> slow = Promise.promise();
+        answers.put("seed", slow.future());
+
+        seeds.refresh();
+        Future<Void> refreshed = seeds.refresh();
+
+        assertThat(lookups).hasSize(2);
+        assertThat(refreshed.isComplete()).isFalse();
+        slow.complete(List.of(IP_2));
+        assertThat(refreshed.succeeded()).isTrue();
+        assertThat(reported).last().isEqualTo(Set.of(address("10.0.0.2:5")));
+        assertThat(timers.delays()).hasSize(1);
+    }
+
+    @Test
     void reportsAndRetriesNamesThatHaveNeverResolved() {
         answer("seed", IP_1);
         unknown("late");

@@ -19,6 +19,7 @@ public final class GossipedReplicationPeerInfo {
     private boolean wasLive;
     private long changedAtMillis;
     private boolean isOnBus;
+    private boolean isReady;
     private @Nullable Endpoint endpoint;
     private Unreachable unreachable = Unreachable.parse(null);
     private Published published = Published.parse(null);
@@ -31,7 +32,10 @@ public final class GossipedReplicationPeerInfo {
     /** Applies a change of one of the member's keys; {@return whether the key is one that matters here} */
     public boolean keyChanged(String key, @Nullable String value) {
         switch (key) {
-            case EventBusReservedKeys.NODE -> isOnBus = value != null;
+            case EventBusReservedKeys.NODE -> {
+                isOnBus = value != null;
+                isReady = value != null && EventBusReservedKeys.readNode(value).isPresent();
+            }
             case ReplicationGossipKeys.ENDPOINT_KEY -> endpoint = Endpoint.parse(value);
             case ReplicationGossipKeys.UNREACHABLE_KEY -> unreachable = Unreachable.parse(value);
             case ReplicationGossipKeys.PUBLISHED_KEY -> published = Published.parse(value);
@@ -80,6 +84,11 @@ public final class GossipedReplicationPeerInfo {
     /** {@return whether the member is live and has a cluster manager} */
     public boolean isPresent() {
         return isLive && isOnBus;
+    }
+
+    /** {@return whether the member has completed its join} Only then does Vert.x announce its event bus address. */
+    public boolean isReady() {
+        return isReady;
     }
 
     /** {@return whether the member speaks the replication protocol; it announces that before it joins the bus} */
