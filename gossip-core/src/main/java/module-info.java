@@ -19,5 +19,6 @@ module io.gossip.core {
     exports io.gossip.core.engine;
 
     exports io.gossip.core.internal.membership to
+            io.gossip.cluster,
             io.gossip.consistent;
 }

@@ -6,6 +6,7 @@ import static io.gossip.explorer.Expect.violates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.run.Outcome;
 import io.gossip.explorer.scenario.Scenario;
@@ -33,6 +34,12 @@ class SessionScenarioTest {
                 .orElseThrow();
     }
 
+    /** The checker excuses a loss if nobody was ready or if it was reported. */
+    private static void assertNothingIsLost(Outcome outcome) {
+        assertThat(outcome.exemptions()).as(outcome::toString).doesNotContain(Reason.NOBODY_STAYED);
+        assertThat(outcome.history().lives).as(outcome::toString).noneMatch(life -> life.hasReportedLoss);
+    }
+
     private static double startMillis(Life life) {
         return life.ready - life.started;
     }
@@ -42,22 +49,107 @@ class SessionScenarioTest {
         passes(cluster(3, Seeds.NAME).fill(1, 1_000).restart(1).restart(2).restart(3), Checker.JOIN);
     }
 
-    @Test
-    void twoLeavingMembersHandOverToEachOther() {
-        violates(
-                cluster(3, Seeds.ALL)
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void twoLeavingMembersWaitForThePausedOneThatStays(long randomSeed) {
+        Outcome outcome = passes(
+                cluster(randomSeed, 3, Seeds.ALL)
                         .sleep(5_000)
-                        .pause(3, 10_000)
+                        .pause(3, 2_500)
                         .fill(1, 2_000)
                         .stop(1)
                         .stop(2)
                         .sleep(10_000),
                 Checker.DURABILITY);
+        assertNothingIsLost(outcome);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aRollingRestartThatBeginsWithTheOnlySeedKeepsAllSessions(long randomSeed) {
+        assertNothingIsLost(passes(
+                cluster(randomSeed, 2, Seeds.FIRST).fill(1, 100).restart(1).restart(2), Checker.DURABILITY));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aLeavingMemberWaitsForOneThatWasRecentlyDeclaredDead(long randomSeed) {
+        assertNothingIsLost(passes(
+                cluster(randomSeed, 2, Seeds.ALL)
+                        .sleep(20_000)
+                        .isolate(2, 23_000)
+                        .sleep(20_000)
+                        .fill(1, 100)
+                        .stop(1)
+                        .awaitEnd(1),
+                Checker.DURABILITY));
     }
 
     @Test
-    void aRollingRestartThatBeginsWithTheOnlySeedLosesTheSessions() {
-        violates(cluster(2, Seeds.FIRST).fill(1, 100).restart(1).restart(2), Checker.DURABILITY);
+    void aLeavingMemberDoesNotWaitForOneThatHasLongBeenUnreachableButWarns() {
+        Life left = life(
+                passes(
+                        cluster(2, Seeds.ALL)
+                                .sleep(20_000)
+                                .isolate(2, 100_000)
+                                .sleep(90_000)
+                                .fill(1, 100)
+                                .stop(1)
+                                .awaitEnd(1),
+                        Checker.LATENCY),
+                1);
+        assertThat(left.ended - left.leaving).isLessThan(3_000);
+        assertThat(left.hasReportedLoss).isTrue();
+    }
+
+    @Test
+    void aLeavingMemberDoesNotWaitForOneThatHasCrashed() {
+        Life left = life(
+                passes(
+                        cluster(2, Seeds.ALL)
+                                .fill(1, 100)
+                                .sleep(5_000)
+                                .kill(2)
+                                .sleep(2_000)
+                                .stop(1)
+                                .awaitEnd(1),
+                        Checker.LATENCY),
+                1);
+        assertThat(left.ended - left.leaving).isLessThan(3_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Seeds.class)
+    void threeMembersThatStopTogetherEndQuicklyAndWarn(Seeds seeds) {
+        Outcome outcome = passes(
+                cluster(3, seeds)
+                        .fill(1, 1_000)
+                        .stop(1)
+                        .stop(2)
+                        .stop(3)
+                        .sleep(15_000),
+                Checker.LATENCY);
+        for (int member = 1; member <= 3; member++) {
+            Life left = life(outcome, member);
+            assertThat(left.ended - left.leaving).isLessThan(3_000);
+            assertThat(left.hasReportedLoss).isTrue();
+        }
+    }
+
+    @Test
+    void ofThreeMembersThatStopInTurnOnlyTheLastWarns() {
+        Outcome outcome = passes(
+                cluster(3, Seeds.ALL)
+                        .fill(1, 1_000)
+                        .stop(1)
+                        .awaitEnd(1)
+                        .stop(2)
+                        .awaitEnd(2)
+                        .stop(3)
+                        .awaitEnd(3),
+                Checker.LATENCY);
+        assertThat(life(outcome, 3).ended - life(outcome, 1).leaving).isLessThan(3_000);
+        assertThat(outcome.history().lives).filteredOn(life -> life.hasReportedLoss).containsExactly(life(outcome, 3));
     }
 
     @ParameterizedTest

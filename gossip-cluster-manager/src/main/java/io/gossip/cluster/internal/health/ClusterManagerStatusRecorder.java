@@ -90,8 +90,13 @@ public final class ClusterManagerStatusRecorder implements ClusterManagerStatusS
 
     /** Records that an operation stopped waiting for other members. The snapshot shows it before this returns. */
     public void timedOut(Operation operation, Supplier<String> message) {
-        timeouts.merge(operation, 1L, Long::sum);
         log.log(Level.WARNING, operation, message);
+        countTimeout(operation);
+    }
+
+    /** Like {@link #timedOut}, for a caller whose warning must not share a rate limit with others. */
+    public void countTimeout(Operation operation) {
+        timeouts.merge(operation, 1L, Long::sum);
         refresh();
     }
 

@@ -272,6 +272,7 @@ public final class ClusterManagerRuntime {
 
     /** Hands over the map entries, leaves gracefully, and ends the event loop. It stops even if the handover fails. */
     public Future<Void> leave() {
+        controlKeys.setLater(EventBusReservedKeys.CLOSING, Optional.of(""));
         return runOnNode(access -> LeaveMapHandoverBarrier.await(context, node, maps, statusRecorder))
                 .eventually(node::close)
                 .eventually(loop::close);

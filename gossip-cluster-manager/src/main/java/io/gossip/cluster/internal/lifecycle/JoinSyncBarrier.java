@@ -12,7 +12,6 @@ import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.engine.ClusterAccess;
-import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.transport.GossipNode;
@@ -23,7 +22,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,8 +45,6 @@ import java.util.Set;
  */
 final class JoinSyncBarrier {
     private static final long POLL_MILLIS = 10;
-    private static final int POLLS_BETWEEN_PROBES = 10;
-    private static final int MAX_PROBED_SEEDS = 8;
 
     /**
      * The wait for a seed node that has not responded although others have. It may be starting, and know more members.
@@ -79,6 +75,7 @@ final class JoinSyncBarrier {
     private final MapReplicationRuntime maps;
     private final ClusterManagerStatusRecorder statusRecorder;
     private final SameHostDiscovery local;
+    private final SeedProbe seeds;
     private final Promise<Void> passed = Promise.promise();
     private final Set<NodeIdentity> ignoredBy = new HashSet<>();
     private long startMillis;
@@ -86,7 +83,6 @@ final class JoinSyncBarrier {
     private long lastArrivalMillis;
     private long lastAloneMillis;
     private long lastLookupMillis;
-    private int polls;
     private int maxPresent;
     private boolean isAlone;
     private int expectedMembers;
@@ -103,6 +99,7 @@ final class JoinSyncBarrier {
         this.maps = maps;
         this.statusRecorder = statusRecorder;
         this.local = new SameHostDiscovery(context, node);
+        this.seeds = new SeedProbe(node);
     }
 
     /** {@return completes when the member may serve requests; fails with the reason if it lacks data} */
@@ -136,7 +133,7 @@ final class JoinSyncBarrier {
         }
         List<NodeIdentity> live = access.liveNodes();
         local.observe(live);
-        boolean hasSilentSeeds = probeSilentSeeds(access, live) || local.hasSilentPorts();
+        boolean hasSilentSeeds = seeds.poll(access) || local.hasSilentPorts();
         long now = now();
         int present = members.present().size();
         boolean hasNewEntries = maps.fallback().takeProgress();
@@ -170,19 +167,6 @@ final class JoinSyncBarrier {
                 && !isLookingUp
                 && (!hasSilentSeeds || now - lastLookupMillis > SEED_TIMEOUT_MILLIS)
                 && knowsAllMembers(now - lastArrivalMillis);
-    }
-
-    /**
-     * A gossip round contacts only one seed node. Without these probes, four members that start together could finish
-     * as two pairs.
-     */
-    private boolean probeSilentSeeds(ClusterAccess access, List<NodeIdentity> live) {
-        Set<GossipAddress> silent = new LinkedHashSet<>(access.seedAddresses());
-        live.forEach(member -> silent.remove(member.gossipAddress()));
-        if (polls++ % POLLS_BETWEEN_PROBES == 0) {
-            silent.stream().limit(MAX_PROBED_SEEDS).forEach(node::gossip);
-        }
-        return !silent.isEmpty();
     }
 
     private boolean mayStartAlone(long now) {

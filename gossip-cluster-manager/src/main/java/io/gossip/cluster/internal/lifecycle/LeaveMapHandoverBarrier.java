@@ -2,25 +2,42 @@
 package io.gossip.cluster.internal.lifecycle;
 
 import io.gossip.cluster.internal.health.ClusterManagerStatusRecorder;
+import io.gossip.cluster.internal.logging.ClusterManagerLoggerHolder;
 import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
 import io.gossip.cluster.internal.maps.MapHealthCheck;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
+import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.membership.IdentitySuccessionRule;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a leaving member back until another member has its map entries.
+ * Holds a leaving member back until a member that is ready and stays has its map entries.
+ *
+ * <p>A member that leaves too does not count, or two would hand their entries to each other. The failure detector does
+ * not decide who could take them either: a member that was declared dead may only be paused, and a seed node that has
+ * just restarted is not known at all. So this member waits while another may stay and is live or was so recently, and it
+ * asks its seed nodes before it concludes that there is none. That takes half a second, so a whole cluster stops quickly.
+ *
+ * <p>Every leave without a taker logs that entries may be lost. It also fails, unless all known members are leaving or
+ * have ended, which is how a cluster is meant to stop.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
@@ -33,6 +50,14 @@ final class LeaveMapHandoverBarrier {
     /** Below the 30 s that Kubernetes gives a pod by default. */
     private static final long TIMEOUT_MILLIS = 25_000;
 
+    /** A member that has been unreachable for longer is unlikely to return within the wait. */
+    private static final long RECENT_MILLIS = 60_000;
+
+    /** The wait for a response from the seed nodes, after their names have been looked up again. */
+    private static final long SEED_TIMEOUT_MILLIS = 500;
+
+    private static final long LOOKUP_TIMEOUT_MILLIS = 1_500;
+
     private static final Duration CONFIRMATION_ROUND = Duration.ofSeconds(1);
 
     private final Context context;
@@ -40,7 +65,11 @@ final class LeaveMapHandoverBarrier {
     private final MapReplicationRuntime maps;
     private final ClusterManagerStatusRecorder statusRecorder;
     private final Promise<Void> passed = Promise.promise();
+    private final SeedProbe seeds;
     private final long startMillis;
+    private @Nullable Future<Void> lookup;
+    private long lookupDeadlineMillis;
+    private long lastLookupMillis;
 
     private LeaveMapHandoverBarrier(
             Context context, GossipNode node, MapReplicationRuntime maps, ClusterManagerStatusRecorder statusRecorder) {
@@ -49,9 +78,10 @@ final class LeaveMapHandoverBarrier {
         this.maps = maps;
         this.statusRecorder = statusRecorder;
         this.startMillis = maps.replica().runningMillis();
+        this.seeds = new SeedProbe(node);
     }
 
-    /** {@return completes when the member may stop; fails with a {@link TimeoutException} if entries may be lost} */
+    /** {@return completes when the member may stop; fails with a {@link TimeoutException} as described above} */
     static Future<Void> await(
             Context context, GossipNode node, MapReplicationRuntime maps, ClusterManagerStatusRecorder statusRecorder) {
         LeaveMapHandoverBarrier barrier = new LeaveMapHandoverBarrier(context, node, maps, statusRecorder);
@@ -60,35 +90,106 @@ final class LeaveMapHandoverBarrier {
     }
 
     private void poll() {
-        MapReplicator replica = maps.replica();
-        List<NodeIdentity> others = maps.others().stream()
-                .filter(GossipedReplicationPeerInfo::isPresent)
-                .map(GossipedReplicationPeerInfo::identity)
-                .toList();
-        long now = replica.runningMillis();
-        boolean hasNothingToLose = !maps.isReady() || maps.store().seen().isEmpty();
-        boolean hasHeldWrites = !maps.isUpToDate() && maps.isReady();
-        if (maps.isClosed() || others.isEmpty() || (!hasHeldWrites && (hasNothingToLose || replica.handOver()))) {
+        node.withState(access -> {
+                    check(access);
+                    return null;
+                })
+                .onFailure(passed::tryFail);
+    }
+
+    private void check(ClusterAccess access) {
+        if (maps.isClosed() || !maps.isReady()) {
             passed.complete();
-        } else if (now - Math.max(startMillis, replica.status().lastTransferMillis()) > STALL_TIMEOUT_MILLIS
-                || now - startMillis > TIMEOUT_MILLIS) {
-            fail(MemberNamesAbbreviator.of(others)
-                    + " did not confirm them in time. Check the load there and the TCP peer port"
-                    + " (peer-port), and stop members one at a time");
-        } else if (maps.fallback().isActive() && !maps.fallback().hasWork()) {
-            awaitFallbackReaders();
+            return;
+        }
+        MapReplicator replica = maps.replica();
+        List<GossipedReplicationPeerInfo> staying = staying(access);
+        boolean hasNothingToLose = maps.store().seen().isEmpty();
+        boolean mayHoldWrites = !maps.isUpToDate();
+        if (!mayHoldWrites && (hasNothingToLose || isTaken(replica.handOver()))) {
+            passed.complete();
+            return;
+        }
+        long now = replica.runningMillis();
+        boolean isAskingSeeds = askSeeds(access, staying, now);
+        Set<NodeIdentity> readers = staying.stream()
+                .filter(GossipedReplicationPeerInfo::isReady)
+                .map(GossipedReplicationPeerInfo::identity)
+                .filter(maps.fallback().readers()::contains)
+                .collect(Collectors.toSet());
+        if (now - Math.max(startMillis, replica.status().lastTransferMillis()) > STALL_TIMEOUT_MILLIS
+                || now - startMillis > TIMEOUT_MILLIS
+                || (!isAskingSeeds && staying.stream().noneMatch(this::isWorthWaitingFor))) {
+            leaveWithoutTaker(staying);
+        } else if (!readers.isEmpty()
+                && maps.fallback().isActive()
+                && !maps.fallback().hasWork()) {
+            awaitFallback(readers);
         } else {
-            TimerHandleFactory.setTimer(context, POLL_MILLIS, this::poll);
+            pollLater();
         }
     }
 
-    private void awaitFallbackReaders() {
-        Set<NodeIdentity> readers = maps.fallback().readers();
+    private void pollLater() {
+        TimerHandleFactory.setTimer(context, POLL_MILLIS, this::poll);
+    }
+
+    /** {@return whether a seed node may still respond} */
+    private boolean askSeeds(ClusterAccess access, List<GossipedReplicationPeerInfo> staying, long now) {
+        if (lookup == null && staying.stream().noneMatch(GossipedReplicationPeerInfo::isLive)) {
+            lookup = NodeInternals.of(node).refreshSeeds();
+            lookupDeadlineMillis = now + LOOKUP_TIMEOUT_MILLIS;
+            lastLookupMillis = now;
+        }
+        boolean isLookingUp = lookup != null && !lookup.isComplete() && now < lookupDeadlineMillis;
+        lastLookupMillis = isLookingUp ? now : lastLookupMillis;
+        return (seeds.poll(access) && now - lastLookupMillis < SEED_TIMEOUT_MILLIS) || isLookingUp;
+    }
+
+    /** {@return the other members with a cluster manager that are not leaving and have not ended} */
+    private List<GossipedReplicationPeerInfo> staying(ClusterAccess access) {
+        List<NodeIdentity> leaving = maps.replica().status().leavingPeers();
+        return maps.others().stream()
+                .filter(member -> member.intendsToStay() && !leaving.contains(member.identity()))
+                .filter(member -> member.isLive() || !hasEnded(member.identity(), access))
+                .toList();
+    }
+
+    /** {@return whether a member that is not live has left, was replaced, or has a confirmed crash} */
+    private static boolean hasEnded(NodeIdentity member, ClusterAccess access) {
+        return access.snapshot().members().stream().anyMatch(listed -> {
+            NodeIdentity other = listed.identity();
+            if (other.equals(member)) {
+                return listed.state() == MemberState.LEFT;
+            }
+            return IdentitySuccessionRule.hasTakenAddress(other, member)
+                    || (listed.state() == MemberState.LIVE && IdentitySuccessionRule.hasTakenNodeId(other, member))
+                    || access.getVersioned(other, ReservedKeys.GONE)
+                            .filter(gone -> gone.value().lines().anyMatch(member.toString()::equals))
+                            .isPresent();
+        });
+    }
+
+    private boolean isWorthWaitingFor(GossipedReplicationPeerInfo member) {
+        return member.isLive() || maps.nowMillis() - member.changedAtMillis() < RECENT_MILLIS;
+    }
+
+    /** {@return whether one of the members that have the entries stays} */
+    private boolean isTaken(List<NodeIdentity> holders) {
+        return maps.others().stream().anyMatch(member -> member.intendsToStay() && holders.contains(member.identity()));
+    }
+
+    private void awaitFallback(Set<NodeIdentity> readers) {
         node.awaitKnown(maps.fallbackVersion(), readers, CONFIRMATION_ROUND)
                 .onFailure(passed::fail)
                 .onSuccess(late -> {
-                    if (late.size() == readers.size()) {
-                        poll();
+                    // A reader that is declared dead meanwhile is not late, but has confirmed nothing.
+                    List<NodeIdentity> holders = readers.stream()
+                            .filter(reader -> !late.contains(reader)
+                                    && maps.fallback().readers().contains(reader))
+                            .toList();
+                    if (!isTaken(holders)) {
+                        pollLater();
                     } else if (maps.fallback().omitted() > 0) {
                         fail(maps.fallback().omitted()
                                 + " entries are not handed over, because they exceed the size limits of the gossip fallback. "
@@ -99,9 +200,30 @@ final class LeaveMapHandoverBarrier {
                 });
     }
 
+    private void leaveWithoutTaker(List<GossipedReplicationPeerInfo> staying) {
+        if (!staying.isEmpty() && !maps.store().seen().isEmpty()) {
+            fail(MemberNamesAbbreviator.of(staying.stream()
+                            .map(GossipedReplicationPeerInfo::identity)
+                            .toList())
+                    + " did not confirm them in time. Check that they are running, their load, and the TCP peer port"
+                    + " (peer-port), and stop members one at a time");
+            return;
+        }
+        if (maps.store().bytes() > 0) {
+            warn("it knows no member that stays. This is normal when the whole cluster stops;"
+                    + " otherwise stop a member only while another one is ready");
+        }
+        passed.complete();
+    }
+
     private void fail(String reason) {
+        statusRecorder.countTimeout(Operation.LEAVE);
+        passed.fail(new TimeoutException(warn(reason)));
+    }
+
+    private static String warn(String reason) {
         String message = "This member leaves although map entries may be lost: " + reason;
-        statusRecorder.timedOut(Operation.LEAVE, () -> message);
-        passed.fail(new TimeoutException(message));
+        ClusterManagerLoggerHolder.LOG.log(Level.WARNING, message);
+        return message;
     }
 }

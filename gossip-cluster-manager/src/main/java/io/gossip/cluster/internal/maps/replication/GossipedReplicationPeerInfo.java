@@ -20,6 +20,7 @@ public final class GossipedReplicationPeerInfo {
     private long changedAtMillis;
     private boolean isOnBus;
     private boolean isReady;
+    private boolean isClosing;
     private @Nullable Endpoint endpoint;
     private Unreachable unreachable = Unreachable.parse(null);
     private Published published = Published.parse(null);
@@ -36,6 +37,7 @@ public final class GossipedReplicationPeerInfo {
                 isOnBus = value != null;
                 isReady = value != null && EventBusReservedKeys.readNode(value).isPresent();
             }
+            case EventBusReservedKeys.CLOSING -> isClosing = value != null;
             case ReplicationGossipKeys.ENDPOINT_KEY -> endpoint = Endpoint.parse(value);
             case ReplicationGossipKeys.UNREACHABLE_KEY -> unreachable = Unreachable.parse(value);
             case ReplicationGossipKeys.PUBLISHED_KEY -> published = Published.parse(value);
@@ -50,6 +52,7 @@ public final class GossipedReplicationPeerInfo {
     public void clearKeys() {
         for (String key : Set.of(
                 EventBusReservedKeys.NODE,
+                EventBusReservedKeys.CLOSING,
                 ReplicationGossipKeys.ENDPOINT_KEY,
                 ReplicationGossipKeys.UNREACHABLE_KEY,
                 ReplicationGossipKeys.PUBLISHED_KEY)) {
@@ -89,6 +92,11 @@ public final class GossipedReplicationPeerInfo {
     /** {@return whether the member has completed its join} Only then does Vert.x announce its event bus address. */
     public boolean isReady() {
         return isReady;
+    }
+
+    /** {@return whether the member has a cluster manager that has not begun to close, whether or not it is live} */
+    public boolean intendsToStay() {
+        return (isOnBus || replicates()) && !isClosing;
     }
 
     /** {@return whether the member speaks the replication protocol; it announces that before it joins the bus} */

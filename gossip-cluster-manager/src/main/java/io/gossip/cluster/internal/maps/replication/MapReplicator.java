@@ -389,16 +389,16 @@ public final class MapReplicator {
     }
 
     /**
-     * Advances the handover of a member that leaves and starts no more writes. Call it repeatedly.
+     * Advances the handover of a member that leaves. Call it repeatedly.
      *
-     * @return whether no write is pending and some peer has everything that this member has
+     * @return the ready peers that have everything that this member has, and have not asked for a handover themselves;
+     *     none while a write is pending
      */
-    public boolean handOver() {
+    public List<NodeIdentity> handOver() {
         if (!pending.isEmpty()) {
-            return false;
+            return List.of();
         }
-        List<ReplicationProtocolHandler> links = status.links();
-        links.forEach(ReplicationProtocolHandler::requestHandover);
-        return links.stream().anyMatch(ReplicationProtocolHandler::isHandedOver);
+        status.links().forEach(ReplicationProtocolHandler::requestHandover);
+        return status.heirs(lastWriteSequence);
     }
 }

@@ -72,6 +72,16 @@ public final class PeerSyncStatusView {
                 link -> link.lacksPeerWrites() && Math.max(link.openedAtMillis(), link.transferMillis()) > since));
     }
 
+    /** {@return the connected peers that have asked for a handover} */
+    public List<NodeIdentity> leavingPeers() {
+        return select(peer -> linkIs(peer, ReplicationProtocolHandler::isPeerLeaving));
+    }
+
+    /** {@return the peers that have taken over this member's entries, and its writes up to the given one} */
+    List<NodeIdentity> heirs(long sequence) {
+        return select(peer -> linkIs(peer, link -> link.isHandedOver() && link.queue().ackedSequence() >= sequence));
+    }
+
     /** {@return how far each connected peer's wall clock is ahead of this member's; negative if it is behind} */
     public Map<NodeIdentity, Long> clockSkewMillis() {
         Map<NodeIdentity, Long> skews = new LinkedHashMap<>();

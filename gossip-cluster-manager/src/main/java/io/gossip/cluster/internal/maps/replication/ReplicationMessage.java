@@ -66,6 +66,6 @@ public sealed interface ReplicationMessage {
     /** Asks the receiver to synchronize once more, because the sender is about to leave. */
     record Handover() implements ReplicationMessage {}
 
-    /** The response to {@link Handover}: the sender has everything that the receiver had when it asked. */
+    /** The response to {@link Handover}: the sender stays, and has everything that the receiver had when it asked. */
     record HandedOver() implements ReplicationMessage {}
 }

@@ -181,7 +181,7 @@ final class ReplicationProtocolHandler {
             if (!isOverCapacity) {
                 hasFullCopy |= wasPeerReadyAtSync && running.hadHistory();
                 synced();
-                if (wasPeerLeavingAtSync) {
+                if (wasPeerLeavingAtSync && !hasRequestedHandover) {
                     connection.send(new ReplicationMessage.HandedOver());
                 }
             }
@@ -273,8 +273,16 @@ final class ReplicationProtocolHandler {
         }
     }
 
+    /**
+     * {@return whether the peer has confirmed the handover, is ready and stays} A leaving member of release 0.3 confirms
+     * too, but its own request precedes the confirmation.
+     */
     boolean isHandedOver() {
-        return isHandedOver;
+        return isHandedOver && isPeerReady && !isPeerLeaving;
+    }
+
+    boolean isPeerLeaving() {
+        return isPeerLeaving;
     }
 
     boolean isOverCapacity() {

@@ -116,7 +116,7 @@ class MapReplicatorTest {
         cluster.isolate(a);
 
         assertThat(a.write("key", "value")).isEqualTo(WriteReplicationOutcome.TIMED_OUT);
-        assertThat(a.replica.handOver()).isFalse();
+        assertThat(a.replica.handOver()).isEmpty();
     }
 
     @Test
@@ -139,9 +139,20 @@ class MapReplicatorTest {
     void theHandoverIncludesEntriesThatWereNeverForwarded() {
         a.replica.importWrite(SimulatedCluster.key("imported"), new byte[] {'x'}, 1, VersionedMapEntry.NEVER);
 
-        cluster.runUntil(a.replica::handOver);
+        cluster.runUntil(() -> a.replica.handOver().contains(b.identity));
 
         assertThat(b.get("imported")).isEqualTo("x");
+    }
+
+    @Test
+    void twoLeavingMembersDoNotHandOverToEachOther() {
+        a.write("key", "value");
+        for (int i = 0; i < 100; i++) {
+            assertThat(a.replica.handOver()).isEmpty();
+            assertThat(b.replica.handOver()).isEmpty();
+            cluster.run(10);
+        }
+        assertThat(a.replica.status().leavingPeers()).containsExactly(b.identity);
     }
 
     @Test

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.lifecycle;
+
+import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.transport.GossipNode;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * Gossips with the seed nodes at which no live member is known, while a member joins or leaves. A gossip round contacts
+ * only one seed node, so without these probes, four members that start together could finish as two pairs.
+ *
+ * <p><b>Threads:</b> confined to the context of the node.
+ */
+final class SeedProbe {
+    private static final int POLLS_BETWEEN_PROBES = 10;
+    private static final int MAX_PROBED_SEEDS = 8;
+
+    private final GossipNode node;
+    private int polls;
+
+    SeedProbe(GossipNode node) {
+        this.node = node;
+    }
+
+    /** Probes at every tenth call; {@return whether a seed node is silent} */
+    boolean poll(ClusterAccess access) {
+        Set<GossipAddress> silent = new LinkedHashSet<>(access.seedAddresses());
+        access.liveNodes().forEach(member -> silent.remove(member.gossipAddress()));
+        if (polls++ % POLLS_BETWEEN_PROBES == 0) {
+            silent.stream().limit(MAX_PROBED_SEEDS).forEach(node::gossip);
+        }
+        return !silent.isEmpty();
+    }
+}
