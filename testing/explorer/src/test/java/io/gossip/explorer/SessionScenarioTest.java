@@ -2,7 +2,6 @@
 package io.gossip.explorer;
 
 import static io.gossip.explorer.Expect.passes;
-import static io.gossip.explorer.Expect.violates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Checker;
@@ -13,10 +12,11 @@ import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What happens to sessions when members start and stop. A test that calls {@code violates} shows an open fault of the product. */
+/** What happens to sessions when members start and stop. */
 class SessionScenarioTest {
     private static Scenario cluster(int size, Seeds seeds) {
         return cluster(1, size, seeds);
@@ -121,14 +121,8 @@ class SessionScenarioTest {
     @ParameterizedTest
     @EnumSource(Seeds.class)
     void threeMembersThatStopTogetherEndQuicklyAndWarn(Seeds seeds) {
-        Outcome outcome = passes(
-                cluster(3, seeds)
-                        .fill(1, 1_000)
-                        .stop(1)
-                        .stop(2)
-                        .stop(3)
-                        .sleep(15_000),
-                Checker.LATENCY);
+        Outcome outcome =
+                passes(cluster(3, seeds).fill(1, 1_000).stop(1).stop(2).stop(3).sleep(15_000), Checker.LATENCY);
         for (int member = 1; member <= 3; member++) {
             Life left = life(outcome, member);
             assertThat(left.ended - left.leaving).isLessThan(3_000);
@@ -149,7 +143,9 @@ class SessionScenarioTest {
                         .awaitEnd(3),
                 Checker.LATENCY);
         assertThat(life(outcome, 3).ended - life(outcome, 1).leaving).isLessThan(3_000);
-        assertThat(outcome.history().lives).filteredOn(life -> life.hasReportedLoss).containsExactly(life(outcome, 3));
+        assertThat(outcome.history().lives)
+                .filteredOn(life -> life.hasReportedLoss)
+                .containsExactly(life(outcome, 3));
     }
 
     @ParameterizedTest
@@ -190,15 +186,32 @@ class SessionScenarioTest {
         assertThat(startMillis(life(outcome, 3))).isLessThan(1_000);
     }
 
-    @Test
-    void aShortPauseDuringAnotherMembersJoinBlocksAllOperations() {
-        violates(
-                cluster(2, Seeds.ALL)
+    @ParameterizedTest
+    @CsvSource({"1, 1", "1, 2", "2, 1", "2, 2"})
+    void aShortPauseDuringAnotherMembersSlowJoinDelaysOperationsOnlyBriefly(long randomSeed, int paused) {
+        Outcome outcome = passes(
+                cluster(randomSeed, 2, Seeds.ALL)
                         .fill(1, 3_000)
                         .throttle(3, 50_000, 70_000)
                         .start(3)
                         .sleep(3_000)
-                        .pause(1, 1_000),
+                        .pause(paused, 1_000),
                 Checker.LATENCY);
+        assertThat(outcome.history().operations)
+                .filteredOn(operation -> operation.kind.isOnSession() && operation.life.member != 3)
+                .allMatch(operation -> operation.hasSucceeded() && operation.returned - operation.invoked <= 3_000);
+    }
+
+    @Test
+    void operationsFailInsteadOfWaitingForALongCatchUp() {
+        Outcome outcome = passes(
+                cluster(2, Seeds.ALL)
+                        .sleep(5_000)
+                        .throttle(2, 150_000, 50_000)
+                        .pause(2, 2_000)
+                        .fill(1, 3_000),
+                Checker.LATENCY);
+        assertThat(outcome.history().operations)
+                .anyMatch(operation -> operation.failure != null && operation.failure.contains("has not caught up"));
     }
 }

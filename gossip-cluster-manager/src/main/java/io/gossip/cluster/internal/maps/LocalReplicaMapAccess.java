@@ -20,10 +20,8 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -36,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Writes switch to the node's event loop. A read stays on the caller's thread, unless a write to the same bucket is
  * on its way to the node; then it queues behind that write, so operations take effect in the order of their calls.
- * After a pause of the node, all operations wait until it has caught up with the other members.
+ * After a pause of the node, all operations wait until it has caught up with the other members. An operation that
+ * cannot wait any longer fails, because a stale read could bring a removed session back.
  *
  * <p><b>Threads:</b> thread-safe. Futures complete on the caller's context.
  */
@@ -52,8 +51,7 @@ public final class LocalReplicaMapAccess {
     private final ClusterManagerStatusRecorder statusRecorder;
     private final AtomicIntegerArray queuedWrites = new AtomicIntegerArray(LocalMapEntryStore.BUCKETS);
 
-    /** The operations that wait for this member to catch up after a pause, for a few seconds at most. */
-    private final Queue<Runnable> held = new ArrayDeque<>();
+    private final HeldOperations held;
 
     /** The tasks that wait for access to the gossip state. Later tasks follow them, to keep the order. */
     private int tasksAwaitingState;
@@ -70,11 +68,12 @@ public final class LocalReplicaMapAccess {
         this.maps = maps;
         this.fallbackWrites = fallbackWrites;
         this.statusRecorder = statusRecorder;
+        this.held = new HeldOperations(maps.replica().maxWaitingBytes(), maps.replica()::runningMillis);
     }
 
     public Future<byte @Nullable []> get(QualifiedMapKey key) {
         if (queuedWrites.get(key.bucket()) > 0 || !maps.isUpToDate()) {
-            return onNode(() -> valueOf(key));
+            return onNode(key.key().length(), () -> valueOf(key));
         }
         byte[] value = valueOf(key);
         Promise<byte @Nullable []> result = callbacks.promise();
@@ -93,7 +92,7 @@ public final class LocalReplicaMapAccess {
     }
 
     public Future<Integer> size(String map) {
-        return onNode(() -> Math.toIntExact(maps.store().size(map, maps.nowMillis())));
+        return onNode(0, () -> Math.toIntExact(maps.store().size(map, maps.nowMillis())));
     }
 
     /** {@return the values of a map by key, collected on a worker thread after the writes that were called before} */
@@ -102,7 +101,9 @@ public final class LocalReplicaMapAccess {
         submit(
                 access -> ClusterManagerVertxInternals.executeOnInternalPool(context, () -> collect(map))
                         .onComplete(result),
-                result);
+                result,
+                0,
+                () -> {});
         return result.future();
     }
 
@@ -150,7 +151,9 @@ public final class LocalReplicaMapAccess {
                         queuedWrites.decrementAndGet(bucket);
                     }
                 },
-                result);
+                result,
+                keyChars + (value == null ? 0L : value.length),
+                () -> queuedWrites.decrementAndGet(bucket));
         return result.future();
     }
 
@@ -229,20 +232,28 @@ public final class LocalReplicaMapAccess {
         };
     }
 
-    private <T extends @Nullable Object> Future<T> onNode(Supplier<T> task) {
+    private <T extends @Nullable Object> Future<T> onNode(long bytes, Supplier<T> task) {
         Promise<T> result = callbacks.promise();
-        submit(access -> complete(result, task.get(), null), result);
+        submit(access -> complete(result, task.get(), null), result, bytes, () -> {});
         return result.future();
     }
 
-    /** Runs a task on the node, with access to the gossip state if the fallback may need it. */
-    private void submit(Consumer<@Nullable ClusterAccess> task, Promise<?> result) {
+    /**
+     * Runs a task on the node, with access to the gossip state if the fallback may need it.
+     *
+     * @param bytes the size of the task's key and value
+     * @param onDropped runs instead of the task if that cannot be held any longer
+     */
+    private void submit(Consumer<@Nullable ClusterAccess> task, Promise<?> result, long bytes, Runnable onDropped) {
         try {
             context.runOnContext(later -> {
                 if (held.isEmpty() && maps.isUpToDate()) {
                     start(task, result);
                 } else {
-                    held.add(() -> start(task, result));
+                    held.add(bytes, () -> start(task, result), failure -> {
+                        onDropped.run();
+                        complete(result, null, failure);
+                    });
                 }
             });
         } catch (RejectedExecutionException closed) {
@@ -256,11 +267,12 @@ public final class LocalReplicaMapAccess {
         }
     }
 
-    /** Starts the operations that were held back, if this member has caught up. Called on the node. */
+    /** Starts the held operations if this member has caught up, and fails the overdue ones. Called on the node. */
     public void resume() {
         while (!held.isEmpty() && maps.isUpToDate()) {
-            held.remove().run();
+            held.startOldest();
         }
+        held.failOverdue();
     }
 
     private void start(Consumer<@Nullable ClusterAccess> task, Promise<?> result) {

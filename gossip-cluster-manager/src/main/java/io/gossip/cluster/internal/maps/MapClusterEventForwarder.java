@@ -111,6 +111,9 @@ final class MapClusterEventForwarder {
                 .filter(member -> member.isPresent() && member.replicates())
                 .map(GossipedReplicationPeerInfo::identity)
                 .collect(Collectors.toSet()));
+        others.values().stream()
+                .filter(GossipedReplicationPeerInfo::isReady)
+                .forEach(member -> replica.peerIsReady(member.identity()));
         fallback.review();
     }
 }

@@ -10,7 +10,8 @@ import java.util.random.RandomGenerator;
  * Decides when to synchronize with which peer.
  *
  * <p>Synchronizations run one at a time, so a joining member receives each entry once and only compares hashes with
- * the other peers. A synchronization that stalls continues, but the next one starts beside it.
+ * the other peers. A synchronization that stalls continues, but the next one starts beside it. A pull from a
+ * joining peer, whose link may be full, never holds back one that is needed from a ready peer.
  */
 final class AntiEntropyScheduler {
     private static final long STALL_MILLIS = 2_000;
@@ -25,11 +26,15 @@ final class AntiEntropyScheduler {
     }
 
     void startDue(List<ReplicationProtocolHandler> links, long nowMillis) {
-        if (links.stream().anyMatch(link -> link.isSyncingSince(nowMillis - STALL_MILLIS))) {
+        List<ReplicationProtocolHandler> running = links.stream()
+                .filter(link -> link.isSyncingSince(nowMillis - STALL_MILLIS))
+                .toList();
+        if (running.stream().anyMatch(ReplicationProtocolHandler::isPeerReady)) {
             return;
         }
-        List<ReplicationProtocolHandler> idle =
-                links.stream().filter(ReplicationProtocolHandler::canStartSync).toList();
+        List<ReplicationProtocolHandler> idle = links.stream()
+                .filter(link -> link.canStartSync() && (running.isEmpty() || link.isPeerReady()))
+                .toList();
         ReplicationProtocolHandler next = idle.stream()
                 .filter(ReplicationProtocolHandler::isSyncRequested)
                 .max(Comparator.comparing(ReplicationProtocolHandler::lacksPeerWrites)

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * over the failure detector: a peer that gossip declares dead keeps receiving writes until its connection ends as well.
  * The design follows Pekko's Distributed Data; {@code docs/reference/protocol.md} describes the protocol.
  *
+ * <p>A joining peer has no writes of its own and serves no reads. So a member that has paused does not catch up with it,
+ * and no write fails because of it.
+ *
  * <p>Deadlines count only time in which this member was running, so its own pause is not blamed on its peers.
  *
  * <p><b>Threads:</b> confined to one thread.
@@ -33,6 +36,9 @@ public final class MapReplicator {
 
     /** The time without progress after which a member that has paused serves what it has. */
     private static final long RESYNC_TIMEOUT_MILLIS = 5_000;
+
+    /** The time after a pause in which a peer can report that it has become ready meanwhile. */
+    private static final long READY_NOTICE_MILLIS = 1_000;
 
     private static final long HEARTBEAT_MILLIS = 1_000;
     private static final long MAX_TICK_GAP_MILLIS = 250;
@@ -64,6 +70,7 @@ public final class MapReplicator {
     private boolean isFlushScheduled;
     private boolean isResyncing;
     private long resumedAtMillis;
+    private long resyncProgressMillis;
     private long lastTickMillis;
     private long runningAtTickMillis;
     private long nextHeartbeatMillis;
@@ -111,7 +118,12 @@ public final class MapReplicator {
 
     /** {@return whether the writes that wait for acknowledgements take so much memory that no more may start} */
     public boolean isOverloaded() {
-        return pending.bytes() > Math.max(store.limitBytes(), MAX_BACKLOG_BYTES);
+        return pending.bytes() > maxWaitingBytes();
+    }
+
+    /** {@return the memory that a queue of waiting operations may take} */
+    public long maxWaitingBytes() {
+        return Math.max(store.limitBytes(), MAX_BACKLOG_BYTES);
     }
 
     /** Stores and forwards the entry that was just prepared and {@linkplain #fits fits}. The callback runs later. */
@@ -155,6 +167,14 @@ public final class MapReplicator {
             maintainConnection(peer, now);
         }
         scheduleFlush();
+    }
+
+    /** Records that a live peer has completed its join. Gossip may show that before there is a connection. */
+    public void peerIsReady(NodeIdentity identity) {
+        PeerAckAndBackoffState peer = peers.get(identity);
+        if (peer != null) {
+            peer.markReady();
+        }
     }
 
     /** Ends the connection to a member that is no longer trusted or has left. */
@@ -248,9 +268,12 @@ public final class MapReplicator {
         }
         long now = runningMillis();
         link.received(message, lastWriteSequence, now, environment.wallMillis());
+        if (link.isPeerReady()) {
+            peer.markReady();
+        }
         if (message instanceof ReplicationMessage.Ack ack) {
             peer.madeProgress(link, false, now);
-            if (ack.rejected()) {
+            if (ack.rejected() && peer.isReady()) {
                 pending.rejectUpTo(link.queue().ackedSequence());
             }
         } else if (message instanceof ReplicationMessage.Synced) {
@@ -314,10 +337,12 @@ public final class MapReplicator {
     }
 
     private void checkResync(long now) {
-        List<NodeIdentity> remaining = isResyncing ? status.unsynchronizedPeers() : List.of();
+        List<NodeIdentity> remaining =
+                isResyncing ? status.peersToCatchUpWith(now - resumedAtMillis < READY_NOTICE_MILLIS) : List.of();
+        resyncProgressMillis = Math.max(resyncProgressMillis, status.lastCatchUpMillis());
         if (remaining.isEmpty() || status.isOverCapacity()) {
             isResyncing = false;
-        } else if (now - Math.max(resumedAtMillis, status.lastTransferMillis()) > RESYNC_TIMEOUT_MILLIS) {
+        } else if (now - Math.max(resumedAtMillis, resyncProgressMillis) > RESYNC_TIMEOUT_MILLIS) {
             isResyncing = false;
             environment.resyncTimedOut(remaining);
         }

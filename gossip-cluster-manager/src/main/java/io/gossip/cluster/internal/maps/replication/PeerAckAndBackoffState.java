@@ -12,6 +12,7 @@ final class PeerAckAndBackoffState {
     private final NodeIdentity identity;
     private @Nullable ReplicationProtocolHandler link;
     private boolean isLive = true;
+    private boolean isReady;
     private boolean isConnecting;
     private long retryMillis = FIRST_RETRY_MILLIS;
     private long nextConnectMillis;
@@ -43,6 +44,15 @@ final class PeerAckAndBackoffState {
 
     void setLive(boolean live) {
         isLive = live;
+    }
+
+    /** {@return whether the peer is known to have completed its join, so that it may serve reads and make writes} */
+    boolean isReady() {
+        return isReady;
+    }
+
+    void markReady() {
+        isReady = true;
     }
 
     /** {@return whether it is time to connect; if so, the caller must do it} */

@@ -38,6 +38,22 @@ public final class PeerSyncStatusView {
         return select(peer -> peer.isLive() && !linkIs(peer, ReplicationProtocolHandler::isComplete));
     }
 
+    /** {@return the live peers whose writes this member may lack after a pause} What they lack does not matter. */
+    List<NodeIdentity> peersToCatchUpWith(boolean includesJoining) {
+        return select(peer -> peer.isLive()
+                && (peer.isReady() || includesJoining)
+                && !linkIs(peer, ReplicationProtocolHandler::isCaughtUp));
+    }
+
+    /** {@return the running time at which this member last made progress in catching up with a ready peer} */
+    long lastCatchUpMillis() {
+        return links().stream()
+                .filter(link -> link.isPeerReady() && !link.isCaughtUp())
+                .mapToLong(ReplicationProtocolHandler::catchUpMillis)
+                .max()
+                .orElse(0);
+    }
+
     /** {@return the peers that have this member's data and whose data this member has} */
     public List<NodeIdentity> synchronizedPeers() {
         return select(peer -> peer.isLive() && linkIs(peer, ReplicationProtocolHandler::isInSync));
@@ -79,7 +95,8 @@ public final class PeerSyncStatusView {
 
     /** {@return the peers that have taken over this member's entries, and its writes up to the given one} */
     List<NodeIdentity> heirs(long sequence) {
-        return select(peer -> linkIs(peer, link -> link.isHandedOver() && link.queue().ackedSequence() >= sequence));
+        return select(
+                peer -> linkIs(peer, link -> link.isHandedOver() && link.queue().ackedSequence() >= sequence));
     }
 
     /** {@return how far each connected peer's wall clock is ahead of this member's; negative if it is behind} */

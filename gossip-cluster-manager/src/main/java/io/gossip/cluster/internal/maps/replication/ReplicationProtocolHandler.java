@@ -35,6 +35,7 @@ final class ReplicationProtocolHandler {
     private boolean hasFullCopy;
     private long syncProgressMillis;
     private long transferMillis;
+    private long lastWritesMillis;
 
     /** Whether this member has every write of the peer up to the last one that was forwarded. */
     private boolean isContiguous;
@@ -90,6 +91,7 @@ final class ReplicationProtocolHandler {
                 (hello == null) == (message instanceof ReplicationMessage.Hello),
                 "it must send Hello first, and only once");
         if (message instanceof ReplicationMessage.Writes writes) {
+            lastWritesMillis = nowMillis;
             mergeWrites(writes.entries());
         } else if (message instanceof ReplicationMessage.Ack ack) {
             transferMillis = queue.pendingResponses() > 0 ? nowMillis : transferMillis;
@@ -248,7 +250,17 @@ final class ReplicationProtocolHandler {
 
     /** {@return whether the ends are in sync and no further synchronization is required} */
     boolean isComplete() {
-        return isInSync() && isContiguous && !isSyncRequested && !isRequestedSyncRunning;
+        return isPeerSynced && isCaughtUp();
+    }
+
+    /** {@return whether this member has the peer's data, whether or not the peer has this member's} */
+    boolean isCaughtUp() {
+        return isInSync && isContiguous && !isSyncRequested && !isRequestedSyncRunning;
+    }
+
+    /** {@return when this member last made progress in catching up} A backlog of writes precedes the response to a pull. */
+    long catchUpMillis() {
+        return Math.max(syncProgressMillis, lastWritesMillis);
     }
 
     /** {@return whether the peer reported writes that this member has not caught up with} */

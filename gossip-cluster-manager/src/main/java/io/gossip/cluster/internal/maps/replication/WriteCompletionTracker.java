@@ -19,7 +19,7 @@ final class WriteCompletionTracker {
     /** The time without an acknowledgement after which writes stop waiting for a peer. */
     static final long STALL_MILLIS = 1_000;
 
-    /** The time for which a write waits for its first remote copy when all peers have stalled. */
+    /** The time for which a write waits for its first remote copy when all ready peers have stalled. */
     static final long FIRST_COPY_MILLIS = 5_000;
 
     /** The time for which a write waits for a peer that is slow but makes progress. */
@@ -46,7 +46,7 @@ final class WriteCompletionTracker {
     void add(VersionedMapEntry entry, long nowMillis, Consumer<WriteReplicationOutcome> callback) {
         boolean needsCopy = false;
         for (PeerAckAndBackoffState peer : peers) {
-            needsCopy |= peer.isAwaited();
+            needsCopy |= peer.isAwaited() && peer.isReady();
         }
         writes.add(new Write(entry.sequence(), entry.bytes(), nowMillis, needsCopy, callback));
         bytes += entry.bytes();
@@ -116,7 +116,7 @@ final class WriteCompletionTracker {
             if (peer.hasWrite(write.sequence())) {
                 return false;
             }
-            isExpected |= peer.wasAwaited();
+            isExpected |= peer.wasAwaited() && peer.isReady();
         }
         return isExpected;
     }

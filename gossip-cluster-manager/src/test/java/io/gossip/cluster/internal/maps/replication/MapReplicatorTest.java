@@ -112,7 +112,30 @@ class MapReplicatorTest {
     }
 
     @Test
+    void aJoiningMemberThatFreezesFailsNoWrite() {
+        b.kill();
+        cluster.run(10_000);
+        Member c = cluster.start();
+        cluster.runUntil(() -> a.replica.status().synchronizedPeers().contains(c.identity));
+        c.freeze(20_000);
+
+        assertThat(c.isReady()).isFalse();
+        assertThat(a.write("key", "value")).isEqualTo(WriteReplicationOutcome.REPLICATED);
+    }
+
+    @Test
+    void aJoiningMemberThatIsTooSmallFailsNoWrite() {
+        fill(a, "", 3_000);
+        Member small = cluster.start(1 << 20);
+        cluster.runUntil(() -> small.replica.status().isOverCapacity());
+
+        b.freeze(500); // so that the write is still pending when the small member rejects it
+        assertThat(a.write("key", KILOBYTE.repeat(10))).isEqualTo(WriteReplicationOutcome.REPLICATED);
+    }
+
+    @Test
     void aWriteThatNoPeerAcknowledgesFails() {
+        cluster.run(100);
         cluster.isolate(a);
 
         assertThat(a.write("key", "value")).isEqualTo(WriteReplicationOutcome.TIMED_OUT);

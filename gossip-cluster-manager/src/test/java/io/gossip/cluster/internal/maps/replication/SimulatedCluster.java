@@ -223,6 +223,9 @@ final class SimulatedCluster {
                 live = heard;
                 replica.setLivePeers(heard);
             }
+            all.stream()
+                    .filter(other -> other.isReady && live.contains(other.identity) && reaches(this, other))
+                    .forEach(other -> replica.peerIsReady(other.identity));
             List.copyOf(ends).forEach(End::poll);
             replica.tick();
             if (!isReady && replica.status().unsynchronizedPeers().isEmpty()) {

@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps;
+
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The map operations that wait, within a limit of time and memory, for this member to catch up after a pause.
+ *
+ * <p><b>Threads:</b> confined to the context of the node.
+ */
+final class HeldOperations {
+    /** It outlasts the time after which a member that makes no progress serves what it has. */
+    static final long TIMEOUT_MILLIS = 8_000;
+
+    private record Held(long bytes, long sinceMillis, Runnable start, Consumer<Exception> fail) {}
+
+    private final long maxBytes;
+    private final LongSupplier runningMillis;
+    private final Queue<Held> queue = new ArrayDeque<>();
+    private long bytes;
+
+    HeldOperations(long maxBytes, LongSupplier runningMillis) {
+        this.maxBytes = maxBytes;
+        this.runningMillis = runningMillis;
+    }
+
+    boolean isEmpty() {
+        return queue.isEmpty();
+    }
+
+    /** Holds an operation whose key and value have the given size, or fails it at once if too many are held. */
+    void add(long dataBytes, Runnable start, Consumer<Exception> fail) {
+        if (bytes > maxBytes) {
+            fail.accept(new RejectedExecutionException("Cannot use the map: this member is catching up after a pause,"
+                    + " and the operations that wait for that already take " + bytes
+                    + " bytes. The operation had no effect. Start fewer operations at a time"));
+            return;
+        }
+        Held held = new Held(VersionedMapEntry.OVERHEAD_BYTES + dataBytes, runningMillis.getAsLong(), start, fail);
+        queue.add(held);
+        bytes += held.bytes();
+    }
+
+    void startOldest() {
+        remove().start().run();
+    }
+
+    void failOverdue() {
+        while (!queue.isEmpty() && runningMillis.getAsLong() - queue.element().sinceMillis() >= TIMEOUT_MILLIS) {
+            remove().fail()
+                    .accept(new TimeoutException(
+                            "Cannot use the map: this member was paused, and has not caught up with"
+                                    + " the others within " + TIMEOUT_MILLIS / 1_000
+                                    + " s. The operation had no effect."
+                                    + " Try it again, and check this member's GC pauses and its network"));
+        }
+    }
+
+    private Held remove() {
+        Held held = queue.remove();
+        bytes -= held.bytes();
+        return held;
+    }
+}
