@@ -70,8 +70,7 @@ public final class PeerSyncStatusView {
         long now = runningMillis.getAsLong();
         return select(peer -> {
             if (!peer.wasAwaited()) {
-                return linkIs(peer, ReplicationProtocolHandler::isPeerReady)
-                        || peer.disconnectedForMillis(now) >= SILENT_PEER_MILLIS;
+                return peer.isReady() || peer.disconnectedForMillis(now) >= SILENT_PEER_MILLIS;
             }
             boolean isJoining = linkIs(peer, link -> link.hasReceivedHello() && !link.isPeerReady());
             return !peer.isAwaited() || (!isJoining && peer.confirmedSequence() < pending.completedSequence());

@@ -204,6 +204,19 @@ class MapReplicatorTest {
     }
 
     @Test
+    void aReadyMemberThatReturnsIsLaggingUntilWritesWaitForIt() {
+        cluster.isolate(b);
+        cluster.run(20_000);
+        cluster.heal();
+        cluster.runUntil(() -> a.livePeers().contains(b.identity));
+
+        assertThat(a.replica.status().laggingPeers()).containsExactly(b.identity);
+        cluster.runUntil(() -> a.replica.status().laggingPeers().isEmpty());
+        a.write("key", "value");
+        assertThat(b.get("key")).isEqualTo("value");
+    }
+
+    @Test
     void aMemberThatReturnsWithoutNewWritesDoesNotMakeTheOthersLackData() {
         b.write("key", "value");
         cluster.isolate(b);
