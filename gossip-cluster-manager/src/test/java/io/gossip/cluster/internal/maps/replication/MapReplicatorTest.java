@@ -7,6 +7,7 @@ import io.gossip.cluster.internal.maps.replication.SimulatedCluster.Member;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -318,6 +319,39 @@ class MapReplicatorTest {
         assertThat(small.store.bytes()).isLessThanOrEqualTo(3 << 19);
         assertThat(a.size()).isEqualTo(3_000);
         assertThat(a.replica.limitBytes()).isEqualTo(a.store.limitBytes());
+    }
+
+    @Test
+    void aMemberIsOverloadedWhileItsPendingWritesExceedTheLimit() {
+        SimulatedCluster tight = new SimulatedCluster(2);
+        Member writer = tight.start(1 << 20);
+        Member frozen = tight.start(1 << 20);
+        tight.run(1_000);
+        frozen.freeze(500);
+        String value = "x".repeat(1 << 19);
+
+        IntStream.range(0, 31).forEach(i -> writer.put("key", value, VersionedMapEntry.NEVER));
+        assertThat(writer.replica.isOverloaded()).isFalse();
+        CompletableFuture<WriteReplicationOutcome> last = writer.put("key", value, VersionedMapEntry.NEVER);
+        assertThat(writer.replica.isOverloaded()).isTrue();
+
+        tight.runUntil(last::isDone);
+        assertThat(writer.replica.isOverloaded()).isFalse();
+    }
+
+    @Test
+    void anEntryIsNotPurgedBecauseAPeerThatHasSeenItHoldsAnOlderOne() {
+        a.write("key", "newer");
+        VersionedMapEntry newer = Objects.requireNonNull(b.store.get(SimulatedCluster.key("key")));
+        // As after the tombstone of its expiry has gone, b has seen the newer entry, and accepts an older one.
+        b.store.purge(newer);
+        b.replica.importWrite(newer.key(), new byte[] {'x'}, newer.timestamp() - 1, VersionedMapEntry.NEVER);
+        assertThat(b.get("key")).isEqualTo("x");
+
+        a.freeze(1_000); // so that a pulls first
+        cluster.run(5_000);
+
+        assertThat(a.get("key")).isEqualTo("newer");
     }
 
     @Test
