@@ -5,12 +5,14 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.shareddata.AsyncMap;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -205,6 +207,24 @@ class MemberTest {
             assertThat(second.call(vertx -> Future.succeededFuture()).cause())
                     .isInstanceOf(IllegalStateException.class);
         });
+    }
+
+    @Test
+    void aFinishedSimulationLeavesNothingInTheHeap() {
+        WeakReference<Simulation> finished = Simulation.call(1, simulation -> {
+            List<Member> members = cluster(simulation, options -> options);
+            assertDataAndMessagesPass(simulation, members.get(0), members.get(1));
+            members.get(0).kill();
+            simulation.await(members.get(1).stop());
+            return new WeakReference<>(simulation);
+        });
+
+        Waiting.until(
+                () -> {
+                    System.gc();
+                    return finished.refersTo(null);
+                },
+                () -> "the simulation is still reachable");
     }
 
     @Test

@@ -217,13 +217,16 @@ final class VirtualLoop extends AbstractScheduledEventExecutor implements EventL
         channels.remove(channel);
     }
 
-    /** Drops the work of an ended process. Closing its UDP channels returns the direct memory that they share. */
+    /**
+     * Drops the work of an ended process, and frees what the real JVM would keep of it: UDP channels share direct memory, and Netty keeps a loop in a static map until it terminates.
+     */
     void discard() {
-        thread.runAs(
-                this,
-                () -> List.copyOf(channels).stream()
-                        .filter(VirtualUdpChannel.class::isInstance)
-                        .forEach(VirtualChannel::closeNow));
+        thread.runAs(this, () -> {
+            List.copyOf(channels).stream()
+                    .filter(VirtualUdpChannel.class::isInstance)
+                    .forEach(VirtualChannel::closeNow);
+            termination.trySuccess(null);
+        });
         tasks.clear();
     }
 
