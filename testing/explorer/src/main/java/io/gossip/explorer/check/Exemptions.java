@@ -199,7 +199,7 @@ public final class Exemptions {
                 Reason.VERTX_SEND_FAILURE,
                 stackTrace.contains("Promise already completed")
                         && (stackTrace.contains("OutboundConnection.writeMessage")
-                                || stackTrace.contains("ChannelOutboundBuffer.safeFail")));
+                                || stackTrace.contains("DelegatingChannelPromise")));
     }
 
     boolean mayNeedOperator(double time) {
