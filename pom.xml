@@ -217,6 +217,11 @@
       </dependency>
       <dependency>
         <groupId>io.gossip</groupId>
+        <artifactId>gossip-explorer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gossip</groupId>
         <artifactId>gossip-eventbus</artifactId>
         <version>${project.version}</version>
       </dependency>

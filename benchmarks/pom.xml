@@ -42,6 +42,10 @@
     </dependency>
     <dependency>
       <groupId>io.gossip</groupId>
+      <artifactId>gossip-explorer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
       <artifactId>gossip-messaging</artifactId>
     </dependency>
     <dependency>
@@ -152,6 +156,8 @@
                     <include>io.gossip:gossip-cluster-common</include>
                     <include>io.gossip:gossip-cluster-manager</include>
                     <include>io.gossip:gossip-consistent</include>
+                    <include>io.gossip:gossip-virtual-cluster</include>
+                    <include>io.gossip:gossip-explorer</include>
                     <include>io.gossip:gossip-eventbus</include>
                     <include>io.gossip:gossip-web</include>
                     <include>io.gossip:gossip-messaging</include>
