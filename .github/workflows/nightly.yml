@@ -72,6 +72,9 @@ jobs:
           - name: random-scenarios
             command: ./gossip simulate --explore --count 10000 --random-seed $RANDOM_SEED
             minutes: 150
+          - name: random-whole-members
+            command: .ci/explore 120 $RANDOM_SEED
+            minutes: 170
           - name: random-raft-simulation
             command: >-
               mvn -Pquick,kills -pl gossip-consistent -am test -Dtest=GroupSimulationTest
@@ -125,6 +128,11 @@ jobs:
               mvn -Pquick -pl gossip-cluster-manager -am test -Dtest=ReplicaSimulationTest
               -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.replica.runs=1000
             minutes: 60
+          - name: equal-traces
+            command: >-
+              mvn -Pquick -pl testing/explorer -am test -Dtest=FixedSeeds
+              -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.seeds=200
+            minutes: 30
           - name: secret-rotation
             command: >-
               mvn -Pquick -pl gossip-cli -am test -Dtest=SecretRolloutIT -Dsurefire.failIfNoSpecifiedTests=false

@@ -63,13 +63,17 @@ final class Summary {
         return seeds == null ? "" : "   violated in " + seeds.size() + " scenarios, first with seed " + seeds.first();
     }
 
+    String totals() {
+        return String.format(Locale.ROOT, "%.1f virtual hours in %d scenarios", virtualMillis / 3.6e6, scenarios);
+    }
+
     @Override
     public String toString() {
         Stream<Action> steps = Stream.of(Action.values()).filter(action -> action.compareTo(Action.FILL) >= 0);
         return table("Steps that had an effect", steps, action -> "")
                 + table("Scenarios that used an exemption", Stream.of(Exemptions.Reason.values()), reason -> "")
                 + table("Cases that were checked", Stream.of(Checker.values()), this::failures)
-                + String.format(Locale.ROOT, "%.1f virtual hours in %d scenarios%n", virtualMillis / 3.6e6, scenarios)
+                + totals() + "\n"
                 + (scenarios - failed) + " passed, " + failed + " failed";
     }
 }
