@@ -18,10 +18,9 @@
     <gossip.reruns>1</gossip.reruns>
     <forkCount>2</forkCount>
     <japicmp.skip>false</japicmp.skip>
-    <!-- How often members are killed, and how often they start at once; -Pkills does more of it. -->
+    <!-- How often members are killed; -Pkills does more of it. -->
     <gossip.killRounds>4</gossip.killRounds>
     <gossip.killSeconds>60</gossip.killSeconds>
-    <gossip.startRounds>5</gossip.startRounds>
     <gossip.sessions>100</gossip.sessions>
     <!-- Suites of Vert.x that listen at fixed ports, such as 8080. -->
     <gossip.leftOut>GossipSessionHandlerIT, GossipMetricsIT</gossip.leftOut>
@@ -165,7 +164,6 @@
           <systemPropertyVariables>
             <gossip.killRounds>${gossip.killRounds}</gossip.killRounds>
             <gossip.killSeconds>${gossip.killSeconds}</gossip.killSeconds>
-            <gossip.startRounds>${gossip.startRounds}</gossip.startRounds>
             <gossip.sessions>${gossip.sessions}</gossip.sessions>
           </systemPropertyVariables>
         </configuration>
@@ -217,7 +215,6 @@
         <gossip.unit.jvmOptions />
         <gossip.killRounds>200</gossip.killRounds>
         <gossip.killSeconds>5</gossip.killSeconds>
-        <gossip.startRounds>50</gossip.startRounds>
         <gossip.sessions>1000</gossip.sessions>
         <gossip.leftOut>none</gossip.leftOut>
         <forkCount>1</forkCount> <!-- The suites with fixed ports cannot run side by side. -->

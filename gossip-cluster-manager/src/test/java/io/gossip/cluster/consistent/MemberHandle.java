@@ -235,10 +235,6 @@ final class MemberHandle {
                 status.getString("trouble"));
     }
 
-    boolean restartGroup() {
-        return query("restartGroup").getBoolean("restarted");
-    }
-
     long heapMibAfterGc() {
         return query("heap").getLong("bytes") >> 20;
     }

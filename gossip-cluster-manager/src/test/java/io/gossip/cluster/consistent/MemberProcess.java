@@ -105,7 +105,6 @@ public final class MemberProcess {
                         .compose(vertx::undeploy)
                         .map(new JsonObject());
             case "status" -> data.status().map(MemberProcess::encode);
-            case "restartGroup" -> data.restart(false).map(restarted -> JsonObject.of("restarted", restarted));
             case "heap" -> vertx.executeBlocking(() -> JsonObject.of("bytes", heapBytesAfterGc()));
             default -> Future.failedFuture("Unknown command: " + command);
         };

@@ -14,7 +14,11 @@ final class Expect {
 
     /** Runs a scenario, and asserts that no checker finds a violation, and that the given one had something to check. */
     static Outcome passes(Scenario scenario, Checker checker) {
-        Outcome outcome = Runner.run(scenario);
+        return passes(Runner.run(scenario), checker);
+    }
+
+    /** Asserts the same of a run that is over. */
+    static Outcome passes(Outcome outcome, Checker checker) {
         assertThat(outcome.violated()).as(outcome::toString).isEmpty();
         assertThat(outcome.verdict(checker).hasPassed())
                 .as(() -> outcome + "\n" + checker + " had nothing to check")

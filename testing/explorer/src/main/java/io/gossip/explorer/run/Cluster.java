@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 final class Cluster {
     private final Simulation simulation;
     private final Scenario scenario;
+    private final Runner.Settings settings;
     private final History history;
     private final Map<Integer, Host> hosts = new HashMap<>();
     private final Map<Integer, Application> running = new TreeMap<>();
@@ -29,7 +30,8 @@ final class Cluster {
     private Consumer<Application> onStart = application -> {};
     private int moves;
 
-    Cluster(Simulation simulation, Scenario scenario, History history) {
+    Cluster(Simulation simulation, Scenario scenario, Runner.Settings settings, History history) {
+        this.settings = settings;
         this.simulation = simulation;
         this.scenario = scenario;
         this.history = history;
@@ -112,7 +114,9 @@ final class Cluster {
             host(number).powerOff();
             hosts.put(number, simulation.addHost("m" + number + "-" + ++moves));
         }
-        Member member = host(number).start(options);
+        GossipNodeOptions own = new GossipNodeOptions(options);
+        settings.change(number, own);
+        Member member = host(number).start(own);
         Life life = new Life(number, member.toString(), member.host().address(), now());
         history.lives.add(life);
         Application application =

@@ -9,6 +9,7 @@ import io.gossip.explorer.check.Verdict;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.scenario.Scenario;
+import io.gossip.transport.GossipNodeOptions;
 import io.gossip.virtual.Simulation;
 import io.gossip.virtual.Timeline;
 import java.io.PrintWriter;
@@ -24,23 +25,35 @@ public final class Runner {
     /** The time for which the clients go on after the cluster has settled. */
     private static final long CALM_MILLIS = 3_000;
 
+    /** Settings other than the defaults. */
+    @FunctionalInterface
+    public interface Settings {
+        /** Changes the options of a member that is about to start. */
+        void change(int member, GossipNodeOptions options);
+    }
+
     private final Simulation simulation;
     private final Scenario scenario;
     private final History history = new History();
     private final Cluster cluster;
     private final Clients clients;
 
-    private Runner(Simulation simulation, Scenario scenario) {
+    private Runner(Simulation simulation, Scenario scenario, Settings settings) {
         this.simulation = simulation;
         this.scenario = scenario;
-        this.cluster = new Cluster(simulation, scenario, history);
+        this.cluster = new Cluster(simulation, scenario, settings, history);
         this.clients = new Clients(simulation, cluster, history, scenario.hasConsistentData());
         cluster.onStart(new CopyTracker(
                 cluster, clients.sessions(), history, scenario.seeds().names())::follow);
     }
 
+    /** Runs a scenario with default settings. */
     public static Outcome run(Scenario scenario) {
-        return Simulation.call(scenario.randomSeed(), simulation -> new Runner(simulation, scenario).run());
+        return run(scenario, (member, options) -> {});
+    }
+
+    public static Outcome run(Scenario scenario, Settings settings) {
+        return Simulation.call(scenario.randomSeed(), simulation -> new Runner(simulation, scenario, settings).run());
     }
 
     private Outcome run() {

@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static io.gossip.explorer.Expect.passes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.check.Exemptions;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Operation;
+import io.gossip.explorer.run.Outcome;
+import io.gossip.explorer.run.Runner;
+import io.gossip.explorer.scenario.Scenario;
+import io.gossip.explorer.scenario.Seeds;
+import io.gossip.transport.QuorumRecovery;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The loss of several members at once, and the settings that are meant for it. The checkers excuse much here, so the tests ask for more. */
+@Tag("slow")
+class VoterLossScenarioTest {
+    /** Of four members, three are voters. So with members 1 and 2, or 3 and 4, the quorum is lost. */
+    private static List<Outcome> killEachHalf(Runner.Settings settings) {
+        Scenario cluster = Scenario.of(1, 4, Seeds.ALL).startAll().sleep(10_000);
+        return Stream.of(cluster.kill(1).kill(2), cluster.kill(3).kill(4))
+                .map(scenario -> passes(Runner.run(scenario, settings), Checker.RECOVERY))
+                .filter(outcome -> groups(outcome).size() > 1)
+                .toList();
+    }
+
+    private static List<String> groups(Outcome outcome) {
+        return outcome.history().operations.stream()
+                .map(operation -> operation.group)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+    }
+
+    private static History.Recovery recovery(Outcome outcome) {
+        return Objects.requireNonNull(outcome.history().recovery);
+    }
+
+    private static void assertKeepsEarlyDataAndRaisesTokens(Outcome outcome) {
+        List<Operation> counter =
+                Objects.requireNonNull(outcome.history().byKey(kind -> true).get("counter-0"));
+        long increments = counter.stream()
+                .filter(operation -> operation.kind == Operation.Kind.COUNTER_INCREMENT)
+                .count();
+        assertThat(increments).isPositive();
+        assertThat(counter.get(counter.size() - 1).result).isEqualTo(Long.toString(increments));
+        assertThat(outcome.history().holds.stream()
+                        .filter(hold -> hold.name.equals("lock"))
+                        .map(hold -> hold.token))
+                .isSorted()
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aLostQuorumFailsAllOperationsAndNamesTheRemedyUntilAnOperatorActs() {
+        assertThat(killEachHalf((member, options) -> {})).isNotEmpty().allSatisfy(outcome -> {
+            History.Recovery recovery = recovery(outcome);
+            assertThat(recovery.operatorActed()).isLessThan(History.NEVER);
+            assertThat(outcome.history().operations)
+                    .filteredOn(operation -> operation.kind.isConsistent()
+                            && operation.invoked > recovery.healed() + 5_000
+                            && operation.returned < recovery.operatorActed())
+                    .isNotEmpty()
+                    .allSatisfy(operation ->
+                            assertThat(operation.failure).contains("quorum-recovery", "gossip group restart"));
+            assertKeepsEarlyDataAndRaisesTokens(outcome);
+        });
+    }
+
+    @Test
+    void aGroupThatPrefersAvailabilityRecoversByItself() {
+        assertThat(killEachHalf((member, options) -> options.setQuorumRecovery(QuorumRecovery.AVAILABLE)))
+                .isNotEmpty()
+                .allSatisfy(outcome -> {
+                    assertThat(recovery(outcome).trouble()).isNull();
+                    assertKeepsEarlyDataAndRaisesTokens(outcome);
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aGroupInThreeZonesSurvivesTheLossOfEach(boolean isPartition) {
+        Scenario scenario = Scenario.of(1, 6, Seeds.ALL).startAll().sleep(20_000);
+        for (int first = 1; first < 6; first += 2) {
+            scenario = isPartition
+                    ? scenario.isolatePair(first, first + 1, 20_000).sleep(45_000)
+                    : scenario.kill(first)
+                            .kill(first + 1)
+                            .sleep(20_000)
+                            .startAll()
+                            .sleep(20_000);
+        }
+
+        // Neighbouring addresses share a zone, so that choosing voters by address does not spread them by accident.
+        Outcome outcome = passes(
+                Runner.run(scenario, (member, options) -> options.setZone("zone-" + (member - 1) / 2)),
+                Checker.LINEARIZABILITY);
+
+        assertThat(groups(outcome)).hasSize(1);
+        double[] successes = outcome.history().operations.stream()
+                .filter(operation -> operation.kind.isConsistent() && operation.hasSucceeded())
+                .mapToDouble(operation -> operation.returned)
+                .sorted()
+                .toArray();
+        assertThat(IntStream.range(1, successes.length).mapToObj(index -> successes[index] - successes[index - 1]))
+                .as("the milliseconds without a success")
+                .allMatch(gap -> gap < 10_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void twoMembersThatCrashInTurnLoseNothing(boolean hasFixedIds) {
+        Scenario scenario = Scenario.of(1, 2, Seeds.ALL).startAll().sleep(35_000);
+        for (int member : List.of(1, 2, 2, 1)) {
+            scenario = scenario.kill(member).sleep(1_000).start(member).sleep(35_000);
+        }
+
+        Outcome outcome = passes(
+                Runner.run(scenario, (member, options) -> options.setNodeId(hasFixedIds ? "replica-" + member : null)),
+                Checker.LINEARIZABILITY);
+
+        assertThat(groups(outcome)).hasSize(5);
+        Exemptions exemptions = new Exemptions(outcome.history());
+        Checker.LINEARIZABILITY.check(outcome.history(), exemptions);
+        Checker.RECOVERY.check(outcome.history(), exemptions);
+        assertThat(exemptions.used()).isEmpty();
+    }
+}
