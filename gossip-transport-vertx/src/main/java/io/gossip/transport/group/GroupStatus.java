@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param leader the node id of the leader; null if the member knows of none
  * @param voters the node ids of the voters. On a voter, the list includes lost voters that have not been replaced
  * @param isVoter whether this member is a voter
- * @param isSplit whether the cluster has a second group, in which case all operations are rejected
+ * @param isSplit whether the cluster has a second group that works, in which case this member's operations are rejected
  * @param refused the number of this member's operations that were rejected or got no response
  * @param trouble a sentence that explains why operations cannot succeed now; null if they can
  * @param warnings risks that do not stop operations, one sentence each, such as a quorum that lies in one zone

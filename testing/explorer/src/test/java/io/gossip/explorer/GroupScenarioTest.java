@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer;
 
+import io.gossip.explorer.history.History;
+import java.util.stream.LongStream;
+import java.util.List;
 import static io.gossip.explorer.Expect.passes;
 import static io.gossip.explorer.Expect.violates;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +20,12 @@ import org.junit.jupiter.api.Test;
 class GroupScenarioTest {
     private static Scenario cluster(int size, Seeds seeds) {
         return Scenario.of(1, size, seeds).startAll().sleep(10_000);
+    }
+
+    private static List<Outcome> passesWithSeveralSeeds(Scenario scenario, Checker checker) {
+        return LongStream.rangeClosed(1, 3)
+                .mapToObj(seed -> passes(scenario.withRandomSeed(seed), checker))
+                .toList();
     }
 
     @Test
@@ -43,18 +52,29 @@ class GroupScenarioTest {
                 .hasSize(2);
     }
 
+    private static Scenario redeploymentWhileAVoterHangs() {
+        return cluster(2, Seeds.FIRST)
+                .kill(1)
+                .start(1)
+                .sleep(10_000) // the group recovers once
+                .pause(2, 30_000)
+                .kill(1)
+                .start(1)
+                .start(3)
+                .sleep(45_000);
+    }
+
     @Test
-    void aMemberOfAnEarlierDeploymentErasesTheWorkingGroup() {
-        violates(
-                cluster(2, Seeds.FIRST)
-                        .kill(1)
-                        .start(1)
-                        .sleep(10_000) // the group recovers once
-                        .pause(2, 30_000)
-                        .kill(1)
-                        .start(1)
-                        .start(3), // a redeployment while member 2 hangs
-                Checker.LINEARIZABILITY);
+    void aMemberOfAnEarlierDeploymentLeavesTheWorkingGroupAlone() {
+        passesWithSeveralSeeds(redeploymentWhileAVoterHangs().restart(2), Checker.LINEARIZABILITY)
+                .forEach(outcome -> assertThat(outcome.history().recovery)
+                        .extracting(History.Recovery::operatorActed)
+                        .isEqualTo(History.NEVER));
+    }
+
+    @Test
+    void anOperatorMakesAMemberOfAnEarlierDeploymentJoinTheWorkingGroup() {
+        passes(redeploymentWhileAVoterHangs(), Checker.RECOVERY);
     }
 
     @Test

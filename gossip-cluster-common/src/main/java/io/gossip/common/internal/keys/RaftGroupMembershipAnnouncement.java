@@ -20,6 +20,12 @@ public record RaftGroupMembershipAnnouncement(int port, String text) {
     /** The suffix of the text for the leader. */
     public static final String LEADER = " leader";
 
+    /**
+     * The key in which a member announces the rivals that its group supersedes: the name of the group, and then theirs,
+     * separated by spaces. It is a key of its own, because 0.2.0 and 0.3.0 reject any addition to this value.
+     */
+    public static final String SUPERSEDES_KEY = ReservedKeys.GROUP + "-supersedes";
+
     private static final int MAX_PORT = 65_535;
     private static final Pattern VALUE = Pattern.compile("([1-9][0-9]{0,4}) ([0-9a-z-]{0,40}(?: [a-z]{1,20})?)");
 

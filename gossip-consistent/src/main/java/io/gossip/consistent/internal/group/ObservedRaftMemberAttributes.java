@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.group;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The attributes of a Raft member, as this node observes them through gossip.
  *
@@ -8,5 +10,13 @@ package io.gossip.consistent.internal.group;
  * @param host the host of its gossip address
  * @param supportsRaftV2 whether it supports the Raft features added after 0.2.0; false for an unknown member
  * @param wasRestarted whether a later generation has been live at its address, which proves that its process has ended
+ * @param knowsLineage whether the groups that it starts name their lineage; false for 0.2.0 and 0.3.0
+ * @param superseding the last group that it has announced to supersede rivals, or null if there is none
  */
-public record ObservedRaftMemberAttributes(String zone, String host, boolean supportsRaftV2, boolean wasRestarted) {}
+public record ObservedRaftMemberAttributes(
+        String zone,
+        String host,
+        boolean supportsRaftV2,
+        boolean wasRestarted,
+        boolean knowsLineage,
+        GroupSuccession.@Nullable Group superseding) {}

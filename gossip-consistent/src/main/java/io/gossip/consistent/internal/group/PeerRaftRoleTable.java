@@ -2,7 +2,6 @@
 package io.gossip.consistent.internal.group;
 
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,13 +28,12 @@ public record PeerRaftRoleTable(Map<String, String> live, Set<String> gone) {
                 .toList();
     }
 
-    /** {@return another group whose restart count is at least that of {@code group}, or null if there is none} */
-    public @Nullable String rivalOf(String group) {
-        return groups().stream()
-                .filter(name -> !name.equals(group)
-                        && RaftGroupNameFormat.restarts(name) >= RaftGroupNameFormat.restarts(group))
-                .min(Comparator.naturalOrder())
-                .orElse(null);
+    /** {@return the live members that belong to none of these groups} */
+    public List<String> outside(List<String> groups) {
+        return live.entrySet().stream()
+                .filter(member -> !groups.contains(RaftGroupMembershipAnnouncement.groupOf(member.getValue())))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** {@return the members that announce that they vote in a group} */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.group;
 
+import java.util.List;
+
 /**
  * The messages and exceptions with which operations fail. The messages are clauses, because status reports embed them.
  */
@@ -49,10 +51,26 @@ public final class RaftFailureMessages {
 
     public static String twoGroups(String one, String other) {
         return "the cluster has two groups, " + one + " and " + other
-                + " (split brain), because each side of a network partition started its own."
+                + " (split brain), and both have a quorum."
                 + " Choose a voter of the group whose data you want to keep, and run"
                 + " 'gossip group restart --url URL --node ID' with its URL and node id (or call ConsistentData.restart there)."
                 + " The other group's data is lost";
+    }
+
+    public static String stranded(String own, String working) {
+        return "this member has the data of the Raft group " + own
+                + ", which has no quorum, and other members work in the"
+                + " group " + working
+                + ". To discard this member's data, restart its process. To keep it and discard the"
+                + " data of " + working + " instead, run 'gossip group restart --url URL --node ID' at a voter of "
+                + own;
+    }
+
+    public static String idleRival(String rival, List<String> voters) {
+        return "Live members belong to another Raft group, " + rival
+                + ", which has no quorum, so their operations fail."
+                + (voters.isEmpty() ? "" : " Its data is at " + String.join(", ", voters) + ".")
+                + " To discard that data, restart those members, or run 'gossip group restart' at the leader of this group";
     }
 
     public static RejectedOperationException overloaded(String cause) {

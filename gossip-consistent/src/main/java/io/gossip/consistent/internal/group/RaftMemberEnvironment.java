@@ -14,9 +14,12 @@ public interface RaftMemberEnvironment extends TimerScheduler {
     /** Announces this member's group and role through gossip, replacing the previous announcement. */
     void publish(String text);
 
+    /** Announces through gossip which rivals a group supersedes, replacing the previous announcement. */
+    default void publishSuperseded(GroupSuccession.Group group) {}
+
     /** {@return what is known about a member, which may be this one} */
     default ObservedRaftMemberAttributes describe(String member) {
-        return new ObservedRaftMemberAttributes("", member, true, false);
+        return new ObservedRaftMemberAttributes("", member, true, false, true, null);
     }
 
     /** {@return the last announcement of each member that is not live, but has neither left nor been restarted} */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param leader the leader, or null if it is unknown
  * @param voters the voters, according to Raft on a voter and according to gossip on other members
  * @param votes whether this member is a voter
- * @param otherGroup a rival group in the same cluster, which is a split brain; normally null
+ * @param otherGroup a rival group that works, which stops this member's operations; normally null
  * @param refused the number of operations that were rejected or got no response
  * @param trouble why operations cannot succeed now, or null if they can
  */
@@ -29,17 +29,29 @@ public record LocalRaftGroupView(
      */
     private static final long MIN_OUTAGE_MILLIS = 5_000;
 
-    /** Throws {@link IllegalStateException} if a restart would lose data needlessly. */
-    void requireRestartable(long outageMillis, boolean allowEmpty) {
+    /**
+     * Throws {@link IllegalStateException} if a restart would lose data needlessly.
+     *
+     * @param rivalVoters the live voters of all rivals, or null if there is no rival
+     */
+    void requireRestartable(String self, @Nullable List<String> rivalVoters, long outageMillis, boolean allowEmpty) {
         if (trouble == null) {
-            throw new IllegalStateException(
-                    "The Raft group is available and led by " + leader + ", so there is nothing to restart");
+            if (rivalVoters == null) {
+                throw new IllegalStateException(
+                        "The Raft group is available and led by " + leader + ", so there is nothing to restart");
+            }
+            if (!self.equals(leader)) {
+                throw new IllegalStateException("The Raft group is available, and only its leader is sure to have the"
+                        + " latest writes. To discard the data of the other group, send the restart to " + leader);
+            }
+            return;
         }
-        if (!votes && !voters.isEmpty()) {
+        List<String> holders = voters.isEmpty() && rivalVoters != null ? rivalVoters : voters;
+        if (!votes && !holders.isEmpty()) {
             throw new IllegalStateException(
                     "This member is not a voter, so a restart here would lose all data. Send the restart to a voter"
                             + " instead, with that member's URL and node id. The voters, as NODE-ID/GENERATION@GOSSIP-ADDRESS: "
-                            + String.join(", ", voters));
+                            + String.join(", ", holders));
         }
         if (otherGroup == null && outageMillis < MIN_OUTAGE_MILLIS) {
             throw new IllegalStateException(

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
+import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.consistent.internal.bootstrap.InitialVotersPaxosDriver;
 import io.gossip.consistent.internal.client.ClientSessionLease;
@@ -8,7 +11,6 @@ import io.gossip.consistent.internal.client.PagedMapReader;
 import io.gossip.consistent.internal.client.RaftGroupClient;
 import io.gossip.consistent.internal.group.PeerRaftRoleTable;
 import io.gossip.consistent.internal.group.RaftFailureMessages;
-import io.gossip.consistent.internal.group.RaftGroupNameFormat;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
@@ -44,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A group is never repaired in place. An operator's restart and a {@linkplain QuorumRecoveryPolicy quorum recovery} both start a
  * new group with a higher restart count in its name, and every member that learns of the new group moves to it.
+ * {@link GroupSuccession} decides which group replaces which. A member with a log moves to no other group, unless
+ * {@code quorum-recovery=available} allows it.
  *
  * <p><b>Threads:</b> confined to the thread of its environment.
  */
@@ -52,12 +56,15 @@ public final class RaftGroupMember {
 
     private static final int TICKS_BETWEEN_KEEP_ALIVES = 4;
 
+    private static final int MAX_FORMER_GROUPS = 64;
+
     private final String self;
     private final RaftMemberSettings settings;
     private final RaftMemberEnvironment environment;
     private final RelayingRaftMessageRouter router;
     private final InitialVotersPaxosDriver bootstrap;
     private final QuorumRecoveryPolicy recovery;
+    private final GroupSuccession groups;
     private final ClientSessionLease lease;
     private final RaftGroupClient client;
     private final LockAcquireReleaseTracker locks;
@@ -65,12 +72,15 @@ public final class RaftGroupMember {
     private @Nullable String group;
     private @Nullable String otherGroup;
     private @Nullable RaftReplicaServer voter;
-    private long lastAdmission = -1;
+
+    /** The last admission in each group, oldest group first. A member without a log may return to a group that it has left. */
+    private final Map<String, Long> lastAdmissions = new LinkedHashMap<>();
 
     /** A bound on the tokens of this member's former group, until the leader of the new one has confirmed it; otherwise 0. */
     private long tokenFloor;
 
     private String published = "";
+    private GroupSuccession.@Nullable Group publishedGroup;
     private int ticks;
     private int unavailableTicks;
     private TimerHandle timer = TimerHandle.NONE;
@@ -90,6 +100,7 @@ public final class RaftGroupMember {
         this.router = new RelayingRaftMessageRouter(self, environment, this::received);
         this.bootstrap = new InitialVotersPaxosDriver(self, settings, environment, this::send);
         this.recovery = new QuorumRecoveryPolicy(self, settings, environment);
+        this.groups = new GroupSuccession(environment);
         this.lease = new ClientSessionLease(settings.leaseMillis(), environment.nanoTime());
         this.client =
                 new RaftGroupClient(self, environment, this::send, lease, this::sessionEnded, bootstrap::describeWait);
@@ -121,14 +132,38 @@ public final class RaftGroupMember {
         peers = new PeerRaftRoleTable(members, departed);
         before.stream().filter(member -> !members.containsKey(member)).forEach(client::memberLost);
         lease.setLimited(mayBeLedByOldVersion());
-        peers.groups().forEach(this::joinGroup);
-        otherGroup = group == null ? null : peers.rivalOf(group);
-        if (group != null && otherGroup != null) {
+        groups.update(peers);
+        groups.announced().forEach(this::joinGroup);
+        reviewRivals();
+        publish();
+    }
+
+    private void reviewRivals() {
+        otherGroup = groups.workingRival();
+        if (otherGroup == null) {
+            return;
+        }
+        // A replica that has only just started gets time to hear from its leader.
+        boolean hasNothingToLose =
+                voter == null || (!voter.hasLog() && unavailableTicks >= GroupSuccession.SETTLE_TICKS);
+        if (hasNothingToLose && !groups.hasLeader()) {
+            abandonGroupFor(otherGroup);
+        }
+        String reason = rivalReason();
+        if (reason != null) {
             // The other group may have granted the same locks.
-            locks.failAll(RaftFailureMessages.twoGroups(group, otherGroup));
+            locks.failAll(reason);
             client.endSession(client.session());
         }
-        updateClient();
+    }
+
+    private @Nullable String rivalReason() {
+        if (group == null || otherGroup == null) {
+            return null;
+        }
+        return groups.hasLeader()
+                ? RaftFailureMessages.twoGroups(group, otherGroup)
+                : RaftFailureMessages.stranded(group, otherGroup);
     }
 
     private boolean mayBeLedByOldVersion() {
@@ -200,18 +235,30 @@ public final class RaftGroupMember {
         }
     }
 
-    /** Joins a group if it is the first, or has a higher restart count than the current one. */
+    /** Joins a group if it is the first, or replaces the current one. */
     private void joinGroup(String name) {
-        if (group != null && RaftGroupNameFormat.restarts(name) <= RaftGroupNameFormat.restarts(group)) {
-            return;
+        if (groups.mustJoin(name)) {
+            abandonGroupFor(name);
         }
+    }
+
+    private void abandonGroupFor(String name) {
+        if (voter != null && voter.hasState()) {
+            environment.error("Discarded this member's copy of the Raft group " + group + " to join the group " + name
+                    + ", after a restart or a recovery. Writes that only " + group + " had are lost, even if they were"
+                    + " acknowledged. Check the application's data, and restore what is missing");
+        }
+        moveTo(groups.named(name));
+    }
+
+    private void moveTo(GroupSuccession.Group next) {
         tokenFloor = Math.max(tokenFloor, Math.max(locks.highestToken(), voter == null ? 0 : voter.tokenBound()));
-        group = name;
+        group = next.name();
+        groups.join(next);
         stopVoting();
-        lastAdmission = -1;
         unavailableTicks = 0;
         recovery.reset();
-        otherGroup = peers.rivalOf(name);
+        otherGroup = groups.workingRival();
         publish();
         if (tokenFloor != 0) {
             sendKeepAlive(); // ahead of the lock requests that are queued again next
@@ -220,8 +267,8 @@ public final class RaftGroupMember {
     }
 
     /**
-     * Starts a new group on this member, which all other members then join. It replaces a group that has lost its
-     * quorum, or two rival groups. Maps and counters are taken from this member's log, and are empty if it has none.
+     * Starts a new group on this member, which all other members then join. It replaces this member's group,
+     * and supersedes the rivals that live members belong to. Maps and counters are taken from this member's log, and are empty if it has none.
      * Locks become free when their leases end.
      *
      * @param allowEmpty whether to restart even if this member is not a voter
@@ -232,30 +279,34 @@ public final class RaftGroupMember {
         if (hasLeft()) {
             throw new IllegalStateException(RaftFailureMessages.LEFT);
         }
-        view().requireRestartable(unavailableTicks * RaftMemberSettings.TICK_MILLIS, allowEmpty);
-        return replaceGroup(false);
+        List<String> rivalVoters = groups.rivals().isEmpty()
+                ? null
+                : groups.rivals().stream()
+                        .flatMap(rival -> peers.voters(rival).stream())
+                        .toList();
+        view().requireRestartable(self, rivalVoters, unavailableTicks * RaftMemberSettings.TICK_MILLIS, allowEmpty);
+        return replaceGroup(groups.next(true), false);
     }
 
     private void recoverIfDue(String current) {
-        QuorumRecoveryPolicy.Kind kind = recovery.tick(current, voter, peers, client);
-        if (kind != QuorumRecoveryPolicy.Kind.NONE && !hasLeft()) {
-            boolean hadData = replaceGroup(true);
-            recovery.log(kind, current, Objects.requireNonNull(group), hadData);
+        QuorumRecoveryPolicy.Kind kind = recovery.tick(current, voter, peers, groups, client);
+        if (kind == QuorumRecoveryPolicy.Kind.NONE || hasLeft()) {
+            return;
+        }
+        if (kind == QuorumRecoveryPolicy.Kind.YIELD) {
+            abandonGroupFor(Objects.requireNonNull(groups.workingRival()));
+        } else {
+            GroupSuccession.Group next = groups.next(kind == QuorumRecoveryPolicy.Kind.TIE_BREAK);
+            recovery.log(kind, current, next.name(), replaceGroup(next, true));
         }
     }
 
     /** {@return whether the new group has maps or counters} */
-    private boolean replaceGroup(boolean isAutomatic) {
+    private boolean replaceGroup(GroupSuccession.Group next, boolean isAutomatic) {
         RaftReplicaServer former = voter;
         List<List<StateMachineSnapshotEntry>> exportedState = former == null ? List.of() : former.stopAndExport();
-        int restarts = group == null
-                ? 0
-                : RaftGroupNameFormat.restarts(group); // a member always joins the latest group that it knows of
-        becomeVoter(
-                new InitialRaftGroupConfiguration(
-                        RaftGroupNameFormat.create(restarts + 1, environment.random()), List.of(self)),
-                0,
-                exportedState);
+        moveTo(next);
+        becomeVoter(new InitialRaftGroupConfiguration(next.name(), List.of(self)), 0, exportedState);
         if (isAutomatic && voter != null) {
             voter.awaitSecondVoter();
         }
@@ -270,10 +321,13 @@ public final class RaftGroupMember {
             long admission,
             List<List<StateMachineSnapshotEntry>> exportedState) {
         joinGroup(initialVoters.group());
-        if (admission <= lastAdmission || !initialVoters.group().equals(group) || gracefulLeave != null) {
+        if (admission <= lastAdmissions.getOrDefault(initialVoters.group(), -1L) || !initialVoters.group().equals(group) || gracefulLeave != null) {
             return; // starting the same voter twice would lose its votes and its log
         }
-        lastAdmission = admission;
+        lastAdmissions.put(initialVoters.group(), admission);
+        if (lastAdmissions.size() > MAX_FORMER_GROUPS) {
+            lastAdmissions.remove(lastAdmissions.keySet().iterator().next());
+        }
         stopVoting();
         RaftReplicaServer node =
                 new RaftReplicaServer(initialVoters, new VoterId(self, admission), settings, environment, this::send);
@@ -292,6 +346,11 @@ public final class RaftGroupMember {
     }
 
     private void publish() {
+        GroupSuccession.Group own = groups.own();
+        if (own != null && !own.superseded().isEmpty() && !own.equals(publishedGroup)) {
+            publishedGroup = own;
+            environment.publishSuperseded(own); // first, so that nobody takes the new group for a rival
+        }
         RaftReplicaServer node = voter;
         String role = node == null || !node.votes()
                 ? ""
@@ -312,8 +371,9 @@ public final class RaftGroupMember {
         }
         timer = environment.setTimer(RaftMemberSettings.TICK_MILLIS, this::tick);
         locks.tick();
-        TreeSet<String> members = new TreeSet<>(peers.live().keySet());
-        members.add(self);
+        groups.tick(voter != null && self.equals(voter.leader()));
+        reviewRivals();
+        TreeSet<String> members = candidates();
         String current = group;
         if (current == null) {
             bootstrap.tick(members);
@@ -340,9 +400,19 @@ public final class RaftGroupMember {
         stopIfReleased();
     }
 
+    /** {@return the live members that can vote in this member's group, including this one} */
+    private TreeSet<String> candidates() {
+        TreeSet<String> members = new TreeSet<>(peers.outside(groups.rivals()));
+        members.add(self);
+        return members;
+    }
+
     private void stopIfReleased() {
-        boolean isReleased = (voter == null || peers.live().isEmpty()) && client.session() == 0;
-        if (gracefulLeave != null && (isReleased || gracefulLeave.isOverdue(environment.nanoTime(), client))) {
+        if (gracefulLeave == null) {
+            return;
+        }
+        boolean isReleased = (voter == null || candidates().size() == 1) && client.session() == 0;
+        if (isReleased || gracefulLeave.isOverdue(environment.nanoTime(), client)) {
             hasLeaveTimedOut = !isReleased;
             stop();
         }
@@ -429,7 +499,7 @@ public final class RaftGroupMember {
         if (hasLeft()) {
             return RaftFailureMessages.LEFT;
         }
-        return group == null || otherGroup == null ? null : RaftFailureMessages.twoGroups(group, otherGroup);
+        return rivalReason();
     }
 
     /** {@return the group as this member sees it} */
@@ -449,11 +519,19 @@ public final class RaftGroupMember {
 
     /** {@return warnings about risks that do not stop operations} */
     public List<String> warnings() {
-        String zone = new VoterSpreadScorer(environment::describe).zoneWithQuorum(view().voters());
-        return zone == null
-                ? List.of()
-                : List.of("The zone " + zone + " holds a quorum of the voters, so the group would not survive its loss."
-                        + " Run members in three zones");
+        List<String> warnings = new ArrayList<>();
+        LocalRaftGroupView view = view();
+        String zone = new VoterSpreadScorer(environment::describe).zoneWithQuorum(view.voters());
+        if (zone != null) {
+            warnings.add("The zone " + zone + " holds a quorum of the voters, so the group would not survive its loss."
+                    + " Run members in three zones");
+        }
+        if (view.otherGroup() == null) {
+            groups.rivals().stream()
+                    .filter(rival -> peers.leader(rival) == null)
+                    .forEach(rival -> warnings.add(RaftFailureMessages.idleRival(rival, peers.voters(rival))));
+        }
+        return warnings;
     }
 
     /**

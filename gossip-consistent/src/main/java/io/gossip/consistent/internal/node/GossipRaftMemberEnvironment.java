@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
+import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
@@ -79,6 +80,8 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
                         .openChannel(environment::received)
                         .compose(channel -> node.withState(access -> {
                             environment.channel = channel;
+                            announceCapability(access);
+                            environment.publish(""); // before the member can find a group, and announce that
                             return channel;
                         }))
                         .compose(channel -> node.observe(
@@ -92,8 +95,6 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
                                     }
                                 }))
                         .compose(observed -> node.withState(access -> {
-                            announceCapability(access);
-                            environment.publish("");
                             environment.checkSeeds();
                             environment.member.start();
                             environment.scheduleStep();
@@ -101,12 +102,11 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
                         })));
     }
 
-    /** Must precede the group key, so that no peer that sees that key mistakes this member for one that runs 0.2.0. */
+    /** Must precede the group key, so that no peer that sees that key mistakes this member for an earlier release. */
     private static void announceCapability(ClusterAccess access) {
         String others = access.get(ReservedKeys.CAN).orElse("");
-        String capabilities = others.isEmpty()
-                ? GossipRaftMemberTracker.CAPABILITY
-                : others + "," + GossipRaftMemberTracker.CAPABILITY;
+        String own = GossipRaftMemberTracker.CAPABILITY + "," + GossipRaftMemberTracker.LINEAGE_CAPABILITY;
+        String capabilities = others.isEmpty() ? own : others + "," + own;
         access.setReserved(ReservedKeys.CAN, Optional.of(capabilities));
     }
 
@@ -261,7 +261,16 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
         String value = new RaftGroupMembershipAnnouncement(
                         Objects.requireNonNull(channel).port(), text)
                 .write();
-        node.withState(access -> access.setReserved(ReservedKeys.GROUP, Optional.of(value)))
+        write(ReservedKeys.GROUP, value);
+    }
+
+    @Override
+    public void publishSuperseded(GroupSuccession.Group group) {
+        write(RaftGroupMembershipAnnouncement.SUPERSEDES_KEY, group.name() + " " + String.join(" ", group.superseded()));
+    }
+
+    private void write(String key, String value) {
+        node.withState(access -> access.setReserved(key, Optional.of(value)))
                 .onFailure(failure -> {
                     if (failure instanceof RefusedWriteException) { // otherwise the node is closed
                         LOG.log(

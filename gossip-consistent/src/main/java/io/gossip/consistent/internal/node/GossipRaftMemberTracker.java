@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
+import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.core.engine.ReservedKeys;
@@ -32,9 +33,12 @@ final class GossipRaftMemberTracker {
      */
     static final String CAPABILITY = "raft-v2";
 
+    /** The capability of a member whose recoveries and restarts keep the lineage in the name of the group. */
+    static final String LINEAGE_CAPABILITY = "raft-lineage";
+
     private static final int MAX_REMOVED = 1_000;
 
-    private static final ObservedRaftMemberAttributes UNKNOWN = new ObservedRaftMemberAttributes("", "", false, false);
+    private static final ObservedRaftMemberAttributes UNKNOWN = new ObservedRaftMemberAttributes("", "", false, false, false, null);
 
     /** The peer port of a member. */
     record Address(NodeIdentity member, int port) {}
@@ -48,6 +52,8 @@ final class GossipRaftMemberTracker {
         String announcement = "";
         String zone = "";
         boolean supportsRaftV2;
+        boolean knowsLineage;
+        GroupSuccession.@Nullable Group superseding;
         boolean wasRestarted;
         List<String> reportedGone = List.of();
 
@@ -77,6 +83,7 @@ final class GossipRaftMemberTracker {
         this.self = self;
         member(self).isLive = true;
         member(self).supportsRaftV2 = true;
+        member(self).knowsLineage = true;
     }
 
     void initialize(ClusterSnapshot snapshot) {
@@ -145,10 +152,18 @@ final class GossipRaftMemberTracker {
     private static boolean keyChanged(Member member, String key, String value) {
         if (key.equals(ReservedKeys.CAN)) {
             // A process never loses the capability, although its key lacks it until the member has joined.
-            boolean isNew =
-                    !member.supportsRaftV2 && List.of(value.split(",", -1)).contains(CAPABILITY);
+            List<String> capabilities = List.of(value.split(",", -1));
+            boolean isNew = !member.supportsRaftV2 && capabilities.contains(CAPABILITY);
             member.supportsRaftV2 |= isNew;
+            member.knowsLineage |= capabilities.contains(LINEAGE_CAPABILITY);
             return isNew;
+        }
+        if (key.equals(RaftGroupMembershipAnnouncement.SUPERSEDES_KEY)) {
+            List<String> names = List.of(value.split(" ", -1));
+            member.superseding = new GroupSuccession.Group(
+                    names.get(0),
+                    names.stream().skip(1).limit(GroupSuccession.MAX_SUPERSEDED).toList());
+            return true;
         }
         if (key.equals(ReservedKeys.ZONE)) {
             member.zone = value;
@@ -220,7 +235,7 @@ final class GossipRaftMemberTracker {
         return member == null
                 ? UNKNOWN
                 : new ObservedRaftMemberAttributes(
-                        member.zone, member.host, member.supportsRaftV2, member.wasRestarted);
+                        member.zone, member.host, member.supportsRaftV2, member.wasRestarted, member.knowsLineage, member.superseding);
     }
 
     /** {@return whether a member that may still be running has announced a group} */

@@ -2,6 +2,7 @@
 package io.gossip.consistent.internal.recovery;
 
 import io.gossip.consistent.internal.client.RaftGroupClient;
+import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.consistent.internal.group.PeerRaftRoleTable;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
@@ -19,12 +20,14 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Lossless recovery</b> applies if the other one of two voters was restarted. Every commit needed both, so this
  * member's log has every acknowledged write. No third member appears in the log, and one of two voters is removed only
  * at its own request ({@link VoterChangePlanner}), so no other side can have a quorum. 0.2.0 does not follow that rule, so the
- * lost voter must not have run 0.2.0.
+ * lost voter must not have run 0.2.0. The restarted member may have begun another lineage, though, and a recovery would then
+ * stop the group that works. So the group must be {@linkplain GroupSuccession#isUndisputed undisputed}.
  *
  * <p><b>Lossy recovery</b> requires {@code quorum-recovery=available}. It applies if no leader has been seen for a
  * timeout, and more than half of the expected members are live. Members take turns, those with the best data first, so
  * that normally only one of them acts. A member without data acts only if no voter can be alive, because its empty
- * group would replace theirs when a partition heals.
+ * group would replace theirs when a partition heals. The setting also allows a choice between rivals: a group without a
+ * quorum yields to one that works, and of two that work, the one with more restarts stays.
  */
 public final class QuorumRecoveryPolicy {
     /** The time for one member's recovery to become known, before the next member's turn. */
@@ -41,8 +44,11 @@ public final class QuorumRecoveryPolicy {
         LOSSLESS,
         LOSSY,
 
-        /** Two recoveries have produced groups of equal rank, and this member leads the one that stays. */
-        TIE_BREAK
+        /** Two rivals work, and this member leads the one that stays. */
+        TIE_BREAK,
+
+        /** This member gives up the state of a group without a quorum, and joins a rival that works. */
+        YIELD
     }
 
     private final String self;
@@ -53,6 +59,9 @@ public final class QuorumRecoveryPolicy {
     private long leaderlessMillis;
 
     private long majorityMillis;
+
+    /** How long this member has led beside a working rival. A leader that has just lost its quorum must not win. */
+    private int contestedTicks;
 
     public QuorumRecoveryPolicy(String self, RaftMemberSettings settings, RaftMemberEnvironment environment) {
         this.self = self;
@@ -68,7 +77,12 @@ public final class QuorumRecoveryPolicy {
      * {@return the recovery that is due now} Must be called every {@link RaftMemberSettings#TICK_MILLIS} while this member
      * belongs to a group.
      */
-    public Kind tick(String group, @Nullable RaftReplicaServer node, PeerRaftRoleTable peers, RaftGroupClient client) {
+    public Kind tick(
+            String group,
+            @Nullable RaftReplicaServer node,
+            PeerRaftRoleTable peers,
+            GroupSuccession groups,
+            RaftGroupClient client) {
         RaftReplicaServer voter = node != null && node.votes() ? node : null;
         boolean isLeaderless = voter == null || voter.leader() == null;
         boolean seesLeader =
@@ -78,15 +92,30 @@ public final class QuorumRecoveryPolicy {
         majorityMillis = hasMajority ? majorityMillis + RaftMemberSettings.TICK_MILLIS : 0;
 
         boolean prefersAvailability = settings.recoveryTimeoutMillis() != RaftMemberSettings.NEVER;
-        String rival = peers.rivalOf(group);
-        if (rival != null) {
-            boolean wins = voter != null && self.equals(voter.leader()) && group.compareTo(rival) < 0;
-            return prefersAvailability && wins && RaftGroupNameFormat.restarts(group) > 0 ? Kind.TIE_BREAK : Kind.NONE;
+        String rival = groups.workingRival();
+        contestedTicks = rival != null && voter != null && self.equals(voter.leader()) ? contestedTicks + 1 : 0;
+        if (rival != null && prefersAvailability) {
+            if (contestedTicks >= GroupSuccession.SETTLE_TICKS && outranks(group, rival)) {
+                return Kind.TIE_BREAK;
+            }
+            return leaderlessMillis >= timeoutMillis() ? Kind.YIELD : Kind.NONE;
         }
-        if (voter != null && isLeaderless && wasRestarted(voter.onlyOtherVoter(), peers)) {
+        if (voter != null && isLeaderless && wasRestarted(voter.onlyOtherVoter(), peers) && groups.isUndisputed()) {
             return Kind.LOSSLESS;
         }
-        return prefersAvailability && isMyTurn(group, node, peers) ? Kind.LOSSY : Kind.NONE;
+        return prefersAvailability && !groups.hasLedRival() && isMyTurn(group, node, peers) ? Kind.LOSSY : Kind.NONE;
+    }
+
+    /** Of two groups that were only bootstrapped, neither is the result of a recovery, so an operator chooses. */
+    private static boolean outranks(String group, String rival) {
+        int restarts = RaftGroupNameFormat.restarts(group);
+        int lead = restarts - RaftGroupNameFormat.restarts(rival);
+        return restarts > 0 && (lead > 0 || (lead == 0 && group.compareTo(rival) < 0));
+    }
+
+    /** Waiting for at least a lease lets the locks of a group that has really ended run out. */
+    private long timeoutMillis() {
+        return Math.max(settings.recoveryTimeoutMillis(), settings.leaseMillis());
     }
 
     private boolean wasRestarted(@Nullable String member, PeerRaftRoleTable peers) {
@@ -98,9 +127,7 @@ public final class QuorumRecoveryPolicy {
     }
 
     private boolean isMyTurn(String group, @Nullable RaftReplicaServer node, PeerRaftRoleTable peers) {
-        // Waiting for at least a lease lets the locks of a group that has really ended run out.
-        long timeoutMillis = Math.max(settings.recoveryTimeoutMillis(), settings.leaseMillis());
-        long overdueMillis = Math.min(leaderlessMillis - timeoutMillis, majorityMillis - MAJORITY_MILLIS);
+        long overdueMillis = Math.min(leaderlessMillis - timeoutMillis(), majorityMillis - MAJORITY_MILLIS);
         if (overdueMillis < 0) {
             return false;
         }
@@ -139,10 +166,10 @@ public final class QuorumRecoveryPolicy {
                         + " and that group's writes are then discarded. Check the application's data, and restore"
                         + " what is missing");
             case TIE_BREAK ->
-                environment.error(what + ", because two groups had recovered at the same time."
+                environment.error(what + ", because a second group was working and quorum-recovery is 'available'."
                         + " The writes of the other group are lost, and locks were not exclusive between the two."
                         + " Check the application's data, and restore what is missing");
-            case NONE -> {}
+            case NONE, YIELD -> {}
         }
     }
 }

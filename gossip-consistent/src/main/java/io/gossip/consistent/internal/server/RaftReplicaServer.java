@@ -129,6 +129,11 @@ public final class RaftReplicaServer {
         return raft.node().getEffectiveMembers().getVotingMembers().contains(self);
     }
 
+    /** {@return whether it has received any entry or snapshot} */
+    public boolean hasLog() {
+        return raft.lastIndex() > 0;
+    }
+
     /** {@return whether it has applied any entry} */
     public boolean hasState() {
         return state.highestToken() != 0;

@@ -92,6 +92,7 @@ class UnreachableGroupBootstrapGuardTest {
         world.run(500);
 
         assertThat(one.lost()).isCompleted();
+        world.run(2_000); // a leader without a follower may have lost its quorum
         assertThat(other.lost()).isCompleted();
         assertThat(waiting).isCompletedExceptionally();
         assertThat(world.bugs).isEmpty();

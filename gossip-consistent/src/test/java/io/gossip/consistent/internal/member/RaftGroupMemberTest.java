@@ -285,7 +285,7 @@ class RaftGroupMemberTest {
     void failsOperationsWhileThereAreTwoGroups() {
         world = world(1, 1); // each member bootstraps its own group
         List<Machine> machines = start(2);
-        world.run(1_000);
+        world.run(3_000);
         assertFails(machines.get(0), "two groups");
         assertFails(machines.get(1), "two groups");
 

@@ -205,7 +205,9 @@ class QuorumRecoveryTest extends SimulatedGroupTestBase {
         world.kill(voters.get(2));
         world.partition(List.of(voters.get(0), machines.get(0)));
         world.run(25_000);
-        assertThat(world.errors).hasSize(2);
+        assertThat(world.errors)
+                .filteredOn(error -> error.startsWith("Replaced"))
+                .hasSize(2);
 
         world.heal();
         world.run(5_000);

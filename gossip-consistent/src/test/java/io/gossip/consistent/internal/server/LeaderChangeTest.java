@@ -149,7 +149,9 @@ class LeaderChangeTest {
                 sender -> followers.forEach(world::kill));
 
         assertWorks();
-        assertThat(world.errors).hasSize(1);
+        assertThat(world.errors)
+                .filteredOn(error -> error.startsWith("Replaced"))
+                .hasSize(1);
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.simulation;
 
+import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
@@ -97,6 +98,8 @@ public final class SimulatedWorld {
         private String address;
         private int generation = 1;
         private boolean supportsRaftV2 = true;
+        public boolean knowsLineage = true;
+        private GroupSuccession.@Nullable Group superseding;
         private String published = "";
         private @Nullable Machine seed;
         private int side;
@@ -169,10 +172,15 @@ public final class SimulatedWorld {
         public ObservedRaftMemberAttributes describe(String member) {
             Machine other = everStarted.get(member);
             if (other == null) {
-                return new ObservedRaftMemberAttributes("", "", false, false);
+                return new ObservedRaftMemberAttributes("", "", false, false, false, null);
             }
             return new ObservedRaftMemberAttributes(
-                    other.zone, other.host, other.supportsRaftV2, hasHeardSuccessorOf(other));
+                    other.zone,
+                    other.host,
+                    other.supportsRaftV2,
+                    hasHeardSuccessorOf(other),
+                    other.knowsLineage,
+                    other.superseding);
         }
 
         private boolean hasHeardSuccessorOf(Machine other) {
@@ -188,6 +196,11 @@ public final class SimulatedWorld {
         @Override
         public void publish(String text) {
             published = text;
+        }
+
+        @Override
+        public void publishSuperseded(GroupSuccession.Group group) {
+            superseding = group;
         }
 
         @Override
@@ -325,6 +338,7 @@ public final class SimulatedWorld {
     public Machine startAsOldVersion(String name) {
         Machine machine = start(name);
         machine.supportsRaftV2 = false;
+        machine.knowsLineage = false;
         return machine;
     }
 

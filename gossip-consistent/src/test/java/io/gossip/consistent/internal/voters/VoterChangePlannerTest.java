@@ -36,7 +36,7 @@ class VoterChangePlannerTest {
 
     private Change next(Set<String> staying, Set<String> gone, Set<String> leaving) {
         VoterSpreadScorer placement =
-                new VoterSpreadScorer(member -> new ObservedRaftMemberAttributes("", member, true, false));
+                new VoterSpreadScorer(member -> new ObservedRaftMemberAttributes("", member, true, false, true, null));
         return new VoterChangePlanner(A, 3, placement)
                 .next(group, new VoterChangePlanner.Members(staying, staying, Set.of(), gone, leaving), 8);
     }

@@ -164,12 +164,14 @@ final class Operator {
         return statuses;
     }
 
-    /** Restarts the group at the first member that accepts the command, beginning with the voters. Returns whether one did. */
+    /** Restarts the group at the first member that accepts the command, beginning with those whose group works, and then the voters. Returns whether one did. */
     private boolean restartGroup() {
         Map<Application, GroupStatus> statuses = statuses();
         List<Application> candidates = statuses.keySet().stream()
-                .sorted(Comparator.comparing(application ->
-                        !Objects.requireNonNull(statuses.get(application)).isVoter()))
+                .sorted(Comparator.comparing(
+                        application -> Objects.requireNonNull(statuses.get(application)),
+                        Comparator.comparing((GroupStatus status) -> status.trouble() != null)
+                                .thenComparing(status -> !status.isVoter())))
                 .toList();
         for (Application application : candidates) {
             Future<Boolean> restart =
