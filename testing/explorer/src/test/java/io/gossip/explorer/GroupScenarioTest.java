@@ -78,8 +78,8 @@ class GroupScenarioTest {
     }
 
     @Test
-    void theBootstrapWaitsAfterAllMembersHaveCrashedBesideAPlainSeedNode() {
-        violates(
+    void theBootstrapDoesNotWaitForRestartedMembersThatAPlainSeedNodeRemembers() {
+        passesWithSeveralSeeds(
                 cluster(3, Seeds.PLAIN_NODE)
                         .kill(1)
                         .kill(2)

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
-import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
+import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +40,8 @@ final class GossipRaftMemberTracker {
 
     private static final int MAX_REMOVED = 1_000;
 
-    private static final ObservedRaftMemberAttributes UNKNOWN = new ObservedRaftMemberAttributes("", "", false, false, false, null);
+    private static final ObservedRaftMemberAttributes UNKNOWN =
+            new ObservedRaftMemberAttributes("", "", false, false, false, null);
 
     /** The peer port of a member. */
     record Address(NodeIdentity member, int port) {}
@@ -96,6 +99,7 @@ final class GossipRaftMemberTracker {
                     .filter(entry -> entry.status() != EntryStatus.TOMBSTONE)
                     .forEach(entry -> keyChanged(member, entry.key(), entry.value()));
         });
+        markRestarted();
     }
 
     /** Applies cluster events, and returns whether any of them affects the Raft group. */
@@ -121,21 +125,31 @@ final class GossipRaftMemberTracker {
                 isRelevant = true;
                 member.isLive = event instanceof ClusterEvent.MemberAlive
                         || event.identity().equals(self);
-                if (member.isLive) {
-                    markPredecessors(member);
-                }
                 member.hasLeft |= event instanceof ClusterEvent.MemberLeft;
                 if (event instanceof ClusterEvent.MemberRemoved) {
                     remove(event.identity().toString());
                 }
             }
         }
+        if (isRelevant) {
+            markRestarted();
+        }
         return isRelevant;
     }
 
-    private void markPredecessors(Member successor) {
-        members.values().forEach(former -> former.wasRestarted |= successor.isSuccessorOf(former));
-        removed.values().forEach(former -> former.wasRestarted |= successor.isSuccessorOf(former));
+    /**
+     * Marks the members whose address a live successor has, whichever of the two became known first. The mark outlasts
+     * the successor. A live member has none, because a clock that was set back gives it the lower generation.
+     */
+    private void markRestarted() {
+        Map<GossipAddress, List<Member>> live = members.values().stream()
+                .filter(member -> member.isLive)
+                .collect(Collectors.groupingBy(member -> member.identity.gossipAddress()));
+        Stream.concat(members.values().stream(), removed.values().stream()).forEach(former -> {
+            boolean hasSuccessor = live.getOrDefault(former.identity.gossipAddress(), List.of()).stream()
+                    .anyMatch(successor -> successor.isSuccessorOf(former));
+            former.wasRestarted = !former.isLive && (former.wasRestarted || hasSuccessor);
+        });
     }
 
     private void remove(String name) {
@@ -235,7 +249,12 @@ final class GossipRaftMemberTracker {
         return member == null
                 ? UNKNOWN
                 : new ObservedRaftMemberAttributes(
-                        member.zone, member.host, member.supportsRaftV2, member.wasRestarted, member.knowsLineage, member.superseding);
+                        member.zone,
+                        member.host,
+                        member.supportsRaftV2,
+                        member.wasRestarted,
+                        member.knowsLineage,
+                        member.superseding);
     }
 
     /** {@return whether a member that may still be running has announced a group} */
