@@ -18,6 +18,7 @@ module io.gossip.common {
             io.gossip.consistent;
     exports io.gossip.common.internal.status to
             io.gossip.cluster,
+            io.gossip.consistent,
             io.gossip.eventbus,
             io.gossip.web;
 

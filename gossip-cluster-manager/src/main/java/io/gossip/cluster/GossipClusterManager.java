@@ -197,7 +197,8 @@ public class GossipClusterManager implements ClusterManager {
             return RaftConsistentBackend.join(node).compose(data -> {
                 consistent = data;
                 // Members without consistent data stop serving these maps before this member begins.
-                return joined.announce(MapKindConflictDetector.CONSISTENT_KEY, "");
+                return joined.announce(MapKindConflictDetector.CONSISTENT_KEY, "")
+                        .compose(announced -> joined.awaitPromotion());
             });
         } catch (NoClassDefFoundError missing) {
             lacksConsistentModule = true;

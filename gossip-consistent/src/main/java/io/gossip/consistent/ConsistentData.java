@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
+import io.gossip.common.internal.status.VoterReadiness;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.consistent.internal.node.GossipRaftMemberEnvironment;
@@ -140,6 +141,7 @@ public final class ConsistentData implements GroupPart {
             ConsistentData data = new ConsistentData(node, settings, joined);
             node.termination().onComplete(ended -> joined.context().runOnContext(now -> data.stop()));
             NodeInternals.of(node).registerGroup(data);
+            NodeInternals.of(node).attach(VoterReadiness.class, () -> data.operations.run(data.member::awaitVoters));
             return data;
         });
     }

@@ -104,7 +104,9 @@ public record ClusterManagerStatus(
         /** Some members receive map entries through gossip keys instead of the peer port. */
         GOSSIP_FALLBACK(false),
         /** The members' wall clocks differ enough to misorder concurrent writes. */
-        CLOCK_SKEW(false);
+        CLOCK_SKEW(false),
+        /** This member started while the Raft group lacked a voter, and the group still lacks it. */
+        MISSING_VOTER(false);
 
         private final boolean down;
 

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.history.History;
 import java.util.stream.LongStream;
 import java.util.List;
 import static io.gossip.explorer.Expect.passes;
-import static io.gossip.explorer.Expect.violates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Checker;
@@ -16,7 +18,7 @@ import io.gossip.explorer.scenario.Seeds;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What happens to the Raft group when members crash and meet. A test that calls {@code violates} shows an open fault of the product. */
+/** What happens to the Raft group when members crash and meet. */
 class GroupScenarioTest {
     private static Scenario cluster(int size, Seeds seeds) {
         return Scenario.of(1, size, seeds).startAll().sleep(10_000);
@@ -89,16 +91,55 @@ class GroupScenarioTest {
                 Checker.RECOVERY);
     }
 
+    @ParameterizedTest
+    @CsvSource({"KILL, false", "KILL, true", "POWER_OFF, false", "POWER_OFF, true"})
+    void aCrashRightAfterACompletedStartKeepsTheQuorum(Action crash, boolean movesElsewhere) {
+        for (int member = 1; member <= 3; member++) { // one of them leads
+            Scenario running = cluster(3, Seeds.NAME);
+            Scenario crashed = crash == Action.KILL ? running.kill(member) : running.powerOff(member);
+            Scenario started = movesElsewhere ? crashed.startElsewhere(member) : crashed.start(member);
+
+            Outcome outcome = passes(started.awaitReady(member).kill(member % 3 + 1).sleep(11_000), Checker.QUORUM);
+
+            assertThat(outcome.toString()).doesNotContain("MISSING_VOTER");
+        }
+    }
+
+    private static List<Double> startMillis(Outcome outcome) {
+        return outcome.history().lives.stream().map(life -> life.ready - life.started).toList();
+    }
+
     @Test
-    void aCrashRightAfterACompletedStartLosesTheQuorum() {
-        violates(
-                cluster(3, Seeds.ALL)
-                        .kill(3)
-                        .start(3)
-                        .awaitReady(3)
-                        .sleep(100)
-                        .kill(2)
-                        .sleep(15_000),
+    void membersThatStartOneAfterTheOtherAreReadyWithinASecond() {
+        Scenario scenario = Scenario.of(1, 3, Seeds.FIRST);
+        for (int member = 1; member <= 4; member++) {
+            scenario = scenario.start(member).awaitReady(member).sleep(5_000);
+        }
+
+        assertThat(startMillis(passes(scenario, Checker.AVAILABILITY))).allMatch(millis -> millis < 1_000);
+    }
+
+    @Test
+    void aStartReportsAVoterThatTheGroupDoesNotReplaceInTime() {
+        Outcome outcome = passes(
+                cluster(3, Seeds.ALL).blockPeerPort(3, 25_000).kill(3).start(3).awaitReady(3),
+                Checker.RECOVERY);
+
+        assertThat(outcome.toString()).contains("MISSING_VOTER: ", "MISSING_VOTER is resolved");
+    }
+
+    @Test
+    void aStartWithoutAQuorumDoesNotWait() {
+        Outcome outcome = passes(
+                cluster(3, Seeds.NAME).kill(2).kill(3).sleep(3_000).start(2).awaitReady(2), Checker.RECOVERY);
+
+        assertThat(startMillis(outcome).get(3)).isLessThan(1_000);
+    }
+
+    @Test
+    void aCrashRightAfterACompletedStartAtALiteralSeedKeepsTheQuorum() {
+        passesWithSeveralSeeds(
+                cluster(3, Seeds.ALL).kill(3).start(3).awaitReady(3).sleep(100).kill(2).sleep(15_000),
                 Checker.QUORUM);
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
+import io.gossip.cluster.internal.consistent.VoterPromotionBarrier;
 import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.EventBusReconnectTrigger;
 import io.gossip.cluster.internal.eventbus.LocalConsumerIdTable;
@@ -68,6 +69,7 @@ public final class ClusterManagerRuntime {
     private final GossipNode node;
     private final EventBusMemberAndConsumerRegistry members;
     private final LocalConsumerIdTable consumers = new LocalConsumerIdTable();
+    private final VoterPromotionBarrier promotion = new VoterPromotionBarrier();
     private final ClusterManagerStatusRecorder statusRecorder;
     private final ControlKeyWriter controlKeys;
     private final EventBusReconnectTrigger staleConnections;
@@ -223,11 +225,16 @@ public final class ClusterManagerRuntime {
                     statusRecorder.useSource(new ClusterManagerStatusCollector(
                             maps,
                             statusRecorder,
-                            List.of(joinBarrier::problem, controlKeys::problem),
+                            List.of(joinBarrier::problem, controlKeys::problem, promotion::problem),
                             List.of(announcements, registrations),
                             fallbackWrites));
                     return null;
                 }));
+    }
+
+    /** Waits, for a limited time, while the Raft group that the node has joined needs it as a voter. */
+    public Future<Void> awaitPromotion() {
+        return promotion.await(node);
     }
 
     /** Runs a task on the context of the node, where it may use the registry. */

@@ -151,13 +151,14 @@ public final class RaftGroupClient {
         this.lease = lease;
         this.sessionListener = sessionListener;
         this.bootstrapStatus = bootstrapStatus;
-        this.locator = new LeaderLocator(
-                self,
-                environment,
-                route -> sender.accept(
-                        route,
-                        new ConsistentDataMessage.Call(
-                                group, new ClientRequest(0, ClientRequest.PROBE_NUMBER, 0, PROBE))));
+        this.locator = new LeaderLocator(self, environment, this::probe);
+    }
+
+    /** Sends a request without effect, to which every member of the group responds. */
+    public void probe(RaftMessageRoute route) {
+        sender.accept(
+                route,
+                new ConsistentDataMessage.Call(group, new ClientRequest(0, ClientRequest.PROBE_NUMBER, 0, PROBE)));
     }
 
     /** Sets the group and the voters to ask for its leader. */

@@ -1,14 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
-import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.consistent.internal.bootstrap.InitialVotersPaxosDriver;
 import io.gossip.consistent.internal.client.ClientSessionLease;
 import io.gossip.consistent.internal.client.PagedMapReader;
 import io.gossip.consistent.internal.client.RaftGroupClient;
+import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.consistent.internal.group.PeerRaftRoleTable;
 import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
@@ -29,10 +27,13 @@ import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.gossip.consistent.internal.voters.VoterSpreadScorer;
 import io.gossip.transport.internal.timer.TimerHandle;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -85,6 +86,7 @@ public final class RaftGroupMember {
     private int unavailableTicks;
     private TimerHandle timer = TimerHandle.NONE;
     private @Nullable LocalGracefulLeaveProgress gracefulLeave;
+    private @Nullable VoterRollCall rollCall;
     private boolean isStopped;
     private boolean hasLeaveTimedOut;
     private long refused;
@@ -135,7 +137,38 @@ public final class RaftGroupMember {
         groups.update(peers);
         groups.announced().forEach(this::joinGroup);
         reviewRivals();
+        if (voter != null && !before.containsAll(members.keySet())) {
+            voter.observe(candidates(), departed); // a starting member may be waiting for its promotion
+        }
         publish();
+        reviewRollCall();
+    }
+
+    /**
+     * Returns a future that completes when this member has replaced a missing voter, or when the group lacks none, has no
+     * quorum or does not exist.
+     */
+    public CompletableFuture<Void> awaitVoters() {
+        VoterRollCall call = rollCall == null ? new VoterRollCall(self, settings.voters()) : rollCall;
+        rollCall = call;
+        probeVoters();
+        return call.done;
+    }
+
+    private void probeVoters() {
+        reviewRollCall();
+        if (rollCall != null) {
+            rollCall.silentVoters(view()).forEach(silent -> client.probe(RaftMessageRoute.direct(silent)));
+        }
+    }
+
+    private void reviewRollCall() {
+        VoterRollCall call = rollCall;
+        if (call != null && (isStopped || call.isOver(view()))) {
+            rollCall = null;
+            publish();
+            call.done.complete(null);
+        }
     }
 
     private void reviewRivals() {
@@ -189,6 +222,10 @@ public final class RaftGroupMember {
     public void received(String from, byte[] bytes) {
         if (!isStopped) {
             router.received(from, bytes);
+        }
+        if (rollCall != null) {
+            rollCall.heard(from, view());
+            reviewRollCall();
         }
     }
 
@@ -321,7 +358,9 @@ public final class RaftGroupMember {
             long admission,
             List<List<StateMachineSnapshotEntry>> exportedState) {
         joinGroup(initialVoters.group());
-        if (admission <= lastAdmissions.getOrDefault(initialVoters.group(), -1L) || !initialVoters.group().equals(group) || gracefulLeave != null) {
+        if (admission <= lastAdmissions.getOrDefault(initialVoters.group(), -1L)
+                || !initialVoters.group().equals(group)
+                || gracefulLeave != null) {
             return; // starting the same voter twice would lose its votes and its log
         }
         lastAdmissions.put(initialVoters.group(), admission);
@@ -373,7 +412,7 @@ public final class RaftGroupMember {
         locks.tick();
         groups.tick(voter != null && self.equals(voter.leader()));
         reviewRivals();
-        TreeSet<String> members = candidates();
+        SortedSet<String> members = candidates();
         String current = group;
         if (current == null) {
             bootstrap.tick(members);
@@ -394,6 +433,7 @@ public final class RaftGroupMember {
         }
         ticks++;
         client.tick();
+        probeVoters();
         unavailableTicks = view().trouble() == null ? 0 : unavailableTicks + 1;
         client.endSilentSession(2 * settings.leaseMillis() / RaftMemberSettings.TICK_MILLIS);
         closeSessionIfDue(); // also one that was still being opened when this member began to leave
@@ -401,7 +441,7 @@ public final class RaftGroupMember {
     }
 
     /** {@return the live members that can vote in this member's group, including this one} */
-    private TreeSet<String> candidates() {
+    private SortedSet<String> candidates() {
         TreeSet<String> members = new TreeSet<>(peers.outside(groups.rivals()));
         members.add(self);
         return members;
@@ -576,6 +616,7 @@ public final class RaftGroupMember {
             timer.cancel();
             locks.failAll(RaftFailureMessages.LEFT);
             client.stop();
+            reviewRollCall();
         }
         if (gracefulLeave != null) {
             gracefulLeave.done.complete(null);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.server;
 
+import io.microraft.model.message.AppendEntriesRequest;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
@@ -55,6 +56,7 @@ public final class RaftReplicaServer {
 
     private boolean awaitsSecondVoter;
     private long startNanos;
+    private long lastInvitedAdmission;
 
     public RaftReplicaServer(
             InitialRaftGroupConfiguration initialVoters,
@@ -192,6 +194,10 @@ public final class RaftReplicaServer {
 
     private void send(RaftEndpoint target, RaftMessage message) {
         VoterId voter = (VoterId) target;
+        if (message instanceof AppendEntriesRequest && voter.admission() > lastInvitedAdmission) {
+            lastInvitedAdmission = voter.admission();
+            invite(voter); // or it would drop this request, and its start would wait for the repetition
+        }
         sender.accept(
                 RaftMessageRoute.direct(voter.member()), new ConsistentDataMessage.Raft(voter.admission(), message));
     }
@@ -213,9 +219,7 @@ public final class RaftReplicaServer {
 
     /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}, with the live members and those that are certainly gone. */
     public void tick(Set<String> live, Set<String> departed) {
-        gone = departed;
-        voterChanges.observe(live);
-        review();
+        observe(live, departed);
         requests.tick(serves());
         if (raft.lastIndex() == 0 && self.admission() == 0 && !isRemoved()) {
             // The member that was to notify the other initial voters may have crashed first.
@@ -224,6 +228,13 @@ public final class RaftReplicaServer {
                     .forEach(member -> sender.accept(
                             RaftMessageRoute.direct(member), new ConsistentDataMessage.StartReplica(initialVoters, 0)));
         }
+    }
+
+    /** Begins the change of voters that a new membership calls for, without waiting for the next tick. */
+    public void observe(Set<String> live, Set<String> departed) {
+        gone = departed;
+        voterChanges.observe(live);
+        review();
     }
 
     private void review() {
@@ -241,13 +252,17 @@ public final class RaftReplicaServer {
         }
     }
 
+    /** Tells a member that it was added. If it knows that already, it ignores this. */
+    private void invite(VoterId voter) {
+        sender.accept(
+                RaftMessageRoute.direct(voter.member()),
+                new ConsistentDataMessage.StartReplica(initialVoters, voter.admission()));
+    }
+
     private ReplicaStatus replica(PatchedMicroRaftNode.Progress progress) {
         VoterId voter = (VoterId) progress.member();
         if (!progress.hasAcknowledged()) {
-            // It may not know yet that it was added. If it does, it ignores this.
-            sender.accept(
-                    RaftMessageRoute.direct(voter.member()),
-                    new ConsistentDataMessage.StartReplica(initialVoters, voter.admission()));
+            invite(voter);
         }
         boolean hasEnded = environment.describe(voter.member()).wasRestarted();
         return new ReplicaStatus(

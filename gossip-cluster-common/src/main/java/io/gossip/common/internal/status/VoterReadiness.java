@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.common.internal.status;
+
+import io.vertx.core.Future;
+
+/** Tells a starting cluster manager when the Raft group no longer waits for it. Consistent data attaches it to the node. */
+public interface VoterReadiness {
+    /**
+     * Returns a future that completes when this member has replaced a missing voter, or when the group lacks none, has no
+     * quorum or does not exist. It has no time limit. Thread-safe.
+     */
+    Future<Void> awaitVoters();
+}
