@@ -1,24 +1,27 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.gossip.explorer.scenario.Action;
-import io.gossip.explorer.history.History;
-import java.util.stream.LongStream;
-import java.util.List;
 import static io.gossip.explorer.Expect.passes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.check.Exemptions;
+import io.gossip.explorer.history.History;
 import io.gossip.explorer.run.Outcome;
+import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What happens to the Raft group when members crash and meet. */
+@Tag("slow")
 class GroupScenarioTest {
     private static Scenario cluster(int size, Seeds seeds) {
         return Scenario.of(1, size, seeds).startAll().sleep(10_000);
@@ -99,14 +102,17 @@ class GroupScenarioTest {
             Scenario crashed = crash == Action.KILL ? running.kill(member) : running.powerOff(member);
             Scenario started = movesElsewhere ? crashed.startElsewhere(member) : crashed.start(member);
 
-            Outcome outcome = passes(started.awaitReady(member).kill(member % 3 + 1).sleep(11_000), Checker.QUORUM);
+            Outcome outcome =
+                    passes(started.awaitReady(member).kill(member % 3 + 1).sleep(11_000), Checker.QUORUM);
 
             assertThat(outcome.toString()).doesNotContain("MISSING_VOTER");
         }
     }
 
     private static List<Double> startMillis(Outcome outcome) {
-        return outcome.history().lives.stream().map(life -> life.ready - life.started).toList();
+        return outcome.history().lives.stream()
+                .map(life -> life.ready - life.started)
+                .toList();
     }
 
     @Test
@@ -122,10 +128,19 @@ class GroupScenarioTest {
     @Test
     void aStartReportsAVoterThatTheGroupDoesNotReplaceInTime() {
         Outcome outcome = passes(
-                cluster(3, Seeds.ALL).blockPeerPort(3, 25_000).kill(3).start(3).awaitReady(3),
-                Checker.RECOVERY);
+                cluster(3, Seeds.ALL).blockPeerPort(3, 25_000).kill(3).start(3).awaitReady(3), Checker.RECOVERY);
 
         assertThat(outcome.toString()).contains("MISSING_VOTER: ", "MISSING_VOTER is resolved");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestartedOnlySeedNodeBootstrapsNoSecondGroupWithANewMember(boolean losesPower) {
+        Scenario running = cluster(2, Seeds.FIRST).start(3).awaitReady(3).sleep(6_000);
+        Scenario crashed = losesPower ? running.powerOff(1) : running.kill(1).sleep(3_000);
+
+        passesWithSeveralSeeds(crashed.start(1).start(4).sleep(5_000), Checker.LINEARIZABILITY)
+                .forEach(outcome -> assertThat(outcome.toString()).doesNotContain("two groups"));
     }
 
     @Test
@@ -139,7 +154,13 @@ class GroupScenarioTest {
     @Test
     void aCrashRightAfterACompletedStartAtALiteralSeedKeepsTheQuorum() {
         passesWithSeveralSeeds(
-                cluster(3, Seeds.ALL).kill(3).start(3).awaitReady(3).sleep(100).kill(2).sleep(15_000),
+                cluster(3, Seeds.ALL)
+                        .kill(3)
+                        .start(3)
+                        .awaitReady(3)
+                        .sleep(100)
+                        .kill(2)
+                        .sleep(15_000),
                 Checker.QUORUM);
     }
 }

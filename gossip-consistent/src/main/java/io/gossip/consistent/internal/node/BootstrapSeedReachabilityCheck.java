@@ -25,10 +25,17 @@ import org.jspecify.annotations.Nullable;
  * <p>A closed port counts as "not running" on the loopback interface only. Elsewhere a firewall can produce the same
  * error.
  *
+ * <p>A member that is its own only seed node has nobody to ask for an existing group. So the voters keep contacting a single
+ * seed node that is not live, and that member gives them time to do so.
+ *
  * <p>Confined to the node's context.
  */
 final class BootstrapSeedReachabilityCheck {
     private static final int STEPS_BETWEEN_PROBES = 5;
+
+    /** Longer than a round at the default interval, which is what reaches a seed node whose restart nobody has noticed. */
+    private static final int STEPS_TO_BE_FOUND = 7;
+
     private static final int MAX_CONTACTED = 8;
     private static final int PROBE_TIMEOUT_MILLIS = 50;
 
@@ -48,6 +55,7 @@ final class BootstrapSeedReachabilityCheck {
     private List<String> unresolved = List.of();
 
     private Set<GossipAddress> ruledOut = Set.of();
+    private final boolean hasFixedPort;
     private boolean isProbing;
     private long steps;
 
@@ -56,6 +64,7 @@ final class BootstrapSeedReachabilityCheck {
         this.context = context;
         this.environment = Environment.of(context.owner());
         this.membership = membership;
+        this.hasFixedPort = !node.options().getListenAddress().endsWith(":0");
         node.termination().onComplete(ended -> finishProbes()); // the timer may end with the event loop
     }
 
@@ -67,6 +76,9 @@ final class BootstrapSeedReachabilityCheck {
         }
         if (!unresolved.isEmpty()) {
             return "the names of the seed nodes " + unresolved + " do not resolve";
+        }
+        if (steps < STEPS_TO_BE_FOUND && seeds.stream().allMatch(node.self().gossipAddress()::equals) && hasFixedPort) {
+            return "this member is its own only seed node, and running members may not have found it yet";
         }
         List<GossipAddress> silent = withoutMember().stream()
                 .filter(seed -> !ruledOut.contains(seed))
@@ -92,6 +104,15 @@ final class BootstrapSeedReachabilityCheck {
                 }
             }
         }));
+    }
+
+    /** Must be called at the same interval while this member is a voter. */
+    void contactOnlySeed() {
+        node.withState(ClusterAccess::seedAddresses).onSuccess(resolved -> {
+            if (resolved.size() == 1 && !membership.isLiveAt(resolved.get(0))) {
+                node.gossip(resolved.get(0));
+            }
+        });
     }
 
     private List<GossipAddress> withoutMember() {

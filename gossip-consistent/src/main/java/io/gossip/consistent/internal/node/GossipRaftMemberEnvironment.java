@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
-import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
+import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
@@ -173,6 +173,8 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
                 availability.update(status, nanoTime());
                 if (seedless != null) {
                     seedless.step(status.isVoter());
+                } else if (status.isVoter()) {
+                    seeds.contactOnlySeed();
                 }
                 if (status.group() == null) {
                     checkSeeds();
@@ -266,19 +268,20 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
 
     @Override
     public void publishSuperseded(GroupSuccession.Group group) {
-        write(RaftGroupMembershipAnnouncement.SUPERSEDES_KEY, group.name() + " " + String.join(" ", group.superseded()));
+        write(
+                RaftGroupMembershipAnnouncement.SUPERSEDES_KEY,
+                group.name() + " " + String.join(" ", group.superseded()));
     }
 
     private void write(String key, String value) {
-        node.withState(access -> access.setReserved(key, Optional.of(value)))
-                .onFailure(failure -> {
-                    if (failure instanceof RefusedWriteException) { // otherwise the node is closed
-                        LOG.log(
-                                Level.WARNING,
-                                "Cannot write the gossip key with this member's Raft role, so other members may not"
-                                        + " find the group or its leader: " + failure.getMessage());
-                    }
-                });
+        node.withState(access -> access.setReserved(key, Optional.of(value))).onFailure(failure -> {
+            if (failure instanceof RefusedWriteException) { // otherwise the node is closed
+                LOG.log(
+                        Level.WARNING,
+                        "Cannot write the gossip key with this member's Raft role, so other members may not"
+                                + " find the group or its leader: " + failure.getMessage());
+            }
+        });
     }
 
     @Override
