@@ -9,13 +9,10 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +26,11 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // closing or writing fails only if the channel is already closed
 public final class BestEffortPeerChannel {
-    /** The maximum size of a message. */
+    /** The maximum size of a message, and of all incomplete ones together. A leader of 0.2.0 sends a whole map in one. */
     static final int MAX_BYTES = 128 << 20;
+
+    /** Every member connects to the Raft leader, so this is well above the size of a cluster. */
+    private static final int MAX_INCOMING = 2_048;
 
     /** The maximum backlog for a member that does not read. Further messages are dropped. */
     private static final int MAX_BACKLOG_BYTES = 32 << 20;
@@ -57,7 +57,7 @@ public final class BestEffortPeerChannel {
     private final int port;
     private final Map<NodeIdentity, Outbox> outboxes = new HashMap<>();
     private final Map<NodeIdentity, Long> lastReceivedNanos = new HashMap<>();
-    private final Set<Channel> incoming = new LinkedHashSet<>();
+    private final IncomingChannels incoming = new IncomingChannels(MAX_INCOMING, MAX_BYTES);
     private boolean isClosed;
 
     BestEffortPeerChannel(
@@ -103,7 +103,7 @@ public final class BestEffortPeerChannel {
         isClosed = true;
         outboxes.values().forEach(Outbox::close);
         outboxes.clear();
-        List.copyOf(incoming).forEach(Channel::close);
+        incoming.closeAll();
     }
 
     /** Starts to read messages from an incoming connection. */
@@ -113,23 +113,20 @@ public final class BestEffortPeerChannel {
             return;
         }
         incoming.add(channel);
-        channel.closeFuture().addListener(closed -> incoming.remove(channel));
-        channel.pipeline()
-                .addLast(new LengthFieldBasedFrameDecoder(MAX_BYTES, 0, Integer.BYTES, 0, Integer.BYTES))
-                .addLast(new SimpleChannelInboundHandler<ByteBuf>() {
-                    @Override
-                    protected void channelRead0(ChannelHandlerContext handler, ByteBuf bytes) {
-                        context.emit(ByteBufUtil.getBytes(bytes), read -> {
-                            lastReceivedNanos.put(sender, nanoTime.getAsLong());
-                            receiver.received(sender, read);
-                        });
-                    }
-
-                    @Override
-                    public void exceptionCaught(ChannelHandlerContext handler, Throwable cause) {
-                        handler.close();
-                    }
+        channel.pipeline().addLast(new SimpleChannelInboundHandler<ByteBuf>() {
+            @Override
+            protected void channelRead0(ChannelHandlerContext handler, ByteBuf bytes) {
+                context.emit(ByteBufUtil.getBytes(bytes), read -> {
+                    lastReceivedNanos.put(sender, nanoTime.getAsLong());
+                    receiver.received(sender, read);
                 });
+            }
+
+            @Override
+            public void exceptionCaught(ChannelHandlerContext handler, Throwable cause) {
+                handler.close();
+            }
+        });
     }
 
     /** The connection to one member, which queues messages until it is established. */
