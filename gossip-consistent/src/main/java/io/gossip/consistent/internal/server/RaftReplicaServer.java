@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.server;
 
-import io.microraft.model.message.AppendEntriesRequest;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
@@ -17,10 +16,12 @@ import io.gossip.consistent.internal.voters.VoterChangePlanner;
 import io.gossip.consistent.internal.voters.VoterChangePlanner.ReplicaStatus;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNodeStatus;
+import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.RaftMessage;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * One voter or learner, which is a Raft replica with its copy of the state. While it leads, it serves requests through
  * a {@link LeaderClientRequestHandler} and maintains the set of voters through a {@link VoterChangeExecutor}. Not thread-safe.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a group of one commits at once
+@SuppressWarnings("FutureReturnValueIgnored") // the outcome is handled in the callback
 public final class RaftReplicaServer {
     /** A learner that lags by fewer entries may be promoted. */
     private static final long MAX_LAG = 500;
@@ -97,7 +98,15 @@ public final class RaftReplicaServer {
     public void start(List<List<StateMachineSnapshotEntry>> exportedState) {
         startNanos = environment.nanoTime();
         raft.start();
-        exportedState.forEach(raft::replicate);
+        CompletableFuture.allOf(exportedState.stream().map(raft::replicate).toArray(CompletableFuture<?>[]::new))
+                .whenComplete((imported, failure) -> {
+                    if (failure != null) {
+                        environment.error("Could not copy all data of the former Raft group into "
+                                + initialVoters.group()
+                                + ": " + failure.getCause() + ". Acknowledged writes are lost. Check the application's"
+                                + " data, and restore what is missing");
+                    }
+                });
     }
 
     /** Keeps the group unavailable for a moment, so that it is not reported as working while only this member has the data. */
