@@ -35,7 +35,7 @@ class FaultsIT {
                         repairedNanos);
             }
 
-            singleton.check(workload.history());
+            singleton.check(workload::history);
             workload.stopAndCheck();
         }
     }

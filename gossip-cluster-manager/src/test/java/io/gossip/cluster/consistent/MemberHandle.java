@@ -62,6 +62,7 @@ final class MemberHandle {
     private final CompletableFuture<Response> ready = new CompletableFuture<>();
     private final CompletableFuture<Long> endNanos = new CompletableFuture<>();
     private final List<Pause> pauses = new CopyOnWriteArrayList<>();
+    private final List<Long> elections = new CopyOnWriteArrayList<>();
     private volatile @Nullable Long frozenSinceNanos;
     private volatile CompletableFuture<Boolean> nextProgress = new CompletableFuture<>();
     private volatile boolean stopped;
@@ -115,6 +116,11 @@ final class MemberHandle {
     /** Waits until the process has ended, and returns when it did. */
     long awaitEnd() {
         return Await.result(name + " ends", endNanos);
+    }
+
+    /** Returns the times at which the member began to lead. */
+    List<Long> elections() {
+        return elections;
     }
 
     List<Pause> pauses() {
@@ -326,6 +332,8 @@ final class MemberHandle {
         if (message.containsKey("pause")) {
             JsonObject pause = message.getJsonObject("pause");
             pauses.add(new Pause(name, pause.getLong("beginNanos"), pause.getLong("endNanos"), false));
+        } else if (message.containsKey("elected")) {
+            elections.add(message.getJsonObject("elected").getLong("nanos"));
         } else if (message.containsKey("progress")) {
             Objects.requireNonNull(pending.get(id)).progress().accept(message.getJsonObject("progress"));
         } else {

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -73,9 +74,23 @@ public final class MemberProcess {
         MemberProcess process =
                 new MemberProcess(vertx, ConsistentData.join(node).await());
         process.context.runOnContext(now -> PauseDetector.start(vertx, pause -> print(PROCESS, "pause", pause)));
+        process.reportLeadership(node.self().nodeId());
         print(PROCESS, "result", JsonObject.of("nodeId", node.self().nodeId()));
         process.serve(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
         Runtime.getRuntime().halt(1);
+    }
+
+    /** Reports each time that this member begins to lead, because a new leader restarts all leases. */
+    private void reportLeadership(String nodeId) {
+        AtomicBoolean led = new AtomicBoolean();
+        vertx.setPeriodic(
+                100,
+                timer -> data.status().onSuccess(status -> {
+                    boolean leads = nodeId.equals(status.leader());
+                    if (!led.getAndSet(leads) && leads) {
+                        print(PROCESS, "elected", JsonObject.of("nanos", System.nanoTime()));
+                    }
+                }));
     }
 
     private void serve(BufferedReader commands) throws IOException {

@@ -84,7 +84,7 @@ class SingletonFailoverIT {
                     .as("the end of stop() at %s", holder)
                     .isNotNull());
         }
-        history.check(List.of());
+        history.checkExclusion();
         cluster.running().forEach(member -> member.undeploySingleton(name));
         if (holder.isStopped()) {
             holder.awaitEnd();

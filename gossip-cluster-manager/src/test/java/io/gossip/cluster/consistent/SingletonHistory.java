@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The instances of one singleton at all members, and the checks of its guarantees. It is thread-safe. */
@@ -89,41 +90,74 @@ final class SingletonHistory {
         return runsByToken.higherEntry(token).getValue();
     }
 
-    /** Waits until an instance runs, and then checks the history. The group must be working. */
-    void check(List<Operation> operations) {
+    /**
+     * Checks that instances never overlapped, and that one ran whenever the group had been stable for a lease. Waits until
+     * there is such a time, so the group must be working and the workload running.
+     */
+    void check(Supplier<List<Operation>> operations) {
+        Await.until(() -> assertThat(deadlines(changes(), operations.get(), pauses()))
+                .as("the times at which the group had been stable for a lease")
+                .isNotEmpty());
+        List<Long> changes = changes();
+        checkExclusion();
+        List<Pause> pauses = pauses();
+        List<Long> deadlines = deadlines(changes, operations.get(), pauses);
+        cluster.report(deadlines.size() + " periods with a stable quorum and leader checked");
+        checkDeadlines(deadlines, holds(), pauses);
+    }
+
+    static void checkDeadlines(List<Long> deadlines, List<LockHold> holds, List<Pause> pauses) {
+        assertThat(deadlines)
+                .as("the times at which the group had been stable for a lease")
+                .isNotEmpty()
+                .allMatch(nanos -> runsAt(nanos, holds, pauses), "an instance runs");
+    }
+
+    /** Waits until an instance runs, and checks that instances never overlapped. */
+    void checkExclusion() {
         Await.until(() -> assertThat(latest())
                 .as("the running instance of %s", name)
                 .hasValueSatisfying(run -> assertThat(
                                 run.stoppingNanos() == null && !run.member().isStopped())
                         .isTrue()));
-        noteDisturbance();
-        List<Run> runs = List.copyOf(runsByToken.values());
+        List<LockHold> holds = holds();
+        ExclusionChecker.Verdict verdict = new ExclusionChecker(holds, pauses()).check();
+        cluster.report(holds.size() + " instances of the singleton; overlaps waived: " + verdict.frozen()
+                + " of frozen instances, " + verdict.stalled() + " of stalled or slow ones");
+        assertThat(reusedTokens).as("tokens of two instances").isEmpty();
+        assertThat(verdict.violations()).as("overlaps of running instances").isEmpty();
+    }
+
+    /** Returns the times that end a stable period: the faults and repairs, each election, and now. */
+    private List<Long> changes() {
+        List<Long> changes = new ArrayList<>(disturbances);
+        cluster.all().forEach(member -> changes.addAll(member.elections()));
+        changes.add(System.nanoTime());
+        changes.sort(null);
+        return changes;
+    }
+
+    private List<Pause> pauses() {
         List<Pause> pauses = new ArrayList<>();
         cluster.all().forEach(member -> pauses.addAll(member.pauses()));
-        for (Run run : runs) {
+        for (Run run : runsByToken.values()) {
             if (run.stoppingNanos() != null && run.endNanos() - run.stoppingNanos() > MARGIN_NANOS) {
                 pauses.add(new Pause(run.member().name(), run.stoppingNanos(), run.endNanos(), false));
             }
         }
-        List<LockHold> holds = runs.stream()
+        return pauses;
+    }
+
+    private List<LockHold> holds() {
+        return runsByToken.values().stream()
                 .map(run -> new LockHold(
                         name, run.member().name(), run.token(), run.startNanos(), run.startNanos(), run.endNanos()))
                 .toList();
-        ExclusionChecker.Verdict verdict = new ExclusionChecker(holds, pauses).check();
-        List<Long> deadlines = deadlines(disturbances, operations, pauses);
-        cluster.report(runs.size() + " instances of the singleton; overlaps waived: " + verdict.frozen()
-                + " of frozen instances, " + verdict.stalled() + " of stalled or slow ones; " + deadlines.size()
-                + " periods with a stable quorum checked");
-        assertThat(reusedTokens).as("tokens of two instances").isEmpty();
-        assertThat(verdict.violations()).as("overlaps of running instances").isEmpty();
-        assertThat(deadlines)
-                .as("the times at which the quorum had been stable for a lease")
-                .allMatch(nanos -> runsAt(nanos, holds, pauses), "an instance runs");
     }
 
     /**
-     * Returns the times at which a quorum had been stable for a lease. That counts from the first acknowledged write after a
-     * disturbance, and ends with the next disturbance. A period in which a member stalled is not stable.
+     * Returns the times at which a quorum and its leader had been stable for a lease. That counts from the first acknowledged write after a
+     * disturbance, and ends with the next disturbance. After a member has stalled, it counts from a later write.
      */
     static List<Long> deadlines(List<Long> disturbances, List<Operation> operations, List<Pause> pauses) {
         List<Long> deadlines = new ArrayList<>();
@@ -134,9 +168,10 @@ final class SingletonHistory {
                     .filter(operation -> operation.kind() == Operation.Kind.ADD && !operation.indeterminate())
                     .filter(operation -> operation.callNanos() > beginNanos)
                     .map(operation -> operation.returnNanos() + LEASE_NANOS)
-                    .min(Long::compare)
                     .filter(nanos -> nanos + SLACK_NANOS < endNanos)
+                    .sorted()
                     .filter(nanos -> pauses.stream().noneMatch(pause -> isStall(pause, pauses, nanos)))
+                    .findFirst()
                     .ifPresent(deadlines::add);
         }
         return deadlines;

@@ -2,6 +2,7 @@
 package io.gossip.cluster.consistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,12 @@ class SingletonHistoryTest {
                 .isEmpty();
         assertThat(SingletonHistory.deadlines(List.of(0L, 6 * SECOND), WRITE_AT_TWO, List.of()))
                 .isEmpty();
+    }
+
+    @Test
+    void failsIfItHasNothingToCheck() {
+        assertThatThrownBy(() -> SingletonHistory.checkDeadlines(List.of(), List.of(), List.of()))
+                .isInstanceOf(AssertionError.class);
     }
 
     @Test

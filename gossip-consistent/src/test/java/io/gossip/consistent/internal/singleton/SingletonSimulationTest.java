@@ -91,6 +91,19 @@ class SingletonSimulationTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    void failsOverALeaseAfterTheLastChangeOfTheLeader(long randomSeed) {
+        start(randomSeed, 5, ONE);
+        Host holder = moveTo(false);
+        world.kill(holder.machine);
+        world.run(3_000);
+
+        cluster.leader().shutDown();
+
+        assertThat(awaitNextStart(holder.machine.nanoTime())).isBetween(LEASE_MILLIS, LEASE_MILLIS + 2_000);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
     void handsOverRightAfterASlowStop(long randomSeed) {
         start(randomSeed, 3, ONE);
         moveTo(randomSeed % 2 == 0);
