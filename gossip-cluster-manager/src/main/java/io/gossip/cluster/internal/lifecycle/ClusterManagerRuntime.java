@@ -98,7 +98,7 @@ public final class ClusterManagerRuntime {
         announcements = tracker(Operation.REGISTRATION, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
         registrations = tracker(Operation.REGISTRATION, REGISTRATION_TIMEOUT, members::readers);
         closing = tracker(Operation.LEAVE, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
-        fallbackWrites = tracker(Operation.WRITE, ACKNOWLEDGEMENT_TIMEOUT, maps.fallback()::readers);
+        fallbackWrites = tracker(Operation.WRITE, ACKNOWLEDGEMENT_TIMEOUT, maps.fallback()::awaitedReaders);
         mapOperations = new LocalReplicaMapAccess(node, context, maps, fallbackWrites, statusRecorder);
         mapConflicts = new MapKindConflictDetector(node.self());
         joinBarrier = new JoinSyncBarrier(context, node, members, maps, statusRecorder);

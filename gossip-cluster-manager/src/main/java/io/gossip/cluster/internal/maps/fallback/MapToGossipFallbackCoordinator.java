@@ -8,7 +8,6 @@ import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
-import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.Collection;
@@ -49,9 +48,6 @@ public final class MapToGossipFallbackCoordinator {
     private final MapReplicatorEnvironment clock;
     private final MapStoreGossipSynchronizer entries;
 
-    /** The members that are on the bus without an address, which Vert.x announces after the join in every release. */
-    private final Set<NodeIdentity> joining = new HashSet<>();
-
     private Set<NodeIdentity> readers = Set.of();
     private Set<NodeIdentity> present = Set.of();
     private Set<NodeIdentity> servedReaders = Set.of();
@@ -59,7 +55,7 @@ public final class MapToGossipFallbackCoordinator {
     /** The listed members that have stopped being readers at some time, and so may have missed removals. */
     private final Set<NodeIdentity> formerReaders = new HashSet<>();
 
-    private boolean hasReadyReader;
+    private Set<NodeIdentity> readyReaders = Set.of();
     private long omitted;
     private long nextScanMillis;
     private int bucketsLeft;
@@ -97,12 +93,6 @@ public final class MapToGossipFallbackCoordinator {
         if (key != null) {
             entries.changed(publisher, key, value);
             hasProgress = true;
-        } else if (gossipKey.equals(EventBusReservedKeys.NODE)) {
-            if (value != null && EventBusReservedKeys.readNode(value).isEmpty()) {
-                joining.add(publisher.identity());
-            } else {
-                joining.remove(publisher.identity());
-            }
         }
     }
 
@@ -121,7 +111,6 @@ public final class MapToGossipFallbackCoordinator {
     /** Forgets which entries a member publishes; the imported ones stay in the store. */
     public void forget(GossipedReplicationPeerInfo publisher) {
         entries.forget(publisher);
-        joining.remove(publisher.identity());
     }
 
     /** Determines which members need the fallback, and starts a scan if the members have changed. */
@@ -129,14 +118,16 @@ public final class MapToGossipFallbackCoordinator {
         List<NodeIdentity> unreachable = replicator.status().unreachablePeers();
         Set<NodeIdentity> nowPresent = new HashSet<>(Set.of(self.identity()));
         Set<NodeIdentity> nowReaders = new HashSet<>();
-        hasReadyReader = false;
+        readyReaders = new HashSet<>();
         for (GossipedReplicationPeerInfo member : others) {
             if (member.isPresent()) {
                 nowPresent.add(member.identity());
                 if (!member.replicates()
                         || (unreachable.contains(member.identity()) && member.cannotReach(self.identity()))) {
                     nowReaders.add(member.identity());
-                    hasReadyReader |= !joining.contains(member.identity());
+                    if (member.isReady()) {
+                        readyReaders.add(member.identity());
+                    }
                 }
             }
         }
@@ -178,6 +169,13 @@ public final class MapToGossipFallbackCoordinator {
         return readers;
     }
 
+    /** {@return the readers that a write waits for} A joining one counts once it has been offered all entries. */
+    public Set<NodeIdentity> awaitedReaders() {
+        return readers.stream()
+                .filter(reader -> readyReaders.contains(reader) || (omitted == 0 && servedReaders.contains(reader)))
+                .collect(Collectors.toSet());
+    }
+
     /** {@return whether this member has the share of the entries that an unreachable member could publish} */
     public boolean isServedBy(GossipedReplicationPeerInfo member) {
         return readers.contains(member.identity()) && member.hasPublishedFor(self.identity(), present);
@@ -216,7 +214,7 @@ public final class MapToGossipFallbackCoordinator {
         try {
             return entries.publish(entry, gossip);
         } catch (FallbackBudgetExceededException | RefusedWriteException cannotCarry) {
-            if (hasReadyReader) {
+            if (!readyReaders.isEmpty()) {
                 throw cannotCarry;
             }
             entries.withdraw(entry.key(), gossip);

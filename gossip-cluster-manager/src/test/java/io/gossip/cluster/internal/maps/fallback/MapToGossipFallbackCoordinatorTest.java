@@ -36,6 +36,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     private static final NodeIdentity SELF = identity("b", 1, 2);
     private static final QualifiedMapKey KEY = new QualifiedMapKey("m", "skey");
     private static final String GOSSIP_KEY = "gossip:map/1/m/skey";
+    private static final String READY = "{\"host\":\"a\",\"port\":1}";
 
     private final Map<String, String> published = new HashMap<>();
     private final List<GossipedReplicationPeerInfo> others = new ArrayList<>();
@@ -52,7 +53,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
 
     private GossipedReplicationPeerInfo listed(NodeIdentity identity) {
         GossipedReplicationPeerInfo member = new GossipedReplicationPeerInfo(identity, now);
-        member.keyChanged(EventBusReservedKeys.NODE, "{}");
+        member.keyChanged(EventBusReservedKeys.NODE, READY);
         others.add(member);
         return member;
     }
@@ -258,7 +259,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     @Test
     void leavesOutAWriteThatDoesNotFitUntilAReaderHasJoined() {
         GossipedReplicationPeerInfo a = old("a");
-        fallback.keyChanged(a, EventBusReservedKeys.NODE, "{}");
+        a.keyChanged(EventBusReservedKeys.NODE, "{}");
         run(100);
         write(KEY, "small");
 
@@ -266,8 +267,10 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
 
         assertThat(published).isEmpty();
         assertThat(fallback.omitted()).isOne();
-        fallback.keyChanged(a, EventBusReservedKeys.NODE, "{\"host\":\"a\",\"port\":1}");
+        assertThat(fallback.awaitedReaders()).isEmpty();
+        a.keyChanged(EventBusReservedKeys.NODE, READY);
         run(100);
+        assertThat(fallback.awaitedReaders()).containsExactly(a.identity());
         assertThatExceptionOfType(FallbackBudgetExceededException.class)
                 .isThrownBy(() -> write(KEY, "y".repeat(200_000)));
     }
