@@ -39,7 +39,7 @@ final class EntrySendQueue {
 
     void addWrite(VersionedMapEntry entry) {
         writes.add(entry);
-        backlogBytes += bytesOf(entry);
+        backlogBytes += entry.bytes();
     }
 
     void addResponse(Queue<VersionedMapEntry> entries, ReplicationMessage.FetchDone end) {
@@ -89,13 +89,9 @@ final class EntrySendQueue {
         while (!source.isEmpty() && bytes < BATCH_BYTES) {
             VersionedMapEntry entry = source.remove();
             batch.add(entry);
-            bytes += bytesOf(entry);
+            bytes += entry.bytes();
         }
         return bytes;
-    }
-
-    private static long bytesOf(VersionedMapEntry entry) {
-        return entry.bytes() + entry.key().map().length();
     }
 
     private void send(ReplicationMessage batch, long bytes) {
