@@ -106,7 +106,9 @@ public record ClusterManagerStatus(
         /** The members' wall clocks differ enough to misorder concurrent writes. */
         CLOCK_SKEW(false),
         /** This member started while the Raft group lacked a voter, and the group still lacks it. */
-        MISSING_VOTER(false);
+        MISSING_VOTER(false),
+        /** This member could not remember all removals for a member that is out of contact, which may undo some. */
+        REMOVALS_FORGOTTEN(false);
 
         private final boolean down;
 

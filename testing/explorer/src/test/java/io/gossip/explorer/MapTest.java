@@ -2,10 +2,16 @@
 package io.gossip.explorer;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.virtual.Fault;
 import io.gossip.virtual.Host;
 import io.gossip.virtual.Member;
 import io.gossip.virtual.Port;
@@ -13,12 +19,15 @@ import io.gossip.virtual.Simulation;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The eventually consistent maps of whole members, in cases that need their own settings, data or times to live. */
 class MapTest {
@@ -87,6 +96,101 @@ class MapTest {
 
             simulation.await(joining.ended());
             assertThat(joining.ready().cause()).hasMessageContaining("peer-port");
+        });
+    }
+
+    private static @Nullable String read(Simulation simulation, Member member, String key) {
+        return simulation.await(call(member, map -> map.get(key)));
+    }
+
+    private static List<Kind> problems(Member member) {
+        return NodeInternals.of(Objects.requireNonNull(member.node()))
+                .extension(ClusterManagerStatusSupplier.class)
+                .orElseThrow()
+                .status()
+                .problems()
+                .stream()
+                .map(Problem::kind)
+                .toList();
+    }
+
+    /** Writes two sessions behind a partition, and then removes one of them on the other side. */
+    private static Fault logOutDuringAPartition(Simulation simulation, Member remover, Member away) {
+        Fault partition = simulation.network().partition(List.of(away.host()));
+        simulation.sleep(ofSeconds(20));
+        simulation.await(call(away, map -> map.put("logged out", "alice")));
+        simulation.await(call(away, map -> map.put("logged in", "bob")));
+        simulation.sleep(ofSeconds(1));
+        simulation.await(call(remover, map -> map.remove("logged out")));
+        return partition;
+    }
+
+    private static void assertOnlyTheLogoutHolds(Simulation simulation, List<Member> members) {
+        simulation.await(() ->
+                members.stream().allMatch(member -> member.manager().getNodes().size() == members.size()));
+        simulation.sleep(ofSeconds(3));
+        for (Member member : members) {
+            assertThat(read(simulation, member, "logged out")).isNull();
+            assertThat(read(simulation, member, "logged in")).isEqualTo("bob");
+        }
+    }
+
+    @ParameterizedTest(name = "by expiries: {0}")
+    @ValueSource(booleans = {false, true})
+    void aLogoutSurvivesAPartitionInWhichItsTombstoneIsDisplaced(boolean byExpiries) {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 2, options -> options.setMaxMapBytes(1L << 20));
+            Member remover = members.get(0);
+            Fault partition = logOutDuringAPartition(simulation, remover, members.get(1));
+            simulation.await(call(
+                    remover, map -> forKeys(4_000, key -> byExpiries ? map.put(key, "", 1_000) : map.remove(key))));
+            simulation.sleep(ofSeconds(5));
+            assertThat(problems(remover)).doesNotContain(Kind.REMOVALS_FORGOTTEN);
+
+            partition.end();
+
+            assertOnlyTheLogoutHolds(simulation, members);
+        });
+    }
+
+    @Test
+    void aLogoutSurvivesALongPartitionInWhichTheMemberThatMadeItIsReplaced() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 2, options -> options);
+            Fault partition = logOutDuringAPartition(simulation, members.get(0), members.get(1));
+            simulation.sleep(ofMinutes(11));
+            Host host = simulation.addHost("successor");
+            Member successor = start(host, options -> options);
+            simulation.await(successor.ready());
+            simulation.await(members.get(0).stop());
+            simulation.sleep(ofSeconds(20));
+
+            partition.end();
+
+            assertOnlyTheLogoutHolds(simulation, List.of(successor, members.get(1)));
+        });
+    }
+
+    @Test
+    void forgottenRemovalsAreAProblemOnlyWhileAMemberThatMayBeRunningIsAway() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 4, options -> options.setMaxMapBytes(1L << 20));
+            Member remover = members.get(0);
+            simulation.await(members.get(2).stop());
+            members.get(3).kill();
+            simulation.sleep(ofSeconds(30));
+            simulation.await(call(remover, map -> forKeys(10_000, map::remove)));
+            simulation.sleep(ofSeconds(30));
+            assertThat(problems(remover)).isEmpty();
+
+            Fault partition = logOutDuringAPartition(simulation, remover, members.get(1));
+            simulation.await(call(remover, map -> forKeys(10_000, map::remove)));
+            simulation.sleep(ofSeconds(1));
+            assertThat(problems(remover)).containsExactly(Kind.REMOVALS_FORGOTTEN);
+
+            partition.end();
+            simulation.await(() -> problems(remover).isEmpty());
+            assertThat(read(simulation, remover, "logged in")).isEqualTo("bob");
         });
     }
 }

@@ -2,14 +2,13 @@
 package io.gossip.explorer;
 
 import static io.gossip.explorer.Expect.passes;
-import static io.gossip.explorer.Expect.violates;
 
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import org.junit.jupiter.api.Test;
 
-/** What happens to logouts in a partition. A test that calls {@code violates} shows an open fault of the product. */
+/** What happens to logouts in a partition. */
 class RemovalScenarioTest {
     private static Scenario partition(long millis) {
         return Scenario.of(1, 2, Seeds.ALL)
@@ -25,7 +24,7 @@ class RemovalScenarioTest {
     }
 
     @Test
-    void anEarlierWriteUndoesALogoutAfterALongPartition() {
-        violates(partition(660_000), Checker.REMOVAL);
+    void aLogoutSurvivesAPartitionThatOutlastsTheTombstoneLifetime() {
+        passes(partition(660_000), Checker.REMOVAL);
     }
 }

@@ -4,16 +4,14 @@ package io.gossip.cluster.internal.lifecycle;
 import io.gossip.cluster.internal.health.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.logging.ClusterManagerLoggerHolder;
 import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
+import io.gossip.cluster.internal.maps.AbsentMembers;
 import io.gossip.cluster.internal.maps.MapHealthCheck;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
-import io.gossip.core.engine.ReservedKeys;
-import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.membership.IdentitySuccessionRule;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
@@ -151,23 +149,10 @@ final class LeaveMapHandoverBarrier {
         List<NodeIdentity> leaving = maps.replica().status().leavingPeers();
         return maps.others().stream()
                 .filter(member -> member.intendsToStay() && !leaving.contains(member.identity()))
-                .filter(member -> member.isLive() || !hasEnded(member.identity(), access))
+                .filter(member -> member.isLive()
+                        || !AbsentMembers.hasEnded(
+                                member.identity(), access.snapshot().members(), access))
                 .toList();
-    }
-
-    /** {@return whether a member that is not live has left, was replaced, or has a confirmed crash} */
-    private static boolean hasEnded(NodeIdentity member, ClusterAccess access) {
-        return access.snapshot().members().stream().anyMatch(listed -> {
-            NodeIdentity other = listed.identity();
-            if (other.equals(member)) {
-                return listed.state() == MemberState.LEFT;
-            }
-            return IdentitySuccessionRule.hasTakenAddress(other, member)
-                    || (listed.state() == MemberState.LIVE && IdentitySuccessionRule.hasTakenNodeId(other, member))
-                    || access.getVersioned(other, ReservedKeys.GONE)
-                            .filter(gone -> gone.value().lines().anyMatch(member.toString()::equals))
-                            .isPresent();
-        });
     }
 
     private boolean isWorthWaitingFor(GossipedReplicationPeerInfo member) {

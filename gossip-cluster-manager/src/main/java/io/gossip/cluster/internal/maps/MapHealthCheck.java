@@ -40,6 +40,15 @@ public final class MapHealthCheck {
                             + (maps.isOverCapacity() ? ", and this member has dropped entries of other members" : "")
                             + ". Remove entries, or raise max-map-bytes on every member"));
         }
+        if (maps.store().hasForgottenRemovals()) {
+            problems.add(
+                    new Problem(
+                            Kind.REMOVALS_FORGOTTEN,
+                            "More map entries were removed or have expired than this member can remember while it is out of"
+                                    + " contact with " + MemberNamesAbbreviator.of(maps.absentMembers())
+                                    + ", so an earlier write there can bring one back. Stop those members before they"
+                                    + " reconnect, and remove them with 'gossip remove'. To remember more, raise max-map-bytes"));
+        }
         if (maps.fallback().isActive()) {
             long omitted = maps.fallback().omitted();
             problems.add(new Problem(

@@ -51,6 +51,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private final Runnable onTick;
     private final long startNanos;
     private final Map<NodeIdentity, GossipedReplicationPeerInfo> others = new HashMap<>();
+    private final AbsentMembers absent = new AbsentMembers(others.values());
     private final LocalMapEntryStore store;
     private final MapReplicator replica;
     private final MapToGossipFallbackCoordinator fallback;
@@ -118,9 +119,13 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
 
     private void tick() {
         ticker = TimerHandleFactory.setTimer(context, MapReplicator.TICK_MILLIS, this::tick);
+        if (!isUpToDate()) { // after a long pause, the tick would end tombstones before any absence has been noticed
+            store.setMemberAbsent(true, nowMillis());
+        }
         replica.tick();
         upToDateUntilMillis = replica.upToDateUntilMillis();
         fallback.review();
+        reviewAbsentMembers();
         if (fallback.isActive()) { // max-state-bytes can change live
             fallbackBudgetBytes = MapByteBudgetCalculator.fallbackBytes(node.options(), environment.maxHeapBytes());
         }
@@ -128,6 +133,22 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         announce();
         onTick.run();
         statusRecorder.refresh();
+    }
+
+    private void reviewAbsentMembers() {
+        absent.update(replica.status().unsynchronizedPeers(), fallback.readers(), nowMillis());
+        store.setMemberAbsent(!absent.isEmpty(), nowMillis());
+        if (absent.beginSearch(nowMillis())) {
+            node.withState(access -> {
+                absent.searchEnded(access);
+                return null;
+            });
+        }
+    }
+
+    /** {@return the members that may be running and have not exchanged all writes with this one} */
+    List<NodeIdentity> absentMembers() {
+        return absent.identities();
     }
 
     private void announce() {

@@ -109,7 +109,7 @@ final class MapStoreGossipSynchronizer {
 
     /**
      * Sets whether a reader has been away. It may still have values whose copies are gone, and
-     * release 0.2 serves those for up to a minute, so all removals are published.
+     * release 0.2 serves those for up to a minute, so all recent removals are published.
      */
     void setReturnedReader(boolean hasReturned) {
         hasReturnedReader = hasReturned;
@@ -314,15 +314,17 @@ final class MapStoreGossipSynchronizer {
             boolean isDue = tombstone == null ? !isPublished(hiding) : mustPublish(key, hiding, selector);
             return isDue ? publishRemoval(key, timestamp, gossip) : Result.UNCHANGED;
         }
-        if (tombstone != null && tombstone.isRemoval() && hasReturnedReader) {
+        // Older tombstones are kept for absent members without a time limit, and would fill the gossip state.
+        boolean isRecent = tombstone != null
+                && clock.nowMillis() - tombstone.expiresAtMillis() < LocalMapEntryStore.TOMBSTONE_MILLIS;
+        if (isRecent && tombstone != null && tombstone.isRemoval() && hasReturnedReader) {
             GossipEncodedMapEntry removal = GossipEncodedMapEntry.removal(tombstone.timestamp());
             if (!isPublished(copiesSince(key, removal))) {
                 checkBudget(own == null ? PublishedEntryIndex.bytesOf(key, removal) : 0);
                 return publishRemoval(key, tombstone.timestamp(), gossip);
             }
         }
-        boolean isRecentRemoval = own != null && own.isRemoval() && tombstone != null;
-        return isRecentRemoval ? Result.UNCHANGED : withdraw(key, gossip);
+        return isRecent && own != null && own.isRemoval() ? Result.UNCHANGED : withdraw(key, gossip);
     }
 
     /** {@return the copies of a removal and of later writes} */

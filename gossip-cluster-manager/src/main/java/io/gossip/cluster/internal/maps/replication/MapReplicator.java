@@ -98,12 +98,11 @@ public final class MapReplicator {
      * @param ttlMillis the time to live, or {@link VersionedMapEntry#NEVER}
      */
     public VersionedMapEntry prepare(QualifiedMapKey key, byte @Nullable [] value, long ttlMillis) {
-        VersionedMapEntry current = store.get(key);
         long wallMillis = environment.wallMillis();
         return new VersionedMapEntry(
                 key,
                 value,
-                VersionedMapEntry.nextTimestamp(current == null ? 0 : current.timestamp(), wallMillis),
+                store.nextTimestamp(key, wallMillis),
                 VersionedMapEntry.checksumOf(value),
                 VersionedMapEntry.expiry(environment.nowMillis(), value == null ? 0 : ttlMillis),
                 writeOrigin,
@@ -299,6 +298,7 @@ public final class MapReplicator {
 
     /** Sends what has accumulated, and completes the writes that are acknowledged. */
     public void flush() {
+        store.takeRemovalsToRepeat().forEach(this::repeatRemoval);
         isFlushScheduled = false;
         for (PeerAckAndBackoffState peer : peers.values()) {
             ReplicationProtocolHandler link = peer.link();
@@ -307,6 +307,23 @@ public final class MapReplicator {
             }
         }
         pending.complete(runningMillis());
+    }
+
+    /** Forwards a removal like a write of this member, but with its original timestamp, so that later writes still win. */
+    private void repeatRemoval(QualifiedMapKey key, long timestamp) {
+        long sequence = VersionedMapEntry.nextTimestamp(lastWriteSequence, environment.wallMillis());
+        VersionedMapEntry removal = new VersionedMapEntry(
+                key,
+                null,
+                timestamp,
+                VersionedMapEntry.checksumOf(null),
+                environment.nowMillis(),
+                writeOrigin,
+                sequence);
+        VersionedMapEntry current = store.get(key);
+        if (current == null || removal.supersedes(current)) {
+            write(removal, outcome -> {});
+        }
     }
 
     /** Advances everything that depends on time. */

@@ -3,9 +3,11 @@ package io.gossip.cluster.internal.maps.store;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,14 +21,22 @@ import org.jspecify.annotations.Nullable;
  * An expired value becomes a tombstone with the same version. Expiry therefore changes no hash, and a member on which a
  * value has expired cannot delete it elsewhere.
  *
+ * <p>A removal must win against an earlier write that this member has not seen, which the {@link VersionVector} cannot
+ * decide. Only a member that has been out of contact can have such a write, so no tombstone ends by age while there is
+ * one. A tombstone that has to go for another reason leaves a {@linkplain RemovalRecords record}. When a value meets its
+ * record, the key is known again, and the removal is {@linkplain #takeRemovalsToRepeat repeated} for the other members.
+ *
  * <p><b>Threads:</b> one thread modifies the store. {@link #get} and {@link #bucket} may be called from any thread.
  */
 public final class LocalMapEntryStore {
     /** The number of buckets; part of the protocol. */
     public static final int BUCKETS = 4_096;
 
-    /** The time for which a tombstone is kept. Afterwards the {@link VersionVector} keeps the entry from returning. */
+    /** The time for which a tombstone is kept while no member is absent. */
     public static final long TOMBSTONE_MILLIS = 600_000;
+
+    /** The time for which a member can be out of contact before that is noticed. */
+    private static final long UNNOTICED_ABSENCE_MILLIS = 15_000;
 
     /** The result of {@link #merge}. */
     public enum Merge {
@@ -52,7 +62,14 @@ public final class LocalMapEntryStore {
     private final long[] nextSweepMillis = new long[BUCKETS];
     private final Map<String, Usage> usageByMap = new HashMap<>();
     private final VersionVector seen = new VersionVector();
+    private final RemovalRecords removals;
+    /** Bounded by the number of records. */
+    private final Map<QualifiedMapKey, Long> removalsToRepeat = new LinkedHashMap<>();
+    /** The buckets with tombstones that are kept beyond their time. */
+    private final BitSet overdueBuckets = new BitSet();
+
     private final long limitBytes;
+    private long absenceSinceMillis = VersionedMapEntry.NEVER;
     private long valueBytes;
     private long tombstoneBytes;
     private int sweepCursor;
@@ -62,10 +79,11 @@ public final class LocalMapEntryStore {
      * Creates an empty store.
      *
      * @param limitBytes the limit that writers observe. The store holds half as much again, because members write
-     *     concurrently and partitions merge, and a quarter of it in tombstones
+     *     concurrently and partitions merge, a quarter of it in tombstones, and an eighth in their records
      */
     public LocalMapEntryStore(long limitBytes) {
         this.limitBytes = limitBytes;
+        this.removals = new RemovalRecords(limitBytes / 8);
         for (int i = 0; i < BUCKETS; i++) {
             buckets.add(new ConcurrentHashMap<>());
         }
@@ -117,10 +135,24 @@ public final class LocalMapEntryStore {
         return valueBytesOf(entry) - valueBytesOf(get(entry.key()));
     }
 
+    /** {@return the timestamp for a write, which is above that of every version of its key that this store knows} */
+    public long nextTimestamp(QualifiedMapKey key, long wallMillis) {
+        VersionedMapEntry current = get(key);
+        long timestamp = VersionedMapEntry.nextTimestamp(current == null ? 0 : current.timestamp(), wallMillis);
+        // The record of an expired value is one below that value's timestamp.
+        return Math.max(timestamp, removals.removedUpTo(key, timestamp - 1) + 2);
+    }
+
     /** Stores an entry unless it is obsolete or does not fit. Merging is commutative and idempotent. */
     public Merge merge(VersionedMapEntry entry) {
         VersionedMapEntry current = get(entry.key());
         if (current == null ? seen.covers(entry) : !entry.supersedes(current)) {
+            return Merge.OBSOLETE;
+        }
+        long removedUpTo =
+                entry.value() == null ? RemovalRecords.NONE : removals.removedUpTo(entry.key(), entry.timestamp());
+        if (removedUpTo != RemovalRecords.NONE) {
+            removalsToRepeat.put(entry.key(), removedUpTo);
             return Merge.OBSOLETE;
         }
         long growth = valueBytesOf(entry) - valueBytesOf(current);
@@ -137,14 +169,54 @@ public final class LocalMapEntryStore {
         buckets.get(current.key().bucket()).put(current.key(), current.withPublishedExpiry(wallMillis));
     }
 
-    /** Deletes the current entry of a key without leaving a tombstone. */
+    /** {@return the timestamps of the removals that have no tombstone, and that another member was found to lack} */
+    public Map<QualifiedMapKey, Long> takeRemovalsToRepeat() {
+        if (removalsToRepeat.isEmpty()) {
+            return Map.of();
+        }
+        Map<QualifiedMapKey, Long> taken = new LinkedHashMap<>(removalsToRepeat);
+        removalsToRepeat.clear();
+        return taken;
+    }
+
+    /** Sets whether some member may be running that has not exchanged all writes with this one. */
+    public void setMemberAbsent(boolean isAbsent, long nowMillis) {
+        if (isAbsent) {
+            absenceSinceMillis = Math.min(absenceSinceMillis, nowMillis);
+        } else {
+            absenceSinceMillis = VersionedMapEntry.NEVER;
+            overdueBuckets.stream().forEach(index -> nextSweepMillis[index] = Long.MIN_VALUE);
+            overdueBuckets.clear();
+        }
+    }
+
+    private boolean isMemberAbsent() {
+        return absenceSinceMillis != VersionedMapEntry.NEVER;
+    }
+
+    /** {@return whether the limit has displaced the record of a removal that an absent member may not have seen} */
+    public boolean hasForgottenRemovals() {
+        return isMemberAbsent() && removals.lostUpToMillis() >= absenceSinceMillis - UNNOTICED_ABSENCE_MILLIS;
+    }
+
+    /** Deletes the current entry of a key without leaving a tombstone. Of a tombstone, a record remains. */
     public void purge(VersionedMapEntry current) {
+        if (current.value() == null) {
+            removals.add(current);
+        }
+        delete(current);
+    }
+
+    private void delete(VersionedMapEntry current) {
         buckets.get(current.key().bucket()).remove(current.key());
         account(current, -1);
     }
 
     /** Expires values and purges old tombstones, in as many buckets as it takes to visit about that many entries. */
     public void sweep(long nowMillis, int maxEntries) {
+        if (!isMemberAbsent()) {
+            removals.dropBefore(nowMillis - TOMBSTONE_MILLIS);
+        }
         long visited = 0;
         for (int i = 0; i < BUCKETS && visited < maxEntries; i++) {
             sweepCursor = (sweepCursor + 1) % BUCKETS;
@@ -160,10 +232,12 @@ public final class LocalMapEntryStore {
         for (VersionedMapEntry entry : buckets.get(index).values()) {
             if (sweepTime(entry) > nowMillis) {
                 nextSweepMillis[index] = Math.min(nextSweepMillis[index], sweepTime(entry));
-            } else if (entry.value() == null) {
-                purge(entry);
-            } else {
+            } else if (entry.value() != null) {
                 replace(entry, entry.expired());
+            } else if (isMemberAbsent()) {
+                overdueBuckets.set(index);
+            } else {
+                delete(entry);
             }
         }
         evictTombstones();

@@ -393,6 +393,19 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     }
 
     @Test
+    void withdrawsAnOldRemovalWhoseTombstoneIsKeptForAnAbsentMember() {
+        old("a");
+        run(100);
+        store.setMemberAbsent(true, now);
+        write(KEY, null);
+
+        run(LocalMapEntryStore.TOMBSTONE_MILLIS + 20_000);
+
+        assertThat(store.get(KEY)).isNotNull();
+        assertThat(published).isEmpty();
+    }
+
+    @Test
     void anExpiredValueHidesEarlierWritesButNotItself() {
         GossipedReplicationPeerInfo a = old("a");
         replica.importWrite(KEY, MapKeyValueSerializer.encode("value"), 9, 0);

@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.maps.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore.Merge;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 class LocalMapEntryStoreTest {
     private static final int LIMIT_BYTES = 1 << 20;
     private static final byte[] VALUE = {1};
+    private static final QualifiedMapKey KEY = new QualifiedMapKey("m", "session");
 
     private final LocalMapEntryStore store = new LocalMapEntryStore(LIMIT_BYTES);
 
@@ -19,6 +21,84 @@ class LocalMapEntryStoreTest {
             QualifiedMapKey key, byte @Nullable [] value, long timestamp, long expiresAtMillis) {
         return new VersionedMapEntry(
                 key, value, timestamp, VersionedMapEntry.checksumOf(value), expiresAtMillis, 1, timestamp);
+    }
+
+    private static QualifiedMapKey key(Object name) {
+        return new QualifiedMapKey("m", "key " + name);
+    }
+
+    private void removeOthers(int count, long nowMillis) {
+        IntStream.range(0, count).forEach(i -> store.merge(entry(key(nowMillis + " " + i), null, 100, nowMillis)));
+    }
+
+    private Merge mergeValue(QualifiedMapKey key, long timestamp) {
+        return store.merge(entry(key, VALUE, timestamp, VersionedMapEntry.NEVER));
+    }
+
+    @Test
+    void keepsTombstonesUntilNoMemberIsAbsent() {
+        store.merge(entry(KEY, null, 10, 0));
+        store.setMemberAbsent(true, 1_000);
+
+        store.sweep(2 * LocalMapEntryStore.TOMBSTONE_MILLIS, Integer.MAX_VALUE);
+        assertThat(store.get(KEY)).isNotNull();
+
+        store.setMemberAbsent(false, 2 * LocalMapEntryStore.TOMBSTONE_MILLIS);
+        store.sweep(2 * LocalMapEntryStore.TOMBSTONE_MILLIS, Integer.MAX_VALUE);
+        assertThat(store.get(KEY)).isNull();
+    }
+
+    @Test
+    void aDisplacedRemovalStillWinsAgainstEarlierWritesOfItsKeyAndOfNoOther() {
+        store.merge(entry(KEY, null, 10, 0));
+        removeOthers(5_000, 0);
+        assertThat(store.get(KEY)).isNull();
+
+        assertThat(mergeValue(KEY, 10)).isEqualTo(Merge.OBSOLETE);
+        assertThat(store.takeRemovalsToRepeat()).containsExactly(Map.entry(KEY, 10L));
+        assertThat(IntStream.range(0, 5_000)).allMatch(i -> mergeValue(key(i), 1) == Merge.APPLIED);
+        assertThat(mergeValue(KEY, 11)).isEqualTo(Merge.APPLIED);
+    }
+
+    @Test
+    void aDisplacedExpiredValueWinsAgainstEarlierWritesAndLosesAgainstTheNextLocalOne() {
+        store.merge(entry(KEY, VALUE, 10, 0));
+        store.sweep(1, Integer.MAX_VALUE);
+        removeOthers(5_000, 0);
+        assertThat(store.get(KEY)).isNull();
+
+        assertThat(mergeValue(KEY, 9)).isEqualTo(Merge.OBSOLETE);
+        assertThat(store.takeRemovalsToRepeat()).containsExactly(Map.entry(KEY, 9L));
+        assertThat(store.nextTimestamp(KEY, 0)).isEqualTo(11);
+    }
+
+    @Test
+    void recordsEndWithTheTombstonesOnceNoMemberIsAbsent() {
+        store.merge(entry(KEY, null, 10, 0));
+        removeOthers(5_000, 0);
+        store.setMemberAbsent(true, 0);
+        store.sweep(2 * LocalMapEntryStore.TOMBSTONE_MILLIS, Integer.MAX_VALUE);
+        assertThat(mergeValue(KEY, 1)).isEqualTo(Merge.OBSOLETE);
+
+        store.setMemberAbsent(false, 2 * LocalMapEntryStore.TOMBSTONE_MILLIS);
+        store.sweep(2 * LocalMapEntryStore.TOMBSTONE_MILLIS, Integer.MAX_VALUE);
+
+        assertThat(mergeValue(KEY, 1)).isEqualTo(Merge.APPLIED);
+    }
+
+    @Test
+    void reportsOnlyTheLossOfRemovalsThatAnAbsentMemberMayHaveMissed() {
+        removeOthers(20_000, 0);
+        assertThat(store.hasForgottenRemovals()).isFalse();
+        store.setMemberAbsent(true, 60_000);
+
+        removeOthers(LIMIT_BYTES / 200, 60_000);
+        assertThat(store.hasForgottenRemovals()).isFalse();
+        removeOthers(LIMIT_BYTES / 200, 61_000);
+        assertThat(store.hasForgottenRemovals()).isTrue();
+
+        store.setMemberAbsent(false, 62_000);
+        assertThat(store.hasForgottenRemovals()).isFalse();
     }
 
     @Test
