@@ -4,14 +4,17 @@ package io.gossip.cluster.internal.maps.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.internal.maps.replication.SimulatedCluster.Member;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -21,10 +24,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Compares replicas with a model under overlapping partitions, connection resets, freezes, restarts and wrong clocks.
  * The model is the list of all writes, of which the greatest version per key wins.
+ *
+ * <p>A last partition then outlasts the tombstones, or displaces them by other removals, and the run ends when they are
+ * all gone.
  */
 @Tag("slow")
 class ReplicaSimulationTest {
     private static final int KEYS = 300;
+
+    /** Holds about 1,200 tombstones, and records of 5,000 more. */
+    private static final long LIMIT_BYTES = 1 << 20;
+
+    private static final int DISPLACING_REMOVALS = 3_000;
     private static final long SHORT_TTL_MILLIS = 3_000;
     private static final long LONG_TTL_MILLIS = 1_800_000;
 
@@ -57,7 +68,7 @@ class ReplicaSimulationTest {
         SimulatedCluster cluster = new SimulatedCluster(randomSeed);
         SplittableRandom random = new SplittableRandom(~randomSeed);
         for (int i = 2 + random.nextInt(4); i > 0; i--) {
-            cluster.start(); // together, so that none of them is ready at first
+            cluster.start(LIMIT_BYTES); // together, so that none of them is ready at first
         }
         for (int step = 0; step < 3_000; step++) {
             List<Member> members = cluster.running();
@@ -76,7 +87,51 @@ class ReplicaSimulationTest {
         assertThat(writes).hasSizeGreaterThan(500);
         assertThat(writes)
                 .allMatch(write -> write.isCompleted || !cluster.running().contains(write.writer));
+        writes.removeIf(write -> write.isUncertain && !has(cluster.running().get(0), write));
         checkFinalState(cluster.running());
+
+        partitionBeyondTheTombstones(cluster, random);
+        checkFinalState(cluster.running());
+
+        run(cluster, LocalMapEntryStore.TOMBSTONE_MILLIS + 5_000);
+        checkFinalState(cluster.running());
+        for (Member member : cluster.running()) {
+            assertThat(IntStream.range(0, LocalMapEntryStore.BUCKETS)
+                            .mapToLong(bucket -> member.store.bucket(bucket).size())
+                            .sum())
+                    .as("no tombstone is left")
+                    .isEqualTo(member.size());
+        }
+    }
+
+    private void partitionBeyondTheTombstones(SimulatedCluster cluster, SplittableRandom random) {
+        List<Member> members = cluster.running();
+        cluster.isolate(members.get(random.nextInt(members.size())));
+        for (int step = 0; step < KEYS; step++) {
+            write(cluster, members.get(random.nextInt(members.size())), random);
+            cluster.run(random.nextInt(80));
+        }
+        run(cluster, 20_000);
+        if (random.nextInt(4) > 0) {
+            Member remover = members.get(random.nextInt(members.size()));
+            for (int i = 0; i < DISPLACING_REMOVALS; i++) {
+                remover.replica.write(remover.prepare("other " + i, null, 0), outcome -> {});
+            }
+        }
+        run(cluster, random.nextBoolean() ? LocalMapEntryStore.TOMBSTONE_MILLIS + 30_000 : 1_000);
+        cluster.heal();
+        run(cluster, 40_000);
+    }
+
+    /** Lets time pass, and tells the stores about absent members as the runtime does. */
+    private static void run(SimulatedCluster cluster, long millis) {
+        for (long left = millis; left > 0; left -= 1_000) {
+            for (Member member : cluster.running()) {
+                int inSync = member.replica.status().synchronizedPeers().size();
+                member.store.setMemberAbsent(inSync < cluster.running().size() - 1, member.nowMillis());
+            }
+            cluster.run(1_000);
+        }
     }
 
     private void injectFault(SimulatedCluster cluster, Member member, Member other, SplittableRandom random) {
@@ -100,7 +155,7 @@ class ReplicaSimulationTest {
         for (Write write : writes) {
             write.isUncertain |= cluster.running().stream().noneMatch(survivor -> has(survivor, write));
         }
-        cluster.start();
+        cluster.start(LIMIT_BYTES);
     }
 
     private void write(SimulatedCluster cluster, Member writer, SplittableRandom random) {
@@ -136,10 +191,19 @@ class ReplicaSimulationTest {
     }
 
     private void checkFinalState(List<Member> members) {
+        Member first = members.get(0);
         Map<String, Write> winners = new HashMap<>();
         for (Write write : writes) {
-            if (!write.isUncertain || has(members.get(0), write)) {
-                winners.merge(write.entry.key().key(), write, (a, b) -> b.entry.supersedes(a.entry) ? b : a);
+            winners.merge(write.entry.key().key(), write, (a, b) -> b.entry.supersedes(a.entry) ? b : a);
+        }
+        for (Write write : writes) {
+            // The record of a displaced expired value has no checksum, so it may lose a tie that the value would win.
+            String key = write.entry.key().key();
+            Write winner = winners.getOrDefault(key, write);
+            boolean hasExpired = winner.finalValue == null && !winner.entry.isRemoval();
+            boolean isTie = write.entry.timestamp() == winner.entry.timestamp();
+            if (hasExpired && isTie && Objects.equals(write.finalValue, first.get(key))) {
+                winners.put(key, write);
             }
         }
         long values = winners.values().stream()
