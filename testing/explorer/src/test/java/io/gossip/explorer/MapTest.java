@@ -18,12 +18,14 @@ import io.gossip.virtual.Port;
 import io.gossip.virtual.Simulation;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -191,6 +193,64 @@ class MapTest {
             partition.end();
             simulation.await(() -> problems(remover).isEmpty());
             assertThat(read(simulation, remover, "logged in")).isEqualTo("bob");
+        });
+    }
+
+    @ParameterizedTest(name = "{0} s")
+    @ValueSource(ints = {4, 8, 25})
+    void aPauseDoesNotProlongATimeToLive(int seconds) {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 3, options -> options);
+            Member paused = members.get(2);
+            paused.pause().endAfter(ofSeconds(seconds));
+            call(members.get(0), map -> map.put("short", "value", 3_000));
+            call(members.get(0), map -> map.put("long", "value", 40_000));
+
+            simulation.sleep(ofSeconds(seconds));
+            assertThat(read(simulation, paused, "short")).isNull();
+            assertThat(read(simulation, paused, "long")).isEqualTo("value");
+            simulation.sleep(ofSeconds(40 - seconds).plusMillis(100));
+            assertThat(read(simulation, paused, "long")).isNull();
+        });
+    }
+
+    @ParameterizedTest(name = "{0} s")
+    @ValueSource(ints = {5, 40, 700})
+    void membersThatWereSuspendedServeNoSessionThatHasEnded(int seconds) {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 3, options -> options);
+            Member awake = members.get(0);
+            List<Member> suspended = members.subList(1, 3);
+            simulation.await(call(awake, map -> forKeys(3_000, key -> map.put(key, "value", 1_000L * (seconds + 20)))));
+            simulation.await(call(awake, map -> map.put("timed out", "alice", 3_000)));
+            simulation.await(call(awake, map -> map.put("logged out", "bob")));
+            suspended.forEach(member -> member.host().suspend().endAfter(ofSeconds(seconds)));
+            call(awake, map -> map.remove("logged out"));
+
+            simulation.sleep(ofSeconds(seconds));
+            List<Future<String>> firstReads = suspended.stream()
+                    .flatMap(member ->
+                            Stream.of("timed out", "logged out").map(key -> call(member, map -> map.get(key))))
+                    .toList();
+
+            firstReads.forEach(
+                    read -> assertThat(simulation.<String>await(read)).isNull());
+            assertThat(members).allMatch(member -> simulation.await(call(member, AsyncMap::size)) == 3_000);
+            simulation.sleep(ofSeconds(21));
+            assertThat(members).allMatch(member -> simulation.await(call(member, AsyncMap::size)) == 0);
+        });
+    }
+
+    @Test
+    void aStepOfAllWallClocksExpiresNothing() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 2, options -> options);
+            simulation.await(call(members.get(0), map -> map.put("session", "value", 30_000)));
+
+            members.forEach(member -> member.host().jumpClock(Duration.ofHours(1)));
+            simulation.sleep(ofSeconds(29));
+
+            assertThat(members).allMatch(member -> "value".equals(read(simulation, member, "session")));
         });
     }
 }

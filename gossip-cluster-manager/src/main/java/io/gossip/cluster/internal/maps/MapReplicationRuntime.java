@@ -67,6 +67,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private boolean isReady;
     private boolean isClosed;
     private volatile long upToDateUntilMillis = Long.MIN_VALUE;
+    private volatile long upToDateUntilWallMillis = Long.MIN_VALUE;
 
     public MapReplicationRuntime(
             GossipNode node,
@@ -123,7 +124,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
             store.setMemberAbsent(true, nowMillis());
         }
         replica.tick();
-        upToDateUntilMillis = replica.upToDateUntilMillis();
+        publishUpToDate();
         fallback.review();
         reviewAbsentMembers();
         if (fallback.isActive()) { // max-state-bytes can change live
@@ -133,6 +134,12 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         announce();
         onTick.run();
         statusRecorder.refresh();
+    }
+
+    /** {@link #isUpToDate} reads in the opposite order, so it never pairs a new wall time with an old monotonic one. */
+    private void publishUpToDate() {
+        upToDateUntilMillis = replica.upToDateUntilMillis();
+        upToDateUntilWallMillis = replica.upToDateUntilWallMillis();
     }
 
     private void reviewAbsentMembers() {
@@ -230,7 +237,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         }
         isReady = true;
         replica.markReady();
-        upToDateUntilMillis = replica.upToDateUntilMillis();
+        publishUpToDate();
     }
 
     private static boolean isOldRelease(GossipedReplicationPeerInfo member) {
@@ -243,12 +250,13 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         ticker.cancel();
         replica.close();
         upToDateUntilMillis = Long.MAX_VALUE;
+        upToDateUntilWallMillis = Long.MAX_VALUE;
         onTick.run();
     }
 
-    /** {@return false while this member is paused or catching up after a pause; from any thread} */
+    /** {@return false while this member is paused, or catching up after a pause or a suspend; from any thread} */
     public boolean isUpToDate() {
-        return nowMillis() <= upToDateUntilMillis;
+        return wallMillis() <= upToDateUntilWallMillis && nowMillis() <= upToDateUntilMillis;
     }
 
     public boolean isReady() {

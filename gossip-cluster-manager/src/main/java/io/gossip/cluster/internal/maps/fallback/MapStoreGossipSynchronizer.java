@@ -138,7 +138,8 @@ final class MapStoreGossipSynchronizer {
 
     private void importEntry(QualifiedMapKey key, GossipEncodedMapEntry entry) {
         VersionedMapEntry current = store.get(key);
-        if (current != null && current.timestamp() > entry.timestamp()) {
+        // A second copy of a value would only let a wall clock shorten its lifetime.
+        if (current != null && (current.timestamp() > entry.timestamp() || entry.isCopyOf(current))) {
             return;
         }
         byte[] value;

@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
  *
  * <p>The members compare bucket hashes, and then the fingerprints in a few differing buckets at a time. Afterwards this
  * member has seen everything that the peer had seen at the start, and adopts its version vector. An entry that the peer
- * has seen but no longer has was removed there, so it is purged here.
+ * has seen but no longer has was removed there, so it is purged here. A {@link LifetimeCheck} ends the run.
  */
 final class AntiEntropyPullSession {
     /** The maximum number of unanswered {@link ReplicationMessage.Fetch} requests. */
@@ -37,6 +37,7 @@ final class AntiEntropyPullSession {
     /** The keys of the current response that the peer has in an older version; they were not removed there. */
     private final Set<QualifiedMapKey> olderAtPeer = new HashSet<>();
 
+    private final LifetimeCheck lifetimes;
     private int cursor;
     private boolean hasPlan;
     private boolean hasRejected;
@@ -46,6 +47,7 @@ final class AntiEntropyPullSession {
         this.store = store;
         this.connection = connection;
         this.cursor = firstBucket;
+        this.lifetimes = new LifetimeCheck(store, firstBucket);
         connection.send(new ReplicationMessage.SyncRequest(store.hashes()));
     }
 
@@ -92,6 +94,7 @@ final class AntiEntropyPullSession {
 
     void received(List<VersionedMapEntry> repairs) {
         for (VersionedMapEntry entry : repairs) {
+            lifetimes.compare(entry);
             LocalMapEntryStore.Merge merge = store.merge(entry);
             hasRejected |= merge == LocalMapEntryStore.Merge.REJECTED;
             VersionedMapEntry current = merge == LocalMapEntryStore.Merge.OBSOLETE ? store.get(entry.key()) : null;
@@ -125,6 +128,13 @@ final class AntiEntropyPullSession {
         while (fetches.size() < MAX_FETCHES && !remaining.isEmpty()) {
             fetchNext();
         }
+        while (fetches.size() < MAX_FETCHES) {
+            ReplicationMessage.Fetch check = lifetimes.next(MAX_BUCKETS_PER_FETCH);
+            if (check == null) {
+                break;
+            }
+            send(check);
+        }
         if (isFinished() && !hasRejected) {
             store.seen().advance(peerSeen.toMap());
         }
@@ -144,9 +154,12 @@ final class AntiEntropyPullSession {
                 count++;
             }
         }
-        fetches.add(buckets);
-        connection.send(new ReplicationMessage.Fetch(
-                buckets, fingerprints.build().sorted().toArray()));
+        send(new ReplicationMessage.Fetch(buckets, fingerprints.build().sorted().toArray()));
+    }
+
+    private void send(ReplicationMessage.Fetch fetch) {
+        fetches.add(fetch.buckets());
+        connection.send(fetch);
     }
 
     boolean isFinished() {

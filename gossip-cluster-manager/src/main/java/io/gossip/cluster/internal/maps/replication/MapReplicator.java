@@ -72,6 +72,7 @@ public final class MapReplicator {
     private long resumedAtMillis;
     private long resyncProgressMillis;
     private long lastTickMillis;
+    private long lastTickWallMillis;
     private long runningAtTickMillis;
     private long nextHeartbeatMillis;
 
@@ -84,11 +85,16 @@ public final class MapReplicator {
         this.writeOrigin = random.nextLong();
         this.importOrigin = random.nextLong();
         this.lastTickMillis = environment.nowMillis();
+        this.lastTickWallMillis = environment.wallMillis();
     }
 
     /** {@return the time for which this member has been running, without its pauses} */
     public long runningMillis() {
-        return runningAtTickMillis + Math.min(environment.nowMillis() - lastTickMillis, MAX_TICK_GAP_MILLIS);
+        return runningAt(environment.nowMillis());
+    }
+
+    private long runningAt(long monotonicMillis) {
+        return runningAtTickMillis + Math.min(monotonicMillis - lastTickMillis, MAX_TICK_GAP_MILLIS);
     }
 
     /**
@@ -265,8 +271,13 @@ public final class MapReplicator {
         if (peer == null || link == null || !link.connection().equals(connection)) {
             return;
         }
-        long now = runningMillis();
-        link.received(message, lastWriteSequence, now, environment.wallMillis());
+        long monotonicMillis = environment.nowMillis();
+        long wallMillis = environment.wallMillis();
+        if (hasPaused(monotonicMillis, wallMillis)) {
+            advanceClocks(monotonicMillis, wallMillis); // a message may come before the tick
+        }
+        long now = runningAt(monotonicMillis);
+        link.received(message, lastWriteSequence, now, wallMillis);
         if (link.isPeerReady()) {
             peer.markReady();
         }
@@ -328,15 +339,10 @@ public final class MapReplicator {
 
     /** Advances everything that depends on time. */
     public void tick() {
-        long now = runningMillis();
-        if (isReady && environment.nowMillis() - lastTickMillis > PAUSE_MILLIS) {
-            isResyncing = true;
-            resumedAtMillis = now;
-            status.links().forEach(ReplicationProtocolHandler::requestSync);
-        }
-        runningAtTickMillis = now;
-        lastTickMillis = environment.nowMillis();
+        advanceClocks(environment.nowMillis(), environment.wallMillis());
+        long now = runningAtTickMillis;
         checkResync(now);
+        clearCheckedSuspects();
         store.sweep(lastTickMillis, SWEPT_ENTRIES_PER_TICK);
         pending.enforceDeadlines(now, peer -> environment.peerTimedOut(peer.identity()));
         for (PeerAckAndBackoffState peer : List.copyOf(peers.values())) {
@@ -351,6 +357,38 @@ public final class MapReplicator {
         }
         scheduler.startDue(status.links(), now);
         flush();
+    }
+
+    /** In a suspend, only the wall clock advances. A step of that clock looks the same, and costs one synchronization. */
+    private boolean hasPaused(long monotonicMillis, long wallMillis) {
+        return monotonicMillis - lastTickMillis > PAUSE_MILLIS || wallMillis - lastTickWallMillis > PAUSE_MILLIS;
+    }
+
+    private void advanceClocks(long monotonicMillis, long wallMillis) {
+        runningAtTickMillis = runningAt(monotonicMillis);
+        if (hasPaused(monotonicMillis, wallMillis)) {
+            isResyncing = isReady;
+            resumedAtMillis = runningAtTickMillis;
+            status.links().forEach(ReplicationProtocolHandler::resumed);
+            long uncountedMillis = (wallMillis - lastTickWallMillis) - (monotonicMillis - lastTickMillis);
+            if (uncountedMillis > LifetimeCheck.TOLERANCE_MILLIS) {
+                store.suspects().addAll(store.seen());
+            }
+        }
+        lastTickMillis = monotonicMillis;
+        lastTickWallMillis = wallMillis;
+    }
+
+    /** Lifetimes are compared with every ready peer, because some may have been suspended too. */
+    private void clearCheckedSuspects() {
+        if (!isResyncing && !store.suspects().isEmpty()) {
+            List<ReplicationProtocolHandler> ready = status.links().stream()
+                    .filter(ReplicationProtocolHandler::isPeerReady)
+                    .toList();
+            if (!ready.isEmpty() && ready.stream().allMatch(ReplicationProtocolHandler::isCaughtUp)) {
+                store.suspects().clear();
+            }
+        }
     }
 
     private void checkResync(long now) {
@@ -371,6 +409,11 @@ public final class MapReplicator {
      */
     public long upToDateUntilMillis() {
         return isResyncing ? Long.MIN_VALUE : lastTickMillis + PAUSE_MILLIS;
+    }
+
+    /** {@return the same limit as {@link #upToDateUntilMillis} on the wall clock, which also advances in a suspend} */
+    public long upToDateUntilWallMillis() {
+        return lastTickWallMillis + PAUSE_MILLIS;
     }
 
     /** Disconnecting a peer that is still synchronizing would only make it start again. */

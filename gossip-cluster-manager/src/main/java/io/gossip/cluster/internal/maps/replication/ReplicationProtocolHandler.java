@@ -40,6 +40,9 @@ final class ReplicationProtocolHandler {
     /** Whether this member has every write of the peer up to the last one that was forwarded. */
     private boolean isContiguous;
 
+    /** Whether what arrives may have waited during a pause. The response to a later request ends that. */
+    private boolean isDelayed;
+
     private boolean isOverCapacity;
     private @Nullable VersionedMapEntry lastWrite;
     private int unacknowledgedBatches;
@@ -126,13 +129,20 @@ final class ReplicationProtocolHandler {
     private void helloReceived(ReplicationMessage.Hello first) {
         hello = first;
         isPeerReady = first.isReady();
-        if (!first.hasHistory()) {
+        if (!first.hasHistory() && !isDelayed) {
             isSyncRequested = false;
             synced();
         }
     }
 
+    private void suspectIfDelayed(List<VersionedMapEntry> entries) {
+        if (isDelayed) {
+            entries.forEach(store.suspects()::addDelayed);
+        }
+    }
+
     private void mergeWrites(List<VersionedMapEntry> entries) {
+        suspectIfDelayed(entries);
         for (VersionedMapEntry entry : entries) {
             if (store.merge(entry) == LocalMapEntryStore.Merge.REJECTED) {
                 hasRejectedWrite = true;
@@ -169,9 +179,11 @@ final class ReplicationProtocolHandler {
         syncProgressMillis = nowMillis;
         transferMillis = nowMillis;
         if (message instanceof ReplicationMessage.Repairs repairs) {
+            suspectIfDelayed(repairs.entries());
             running.received(repairs.entries());
             unacknowledgedBatches++;
         } else if (message instanceof ReplicationMessage.SyncPlan plan) {
+            isDelayed &= isSyncRequested;
             running.received(plan);
         } else {
             running.received((ReplicationMessage.FetchDone) message);
@@ -219,6 +231,12 @@ final class ReplicationProtocolHandler {
     /** Requires another synchronization before this member counts as complete. */
     void requestSync() {
         isSyncRequested = true;
+    }
+
+    /** Records that this member has been paused, and requires another synchronization. */
+    void resumed() {
+        isDelayed = true;
+        requestSync();
     }
 
     boolean hasReceivedHello() {

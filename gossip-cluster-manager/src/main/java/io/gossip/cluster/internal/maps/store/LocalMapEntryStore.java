@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Entries are spread over a fixed number of buckets. Each bucket keeps the XOR of its entries' fingerprints, so two
  * members find their differences without reading the entries, and every pass over the store can run in small slices.
- * An expired value becomes a tombstone with the same version. Expiry therefore changes no hash, and a member on which a
- * value has expired cannot delete it elsewhere.
+ * An expired value becomes a tombstone with the same version. Expiry therefore changes no hash. A remaining time can only
+ * be overestimated, so of two copies of one version, the shorter time wins.
  *
  * <p>A removal must win against an earlier write that this member has not seen, which the {@link VersionVector} cannot
  * decide. Only a member that has been out of contact can have such a write, so no tombstone ends by age while there is
@@ -62,6 +62,7 @@ public final class LocalMapEntryStore {
     private final long[] nextSweepMillis = new long[BUCKETS];
     private final Map<String, Usage> usageByMap = new HashMap<>();
     private final VersionVector seen = new VersionVector();
+    private final SuspectLifetimes suspects = new SuspectLifetimes();
     private final RemovalRecords removals;
     /** Bounded by the number of records. */
     private final Map<QualifiedMapKey, Long> removalsToRepeat = new LinkedHashMap<>();
@@ -109,6 +110,10 @@ public final class LocalMapEntryStore {
         return seen;
     }
 
+    public SuspectLifetimes suspects() {
+        return suspects;
+    }
+
     public long limitBytes() {
         return limitBytes;
     }
@@ -147,6 +152,12 @@ public final class LocalMapEntryStore {
     public Merge merge(VersionedMapEntry entry) {
         VersionedMapEntry current = get(entry.key());
         if (current == null ? seen.covers(entry) : !entry.supersedes(current)) {
+            if (current != null
+                    && current.value() != null
+                    && entry.hasVersionOf(current)
+                    && entry.expiresAtMillis() < current.expiresAtMillis()) {
+                replace(current, current.expiringAt(entry.expiresAtMillis()));
+            }
             return Merge.OBSOLETE;
         }
         long removedUpTo =

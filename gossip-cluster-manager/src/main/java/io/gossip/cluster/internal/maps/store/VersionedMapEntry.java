@@ -108,6 +108,10 @@ public record VersionedMapEntry(
                 : Integer.compareUnsigned(checksum, other.checksum) > 0;
     }
 
+    public boolean hasVersionOf(VersionedMapEntry other) {
+        return timestamp == other.timestamp && checksum == other.checksum;
+    }
+
     /** {@return a hash of the key and the version; expiry does not change it} */
     public long fingerprint() {
         long version = ReplicationHashFunctions.mix(ReplicationHashFunctions.mix(timestamp) + checksum);
@@ -126,6 +130,10 @@ public record VersionedMapEntry(
     VersionedMapEntry withKey(QualifiedMapKey equalKey) {
         return new VersionedMapEntry(
                 equalKey, value, timestamp, checksum, expiresAtMillis, origin, sequence, publishedExpiry);
+    }
+
+    VersionedMapEntry expiringAt(long millis) {
+        return new VersionedMapEntry(key, value, timestamp, checksum, millis, origin, sequence, publishedExpiry);
     }
 
     VersionedMapEntry withPublishedExpiry(long wallMillis) {

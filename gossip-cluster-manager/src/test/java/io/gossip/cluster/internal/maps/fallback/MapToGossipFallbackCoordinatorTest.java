@@ -177,6 +177,15 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     }
 
     @Test
+    void aCopyInGossipDoesNotShortenTheLifetimeOfAValue() {
+        replica.importWrite(KEY, MapKeyValueSerializer.encode("value"), 1, 600_000);
+
+        fallback.keyChanged(old("a"), GOSSIP_KEY, text(1, wallMillis() - 1));
+
+        assertThat(value()).isEqualTo("value");
+    }
+
+    @Test
     void keepsAnEntryWhoseCopyIsDeleted() {
         GossipedReplicationPeerInfo a = old("a");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =svalue");

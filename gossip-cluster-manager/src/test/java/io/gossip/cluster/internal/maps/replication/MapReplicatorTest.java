@@ -289,6 +289,20 @@ class MapReplicatorTest {
     }
 
     @Test
+    void aStepOfTheWallClockFetchesOnlyASampleOfTheEntries() {
+        IntStream.range(0, 20_000).forEach(i -> a.put("key " + i, KILOBYTE, 600_000));
+        cluster.run(5_000);
+        long before = b.receivedBytes;
+
+        b.clockErrorMillis = 60_000;
+        cluster.run(5_000);
+
+        assertThat(b.receivedBytes - before).isBetween(64_000L, b.store.bytes() / 10);
+        assertThat(b.store.suspects().isEmpty()).isTrue();
+        assertThat(b.size()).isEqualTo(20_000);
+    }
+
+    @Test
     void theSmallestLimitAppliesAndRemovalsFreeIt() {
         Member small = cluster.start(1 << 20);
         cluster.runUntil(small::isReady);

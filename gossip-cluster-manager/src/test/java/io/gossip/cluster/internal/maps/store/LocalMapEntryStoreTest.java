@@ -102,6 +102,20 @@ class LocalMapEntryStoreTest {
     }
 
     @Test
+    void ofTwoCopiesOfOneVersionTheShorterLifetimeWins() {
+        store.merge(entry(KEY, VALUE, 10, 5_000));
+        long[] hashes = store.hashes();
+
+        store.merge(entry(KEY, VALUE, 10, 3_000));
+        store.merge(entry(KEY, VALUE, 10, 4_000));
+        store.merge(entry(KEY, VALUE, 9, 1_000));
+
+        assertThat(store.size("m", 2_999)).isOne();
+        assertThat(store.size("m", 3_000)).isZero();
+        assertThat(store.hashes()).isEqualTo(hashes);
+    }
+
+    @Test
     void mapNamesCountTowardsTheLimit() {
         String name = "x".repeat(50_000);
 

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.replication;
+
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
+import io.gossip.cluster.internal.maps.store.SuspectLifetimes;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import java.util.BitSet;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last part of a pull, which fetches the values with {@linkplain SuspectLifetimes suspect lifetimes} again. It leaves
+ * their fingerprints out of a request, so a peer of any release sends them, with its own remaining times.
+ *
+ * <p>A suspend prolongs all values alike. If the first of them agree with the peer, the others are not fetched, so a step of
+ * the wall clock costs little.
+ */
+final class LifetimeCheck {
+    private static final int VALUES_PER_FETCH = 256;
+    private static final int SAMPLES = 64;
+
+    /** A smaller difference between two lifetimes is network delay. */
+    static final long TOLERANCE_MILLIS = 400;
+
+    private final LocalMapEntryStore store;
+    private final SuspectLifetimes suspects;
+    private final int firstBucket;
+    private int visited;
+    private int compared;
+    private boolean hasDisagreed;
+
+    LifetimeCheck(LocalMapEntryStore store, int firstBucket) {
+        this.store = store;
+        this.suspects = store.suspects();
+        this.firstBucket = firstBucket;
+    }
+
+    /** Compares an entry of the peer with the own one, before it is merged. */
+    void compare(VersionedMapEntry entry) {
+        VersionedMapEntry own = suspects.suspectsSuspend() ? store.get(entry.key()) : null;
+        if (own != null && own.hasVersionOf(entry) && suspects.isSample(own)) {
+            hasDisagreed |= entry.expiresAtMillis() < own.expiresAtMillis() - TOLERANCE_MILLIS;
+            compared++;
+        }
+    }
+
+    /** {@return the next request; null if there is none} */
+    ReplicationMessage.@Nullable Fetch next(int maxBuckets) {
+        boolean fetchesAll = suspects.suspectsSuspend() && (hasDisagreed || compared < SAMPLES);
+        BitSet buckets = new BitSet();
+        LongStream.Builder fingerprints = LongStream.builder();
+        int values = 0;
+        while (!suspects.isEmpty()
+                && visited < LocalMapEntryStore.BUCKETS
+                && values < VALUES_PER_FETCH
+                && buckets.cardinality() < maxBuckets) {
+            // Any odd step visits every bucket. It varies, so that the samples are not those that a broken pull
+            // corrected.
+            int bucket = (firstBucket + visited++ * (2 * firstBucket + 1)) % LocalMapEntryStore.BUCKETS;
+            if ((fetchesAll || suspects.hasDelayedIn(bucket))
+                    && store.bucket(bucket).stream().anyMatch(SuspectLifetimes::hasLifetime)) {
+                buckets.set(bucket);
+                for (VersionedMapEntry entry : store.bucket(bucket)) {
+                    if (fetchesAll ? SuspectLifetimes.hasLifetime(entry) : suspects.isDelayed(entry)) {
+                        values++;
+                    } else {
+                        fingerprints.add(entry.fingerprint());
+                    }
+                }
+            }
+        }
+        return buckets.isEmpty()
+                ? null
+                : new ReplicationMessage.Fetch(
+                        buckets, fingerprints.build().sorted().toArray());
+    }
+}
