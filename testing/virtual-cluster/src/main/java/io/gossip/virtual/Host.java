@@ -70,7 +70,7 @@ public final class Host {
         List.copyOf(members).forEach(Member::exit);
     }
 
-    /** Suspends the machine, as a laptop or a virtual machine is. It sends and receives nothing, and its monotonic clock stands still. */
+    /** Suspends the machine, as a laptop or a virtual machine is. It sends and receives nothing, and its monotonic clock stands still. The fault outlasts a power failure. */
     public Fault suspend() {
         return simulation.begin("suspend " + name, machine.suspend());
     }

@@ -13,6 +13,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
@@ -131,7 +132,8 @@ public final class Member {
         result.future().onComplete(done -> calls.remove(result));
         try {
             running.runOnContext(now -> Future.succeededFuture()
-                    .compose(begun -> code.apply(running.owner()))
+                    .compose(begun ->
+                            Objects.requireNonNull(code.apply(running.owner()), "The code must return a future"))
                     .onComplete(result::tryComplete, result::tryFail));
         } catch (RejectedExecutionException closed) {
             result.fail(new IllegalStateException(this + " has closed its Vert.x", closed));

@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 public final class Simulation {
     private static final Duration AWAIT_LIMIT = Duration.ofMinutes(10);
 
+    /** Longer durations could overflow the clock. */
+    private static final Duration FOR_EVER = Duration.ofDays(3_650);
+
     private final Scheduler scheduler;
     private final Fabric fabric;
     private final Timeline timeline;
@@ -72,6 +75,7 @@ public final class Simulation {
      *
      * @param body creates the hosts and members, and advances the time. What it throws is thrown here
      * @return the result of the body
+     * @throws AssertionError if an assertion has failed in a task of a member
      * @throws BlockedTaskException if a task of a member blocks
      * @throws IllegalStateException if another thread calls into a member
      */
@@ -98,7 +102,14 @@ public final class Simulation {
     private <T> T execute(Function<Simulation, T> body) {
         LogCapture.sendTo(timeline);
         try {
-            return body.apply(this);
+            T result = body.apply(this);
+            for (Timeline.Entry entry : timeline.entries()) {
+                if (entry.thrown() instanceof AssertionError failure) { // Vert.x only logs what a handler throws
+                    throw new AssertionError(
+                            "An assertion has failed in " + entry.member() + ":\n" + timeline, failure);
+                }
+            }
+            return result;
         } finally {
             hosts.values().forEach(Host::discard);
         }
@@ -153,7 +164,14 @@ public final class Simulation {
 
     /** Runs an action after a delay, outside of any member. The action must not advance the time. */
     public void after(Duration delay, Runnable action) {
-        scheduler.after(delay.toNanos(), action);
+        scheduler.after(nanos(delay), action);
+    }
+
+    private static long nanos(Duration duration) {
+        if (duration.isNegative()) {
+            throw new IllegalArgumentException("Virtual time cannot go back, but the duration is " + duration);
+        }
+        return (duration.compareTo(FOR_EVER) < 0 ? duration : FOR_EVER).toNanos();
     }
 
     /** Lets virtual time pass. */
@@ -174,7 +192,7 @@ public final class Simulation {
         }
         isAdvancing = true;
         try {
-            long deadlineNanos = scheduler.nowNanos() + limit.toNanos();
+            long deadlineNanos = scheduler.nowNanos() + nanos(limit);
             while (!condition.getAsBoolean()) {
                 if (thread.isAbandoned()) {
                     throw new IllegalStateException("The simulation has failed, and its caller has been told why");

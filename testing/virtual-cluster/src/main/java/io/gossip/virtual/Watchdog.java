@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 
 /**
  * Watches the thread of a simulation from the caller's thread, and fails the run if a task blocks. It samples the thread, so it can miss
- * a sleep of a few milliseconds, which does the run no harm.
+ * a wait of less than 20 ms.
  */
 final class Watchdog {
     private static final long SAMPLE_MILLIS = 10;
@@ -30,15 +30,15 @@ final class Watchdog {
             boolean isSameTurn = turn.isPresent() && turn.equals(last);
             last = turn;
             running = isSameTurn ? running + 1 : 0;
-            waiting = isSameTurn && thread.getState() != Thread.State.RUNNABLE ? waiting + 1 : 0;
-            if (waiting > 0 || running > MAX_RUNNING_SAMPLES) {
+            Thread.State state = thread.getState();
+            waiting = isSameTurn && state != Thread.State.RUNNABLE ? waiting + 1 : 0;
+            // Nothing that a task could wait for happens before it returns, so a timed wait would only invent a
+            // timeout.
+            boolean isTimed = waiting > 0 && state == Thread.State.TIMED_WAITING;
+            if (isTimed || waiting > MAX_WAITING_SAMPLES || running > MAX_RUNNING_SAMPLES) {
                 StackTraceElement[] stack = thread.getStackTrace();
-                boolean sleeps = stack.length > 0 && stack[0].getMethodName().startsWith("sleep");
-                if (sleeps || waiting > MAX_WAITING_SAMPLES || running > MAX_RUNNING_SAMPLES) {
-                    thread.abandon();
-                    throw new BlockedTaskException(
-                            sleeps ? "sleeps" : waiting > 0 ? "waits" : "does not return", stack);
-                }
+                thread.abandon();
+                throw new BlockedTaskException(waiting > 0 ? "sleeps or waits" : "does not return", stack);
             }
         }
         if (thread.intrusion() != null) {

@@ -76,6 +76,14 @@ class SimulationTest {
     }
 
     @Test
+    void aFailedAssertionInAHandlerFailsTheRun() {
+        assertThatThrownBy(() -> runInMember((simulation, vertx) -> vertx.runOnContext(
+                        now -> assertThat(vertx.isClustered()).isTrue())))
+                .isInstanceOf(AssertionError.class)
+                .hasCauseInstanceOf(AssertionError.class);
+    }
+
+    @Test
     void waitingInVainFailsWithTheTimeline() {
         assertThatThrownBy(() -> Simulation.run(1, simulation -> {
                     simulation.timeline().note("a clue");

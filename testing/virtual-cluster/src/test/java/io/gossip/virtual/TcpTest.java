@@ -225,6 +225,10 @@ class TcpTest {
 
             rule.end();
             assertThat(pair.connect().succeeded()).isTrue();
+
+            pair.server.host().block(Port.BUS);
+            pair.server.kill();
+            assertThat(pair.connect().cause()).isInstanceOf(ConnectTimeoutException.class);
         });
     }
 }

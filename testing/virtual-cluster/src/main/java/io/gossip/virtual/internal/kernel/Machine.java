@@ -27,6 +27,9 @@ public final class Machine {
     private final Map<Machine, Link> links = new HashMap<>();
     private final Map<Integer, UdpSocket> udpPorts = new HashMap<>();
     private final Map<Integer, TcpListener> tcpPorts = new HashMap<>();
+    /** The last use of each TCP port, because a firewall rule outlasts the listener. */
+    private final Map<Integer, Service> tcpServices = new HashMap<>();
+
     private final List<Service> blocked = new ArrayList<>();
     private final List<Runnable> afterSuspend = new ArrayList<>();
 
@@ -123,6 +126,15 @@ public final class Machine {
     public Runnable block(Service service) {
         blocked.add(service);
         return () -> blocked.remove(service);
+    }
+
+    void listen(TcpListener listener) {
+        tcpPorts.put(listener.local().getPort(), listener);
+        tcpServices.put(listener.local().getPort(), listener.service());
+    }
+
+    boolean blocksTcp(int port) {
+        return blocked.contains(tcpServices.get(port));
     }
 
     boolean blocks(Service service) {

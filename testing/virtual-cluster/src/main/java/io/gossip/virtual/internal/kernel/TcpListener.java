@@ -21,7 +21,7 @@ public final class TcpListener {
         this.local = machine.claim(wanted, machine.tcpPorts());
         this.service = service;
         this.onAcceptable = onAcceptable;
-        machine.tcpPorts().put(local.getPort(), this);
+        machine.listen(this);
     }
 
     public InetSocketAddress local() {

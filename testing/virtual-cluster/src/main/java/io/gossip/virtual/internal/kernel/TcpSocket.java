@@ -110,6 +110,9 @@ public final class TcpSocket {
     }
 
     private void answerSyn(Machine server) {
+        if (server.blocksTcp(remote.getPort())) {
+            return;
+        }
         TcpListener port = server.tcpPorts().get(remote.getPort());
         if (port == null || !Machine.matches(port.local(), remote)) {
             server.linkTo(machine).sendSegment(0, () -> {
@@ -117,7 +120,7 @@ public final class TcpSocket {
                     fail(new ConnectException("Connection refused"));
                 }
             });
-        } else if (!server.blocks(port.service())) {
+        } else {
             TcpSocket accepted = new TcpSocket(server, /* local= */ remote, /* remote= */ local, port);
             accepted.establish(this).link().sendSegment(0, () -> {
                 if (!isGone() && !isConnected()) {
