@@ -48,7 +48,7 @@ public final class ManagerListenerDispatcher implements NodeListener, Registrati
         routing = Environment.of(vertx).newPool("gossip-routing-thread", 1, Integer.MAX_VALUE);
     }
 
-    /** Ends the thread as soon as it is idle. The executor stays usable, because a manager may join again. */
+    /** Ends the thread as soon as it is idle. The executor stays usable for the events that are still on their way. */
     public void release() {
         Environment.Pool pool = routing;
         if (pool != null) {
