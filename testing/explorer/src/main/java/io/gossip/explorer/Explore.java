@@ -37,7 +37,7 @@ public final class Explore {
                 || !arguments.get(0).matches("[0-9]{1,5}(\\.[0-9]+)?")
                 || (arguments.size() == 2 && !arguments.get(1).matches("-?[0-9]{1,18}"))) {
             out.println("Cannot use the arguments " + arguments + ". Usage: .ci/explore MINUTES [FIRST_SEED],"
-                    + " with 0 to 99999 minutes and a whole number of at most 18 digits as the seed");
+                    + " with minutes such as 10 or 0.5, and a whole number of at most 18 digits as the seed");
             return 2;
         }
         Duration duration = ofMillis((long) (Double.parseDouble(arguments.get(0)) * 60_000));
@@ -52,17 +52,14 @@ public final class Explore {
         } else {
             search(duration, firstSeed);
         }
-        summary.failingSeeds().forEach((checker, seeds) -> {
-            if (!checker.equals(Report.ABORTED)) {
-                explain(Checker.valueOf(checker), seeds.first());
-            }
-        });
+
         // One scenario cannot give every checker something to check.
         List<Checker> idle = duration.isZero() ? List.of() : summary.idleCheckers();
         if (!idle.isEmpty()) {
             out.println("FAILED: " + idle + " had nothing to check. Search for longer");
         }
         out.println(summary);
+        summary.failingSeeds().forEach((checker, seeds) -> explain(checker, seeds.first()));
         return summary.failingSeeds().isEmpty() && idle.isEmpty();
     }
 
@@ -89,13 +86,13 @@ public final class Explore {
                         out.println("FAILED seed " + report.randomSeed() + ", " + checker + ": " + violation));
     }
 
-    private void explain(Checker checker, long randomSeed) {
-        out.println("\n=== Shrinking seed " + randomSeed + " for " + checker + ". Repeat it with: .ci/explore 0 "
-                + randomSeed);
+    private void explain(String checker, long randomSeed) {
+        out.println(
+                "\n=== Shrinking seed " + randomSeed + " for " + checker + ", in at most " + SHRINK_ATTEMPTS + " runs");
         Scenario smallest = Shrinker.shrink(
                 RandomScenario.of(randomSeed),
-                scenario -> Runner.run(scenario).violated().contains(checker),
+                scenario -> Report.of(scenario).violations().containsKey(checker),
                 SHRINK_ATTEMPTS);
-        out.println(Runner.run(smallest) + "\n\n" + smallest + "\n");
+        out.println((checker.equals(Report.ABORTED) ? "" : Runner.run(smallest) + "\n\n") + smallest + "\n");
     }
 }

@@ -4,6 +4,7 @@ package io.gossip.explorer;
 import io.gossip.explorer.run.Outcome;
 import io.gossip.explorer.run.Runner;
 import io.gossip.explorer.scenario.RandomScenario;
+import io.gossip.explorer.scenario.Scenario;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -26,13 +27,16 @@ record Report(
 
     /** Runs the random scenario of a seed. */
     static Report of(long randomSeed) {
+        return of(RandomScenario.of(randomSeed));
+    }
+
+    static Report of(Scenario scenario) {
+        long randomSeed = scenario.randomSeed();
         Outcome outcome;
         try {
-            outcome = Runner.run(RandomScenario.of(randomSeed));
-        } catch (RuntimeException | AssertionError failure) {
-            StringWriter stack = new StringWriter();
-            failure.printStackTrace(new PrintWriter(stack));
-            return new Report(randomSeed, 0, 0, Map.of(), Map.of(ABORTED, stack.toString()));
+            outcome = Runner.run(scenario);
+        } catch (RuntimeException | AssertionError | StackOverflowError failure) {
+            return aborted(randomSeed, failure);
         }
         Map<String, Long> counts = new TreeMap<>();
         outcome.fired().forEach((action, count) -> counts.put(action.name(), (long) count));
@@ -43,6 +47,12 @@ record Report(
                 .forEach(checker ->
                         violations.put(checker.name(), outcome.verdict(checker).toString()));
         return new Report(randomSeed, outcome.trace(), (long) outcome.history().ended, counts, violations);
+    }
+
+    static Report aborted(long randomSeed, Throwable failure) {
+        StringWriter stack = new StringWriter();
+        failure.printStackTrace(new PrintWriter(stack));
+        return new Report(randomSeed, 0, 0, Map.of(), Map.of(ABORTED, stack.toString()));
     }
 
     String toJson() {

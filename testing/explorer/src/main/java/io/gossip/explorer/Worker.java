@@ -8,15 +8,16 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 
 /** A JVM that runs one random scenario after the other. Simulations cannot overlap within a JVM, so each core needs one. */
 final class Worker implements AutoCloseable {
-    private final Process process;
+    private Process process = start();
 
-    Worker() {
+    private static Process start() {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         try {
-            process = new ProcessBuilder(
+            return new ProcessBuilder(
                             java,
                             "-ea",
                             "-Xmx1g",
@@ -35,7 +36,7 @@ final class Worker implements AutoCloseable {
         }
     }
 
-    /** Runs the scenario of a seed, and blocks until it is over. */
+    /** Runs the scenario of a seed, and blocks until it is over. If the JVM dies, the run counts as aborted, and a new JVM takes over. */
     Report run(long randomSeed) {
         try {
             process.outputWriter(StandardCharsets.UTF_8)
@@ -43,11 +44,13 @@ final class Worker implements AutoCloseable {
                     .flush();
             String line = process.inputReader(StandardCharsets.UTF_8).readLine();
             if (line == null) {
-                throw new IOException("it has ended");
+                throw new IOException("The JVM has ended. Its standard error says why");
             }
             return Report.parse(line);
         } catch (IOException e) {
-            throw new UncheckedIOException("The JVM that ran seed " + randomSeed + " has failed: " + e.getMessage(), e);
+            close();
+            process = start();
+            return Report.aborted(randomSeed, e);
         }
     }
 
@@ -56,12 +59,22 @@ final class Worker implements AutoCloseable {
         process.destroyForcibly();
     }
 
-    /** Reads seeds from standard input, and writes a report for each. */
-    public static void main(String[] arguments) throws IOException {
+    /** Reads seeds from standard input and writes a report for each, until the input or the parent process ends. */
+    public static void main(String[] arguments) {
+        CompletableFuture<?> parentEnd =
+                ProcessHandle.current().parent().orElseThrow().onExit();
+        CompletableFuture<?> work = CompletableFuture.runAsync(Worker::serve, task -> {
+            Thread thread = new Thread(task);
+            thread.setDaemon(true);
+            thread.start();
+        });
+        CompletableFuture.anyOf(parentEnd, work).join();
+    }
+
+    private static void serve() {
         BufferedReader seeds = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         PrintStream reports = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-        for (String seed = seeds.readLine(); seed != null; seed = seeds.readLine()) {
-            reports.println(Report.of(Long.parseLong(seed)).toJson());
-        }
+        seeds.lines()
+                .forEach(seed -> reports.println(Report.of(Long.parseLong(seed)).toJson()));
     }
 }

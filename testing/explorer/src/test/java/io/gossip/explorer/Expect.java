@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.run.Outcome;
 import io.gossip.explorer.run.Runner;
+import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Scenario;
+import java.util.EnumSet;
 
 /** Assertions on whole scenarios. A failure prints the timeline. */
 final class Expect {
@@ -14,7 +16,15 @@ final class Expect {
 
     /** Runs a scenario, and asserts that no checker finds a violation, and that the given one had something to check. */
     static Outcome passes(Scenario scenario, Checker checker) {
-        return passes(Runner.run(scenario), checker);
+        Outcome outcome = passes(Runner.run(scenario), checker);
+        // A mistyped member must not leave a test without its fault. Only starts and waits may find nothing to do.
+        for (Action action : EnumSet.range(Action.STOP, Action.FAIL_LOOKUPS)) {
+            assertThat(scenario.steps())
+                    .filteredOn(step -> step.action() == action)
+                    .as(outcome::toString)
+                    .hasSize(outcome.fired().getOrDefault(action, 0));
+        }
+        return outcome;
     }
 
     /** Asserts the same of a run that is over. */

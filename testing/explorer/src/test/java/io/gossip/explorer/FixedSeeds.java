@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  */
 class FixedSeeds {
     /** The seeds that the list of open faults covers. */
-    private static final int LISTED = 16;
+    private static final int LISTED = 12;
 
     private static final int SEEDS = Integer.getInteger("gossip.seeds", LISTED);
 

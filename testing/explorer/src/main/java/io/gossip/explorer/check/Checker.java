@@ -21,13 +21,13 @@ public enum Checker {
     KEYED_REQUESTS,
     /** Every operation of a ready member, and every graceful stop, ends within a bound, whatever the faults. */
     LATENCY,
-    /** Without faults, no operation fails, even while members start and stop gracefully. */
+    /** Without faults, no start, stop or operation fails, even while members start and stop gracefully. */
     AVAILABILITY,
     /** One crash after a completed start keeps the quorum. */
     QUORUM,
     /** After the faults have ended, everything works again within a bound. */
     RECOVERY,
-    /** No exception escapes from a task of a member. */
+    /** No exception escapes from a task of a member, and no member logs a bug of its own. */
     EXCEPTIONS;
 
     /** The time that a cluster has to get over a fault or a crash. */
@@ -52,10 +52,10 @@ public enum Checker {
     private static Verdict checkExceptions(History history, Exemptions exemptions) {
         Verdict verdict = new Verdict();
         if (!history.lives.isEmpty()) {
-            Optional<String> first = history.unhandled.stream()
-                    .filter(stack -> !exemptions.mayEscape(stack))
+            Optional<History.Bug> first = history.bugs.stream()
+                    .filter(bug -> !exemptions.mayEscape(bug))
                     .findFirst();
-            verdict.check(first.isEmpty(), first::orElseThrow);
+            verdict.check(first.isEmpty(), () -> first.orElseThrow().text());
         }
         return verdict;
     }

@@ -21,7 +21,9 @@ final class Exclusion {
             Optional<Hold> conflict = before.stream()
                     .filter(other -> overlap(other, hold, history, exemptions) || isOutOfOrder(other, hold, exemptions))
                     .findFirst();
-            verdict.check(conflict.isEmpty(), () -> conflict.orElseThrow() + ", and " + hold);
+            if (!before.isEmpty()) {
+                verdict.check(conflict.isEmpty(), () -> conflict.orElseThrow() + ", and " + hold);
+            }
             before.add(hold);
         }
         return verdict;
@@ -33,6 +35,6 @@ final class Exclusion {
     }
 
     private static boolean isOutOfOrder(Hold first, Hold second, Exemptions exemptions) {
-        return second.token <= first.token && !exemptions.mayOverlap(first, second, second.from, second.from);
+        return second.token <= first.token && !exemptions.mayHaveOlderToken(first, second);
     }
 }

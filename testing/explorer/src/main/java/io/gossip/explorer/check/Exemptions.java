@@ -16,6 +16,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -49,22 +50,25 @@ public final class Exemptions {
         /** New members do not bootstrap a group, until {@code bootstrap-timeout}, while a silent address may hide an existing one. */
         BOOTSTRAP_WAIT,
         /**
-         * Vert.x 5.2 logs "Promise already completed" when it cannot write an event bus message to a closed socket, because {@code SendContext.tryFail} always returns false. The send has been failed correctly by then.
+         * Vert.x 5.2 logs "Promise already completed", without further harm, in two cases of its own: when it cannot write an event bus message to a closed socket ({@code SendContext}), and when a verticle finishes starting after {@code close()} ({@code DefaultDeployment}).
          */
-        VERTX_SEND_FAILURE
+        COMPLETED_TWICE_BY_VERTX
     }
 
     /** The time limit of a DNS lookup, beyond which the name counts as unavailable. */
     private static final long LOOKUP_MILLIS = 5_000;
+
+    /** From these values on, a fault can hide a seed node for the few seconds that a start waits. */
+    private static final long HIDING_LOSS_PERCENT = 20;
+
+    private static final long HIDING_DELAY_MILLIS = 250;
+    private static final long HIDING_BYTES_PER_SECOND = 100_000;
 
     /** The time that a member gets after a freeze to notice what has happened. */
     private static final long THAW_MILLIS = 1_000;
 
     /** The time that a new Raft group gets to add its other voters, because a first start does not wait for that. */
     private static final long FORMATION_MILLIS = 5_000;
-
-    /** The bootstrap timeout, and the time to settle. */
-    private static final long BOOTSTRAP_MILLIS = 60_000 + SETTLE_MILLIS;
 
     private final History history;
     private final Set<Reason> used = EnumSet.noneOf(Reason.class);
@@ -75,16 +79,29 @@ public final class Exemptions {
     /** The times at which the Raft group may have been lost, or have got a rival. */
     private final TreeSet<Double> risks = new TreeSet<>();
 
+    /** When each Raft group completed an operation in a settled cluster, which shows that it has got over all earlier risks. */
+    private final Map<String, TreeSet<Double>> proofs = new HashMap<>();
+
+    /** The Raft groups that have served each process, and when each first did. */
+    private final Map<Life, Map<String, Double>> served = new HashMap<>();
+
     public Exemptions(History history) {
         this.history = history;
         for (Operation operation : history.operations) {
             if (operation.group != null && operation.hasSucceeded()) {
                 births.merge(operation.group, operation.returned, Math::min);
+                served.computeIfAbsent(operation.life, life -> new HashMap<>())
+                        .merge(operation.group, operation.returned, Math::min);
+                if (isSettled(operation.invoked, operation.returned)) {
+                    proofs.computeIfAbsent(operation.group, group -> new TreeSet<>())
+                            .add(operation.returned);
+                }
             }
         }
         for (Life life : history.lives) {
-            if (!history.isFaultless(
-                    life.started - SETTLE_MILLIS, Math.min(life.ended, life.started + BOOTSTRAP_MILLIS))) {
+            double joined =
+                    served.getOrDefault(life, Map.of()).values().stream().reduce(life.ended, Math::min);
+            if (!history.isFaultless(life.started - SETTLE_MILLIS, joined)) {
                 risks.add(life.started);
             }
             if (life.ending != Ending.NONE && !isSafeStop(life) && !isSingleCrash(life) && !isRestartOfOneOfTwo(life)) {
@@ -93,7 +110,7 @@ public final class Exemptions {
         }
     }
 
-    /** {@return the reasons that have excused something so far} */
+    /** {@return the reasons that have applied so far, whether or not a rule would have been broken} */
     public Set<Reason> used() {
         return Collections.unmodifiableSet(used);
     }
@@ -107,23 +124,33 @@ public final class Exemptions {
 
     // ---- Sessions and the event bus
 
-    /** {@return whether a read need not see the last acknowledged one of that many writes to its session} */
-    boolean mayLose(Operation write, int writes, Operation read) {
+    /** {@return whether a read need not see the last acknowledged one of the writes to its session} */
+    boolean mayLose(Operation write, List<Operation> writes, Operation read) {
         for (Life last : history.lastCopies.getOrDefault(write, List.of())) {
-            if (last.ended <= read.returned && mayTakeLastCopy(last)) {
+            if (last.ended <= read.returned && mayTakeLastCopy(write, last)) {
                 return true;
             }
         }
+        double skewMillis = history.disturbances.stream()
+                .filter(fault -> fault.step().action() == Action.JUMP_CLOCK && fault.from() <= write.returned)
+                .mapToDouble(fault -> Math.abs(fault.step().amount()))
+                .sum();
+        List<Operation> earlier = writes.subList(0, writes.indexOf(write));
         return applies(
                 Reason.WRONG_CLOCK,
-                writes > 1
-                        && history.disturbances.stream()
-                                .anyMatch(fault ->
-                                        fault.step().action() == Action.JUMP_CLOCK && fault.from() <= write.returned));
+                skewMillis > 0
+                        && earlier.stream().anyMatch(other -> Objects.equals(other.argument, read.result))
+                        && earlier.stream()
+                                .anyMatch(other ->
+                                        write.invoked - Math.min(other.returned, other.life.ended) <= skewMillis));
     }
 
-    private boolean mayTakeLastCopy(Life last) {
-        return applies(Reason.LAST_COPY_CRASHED, last.ending == Ending.CRASHED)
+    private boolean mayTakeLastCopy(Operation write, Life last) {
+        // In a healthy cluster, an acknowledged write is at every member.
+        boolean mustHaveCopy = isSettled(write.invoked, Math.nextDown(last.ended))
+                && !hasStart(write.invoked, write.returned)
+                && history.lives.stream().anyMatch(life -> life.serves(write.invoked, last.ended));
+        return applies(Reason.LAST_COPY_CRASHED, last.ending == Ending.CRASHED && !mustHaveCopy)
                 || applies(Reason.NOBODY_STAYED, staying(last) == 0)
                 || applies(
                         Reason.LOSS_REPORTED,
@@ -153,14 +180,28 @@ public final class Exemptions {
         boolean isHidden = !join.seed().serves(from, to);
         for (Disturbance fault : history.disturbances) {
             Step step = fault.step();
-            if (fault.overlaps(from, to) && step.action() != Action.JUMP_CLOCK) {
-                isHidden |= step.involves(join.life().member) || step.involves(join.seed().member);
+            if (fault.overlaps(from, to)) {
+                isHidden |= separates(step, join.life().member, join.seed().member);
                 if (step.action().targetsName() && step.target() == join.name()) {
                     lookupMillis += step.action() == Action.FAIL_LOOKUPS ? LOOKUP_MILLIS : step.amount();
                 }
             }
         }
         return applies(Reason.SEED_UNREACHABLE, isHidden || lookupMillis >= LOOKUP_MILLIS);
+    }
+
+    private static boolean separates(Step fault, int one, int other) {
+        boolean hitsEither = fault.involves(one) || fault.involves(other);
+        return switch (fault.action()) {
+            case PAUSE, SUSPEND, STALL_NODE, ISOLATE, BLOCK_GOSSIP -> hitsEither;
+            case ISOLATE_PAIR -> fault.involves(one) != fault.involves(other);
+            case CUT -> fault.involves(one) && fault.involves(other);
+            case LOSE -> hitsEither && fault.amount() >= HIDING_LOSS_PERCENT;
+            case DELAY -> hitsEither && fault.amount() >= HIDING_DELAY_MILLIS;
+            case THROTTLE -> hitsEither && fault.amount() <= HIDING_BYTES_PER_SECOND;
+            case STALL_APPLICATION, BLOCK_PEER_PORT, BLOCK_BUS, JUMP_CLOCK, DELAY_LOOKUPS, FAIL_LOOKUPS -> false;
+            case SLEEP, AWAIT_READY, AWAIT_END, FILL, START, START_ELSEWHERE, STOP, KILL, POWER_OFF -> false;
+        };
     }
 
     private boolean isSettled(double from, double to) {
@@ -177,7 +218,7 @@ public final class Exemptions {
 
     /** {@return the part of an interval that does not count towards a member's time limit} */
     double excusedMillis(Life life, double from, double to) {
-        double frozen = history.frozenMillis(life, from, to);
+        double frozen = history.frozenMillis(life, from, to, 0);
         return applies(Reason.FROZEN, frozen > 0) ? frozen : 0;
     }
 
@@ -191,19 +232,31 @@ public final class Exemptions {
                 && !isAfterRecovery
                 && applies(
                         Reason.GROUP_AT_RISK,
-                        !hasGroupAt(operation.invoked) || risks.floor(operation.returned) != null);
+                        !hasGroupAt(operation.invoked)
+                                || isAtRisk(operation.life, operation.invoked, operation.returned));
     }
 
-    boolean mayEscape(String stackTrace) {
+    /** {@return whether a start may fail, or a stop may report a loss} Either also needs a member that stays throughout. */
+    boolean mayFailToStartOrStop(Life life) {
+        double from = life.ending == Ending.FAILED ? life.started : life.leaving;
+        return applies(Reason.NOT_SETTLED, !isSettled(from, Math.nextDown(life.ended)))
+                || applies(
+                        Reason.NOBODY_STAYED,
+                        history.lives.stream().noneMatch(other -> other.serves(from, life.ended)));
+    }
+
+    boolean mayEscape(History.Bug bug) {
+        String text = bug.text();
+        boolean isSend = text.contains("OutboundConnection.writeMessage") || text.contains("DelegatingChannelPromise");
+        boolean isLateStart = bug.life() != null && bug.life().leaving < bug.life().deployed;
         return applies(
-                Reason.VERTX_SEND_FAILURE,
-                stackTrace.contains("Promise already completed")
-                        && (stackTrace.contains("OutboundConnection.writeMessage")
-                                || stackTrace.contains("DelegatingChannelPromise")));
+                Reason.COMPLETED_TWICE_BY_VERTX, text.contains("Promise already completed") && (isSend || isLateStart));
     }
 
     boolean mayNeedOperator(double time) {
-        return applies(Reason.GROUP_AT_RISK, risks.floor(time) != null);
+        return applies(
+                Reason.GROUP_AT_RISK,
+                history.lives.stream().anyMatch(life -> life.ended > time && isAtRisk(life, time, time)));
     }
 
     boolean mayAwaitBootstrap(double time) {
@@ -221,27 +274,59 @@ public final class Exemptions {
     // ---- Consistent data
 
     /** {@return whether the group that served an operation need not have the data of another, or that is unknown} */
-    boolean mayHaveReplaced(String group, Operation later) {
+    boolean mayHaveReplaced(String group, Operation other) {
+        if (group.equals(other.group)) {
+            return false;
+        }
+        double birth = births.getOrDefault(group, 0.0);
         History.Recovery recovery = history.recovery;
-        return !group.equals(later.group)
-                && applies(
-                        Reason.GROUP_AT_RISK,
-                        (recovery != null && recovery.operatorActed() <= later.returned)
-                                || !risks.subSet(
-                                                Math.min(births.getOrDefault(group, 0.0), later.returned),
-                                                later.returned)
-                                        .isEmpty());
+        boolean isRestarted = recovery != null && recovery.operatorActed() <= Math.max(birth, other.returned);
+        // Members that have never used this group may belong to an earlier one, or to a rival.
+        boolean hasSwitched =
+                served.getOrDefault(other.life, Map.of()).getOrDefault(group, History.NEVER) < other.invoked;
+        boolean mayDiffer = (hasSwitched && other.group != null)
+                ? hasRisk(Math.max(birth, lastProof(group, other.returned) - SETTLE_MILLIS), other.returned)
+                : hasRisk(0, Math.max(birth, other.returned));
+        return applies(Reason.GROUP_AT_RISK, isRestarted || mayDiffer);
     }
 
-    /** {@return whether two holders may overlap in an interval} */
+    /** {@return whether two holders may overlap for a whole interval} */
     boolean mayOverlap(Hold first, Hold second, double from, double to) {
-        boolean isSameGroup = first.group != null && first.group.equals(second.group);
-        return applies(Reason.FROZEN, wasFrozen(first.life, to) || wasFrozen(second.life, to))
-                || applies(Reason.GROUP_AT_RISK, !isSameGroup && risks.floor(from) != null);
+        double frozen = history.frozenMillis(first.life, from, to, THAW_MILLIS)
+                + history.frozenMillis(second.life, from, to, THAW_MILLIS);
+        return applies(Reason.FROZEN, frozen >= to - from) || mayBeOfTwoGroups(first, second);
     }
 
-    private boolean wasFrozen(Life life, double time) {
-        return history.frozenMillis(life, time - THAW_MILLIS, time) > 0;
+    /** {@return whether the later holder may lack a greater token} A frozen member learns of its grant late. */
+    boolean mayHaveOlderToken(Hold first, Hold second) {
+        boolean wasFrozen = history.frozenMillis(second.life, second.from - THAW_MILLIS, second.from, 0) > 0;
+        return applies(Reason.FROZEN, wasFrozen && second.token != first.token) || mayBeOfTwoGroups(first, second);
+    }
+
+    private boolean mayBeOfTwoGroups(Hold first, Hold second) {
+        return applies(
+                Reason.GROUP_AT_RISK,
+                (first.group == null || !first.group.equals(second.group)) && hasRisk(0, second.from));
+    }
+
+    /** {@return whether there has been a risk by the end of an interval that the group of a member had not got over at its beginning} */
+    private boolean isAtRisk(Life life, double from, double to) {
+        double proof = served.getOrDefault(life, Map.of()).entrySet().stream()
+                .filter(group -> group.getValue() <= from)
+                .mapToDouble(group -> lastProof(group.getKey(), from))
+                .max()
+                .orElse(0);
+        return hasRisk(proof - SETTLE_MILLIS, to);
+    }
+
+    private double lastProof(String group, double time) {
+        TreeSet<Double> times = proofs.get(group);
+        return Objects.requireNonNullElse(times == null ? null : times.floor(time), 0.0);
+    }
+
+    private boolean hasRisk(double from, double to) {
+        Double last = risks.floor(to);
+        return last != null && last >= from;
     }
 
     /** {@return whether the group may fail to work at some time within that long after a crash} */

@@ -55,6 +55,14 @@ final class ProgressRules {
                 verdict.check(operation.hasSucceeded() || exemptions.mayFail(operation), operation::toString);
             }
         }
+        for (Life life : history.lives) {
+            if (life.ending == Life.Ending.FAILED || life.hasReportedLoss) {
+                verdict.check(
+                        exemptions.mayFailToStartOrStop(life),
+                        () -> life + " failed to " + (life.hasReportedLoss ? "hand its sessions over" : "start")
+                                + " at " + History.format(life.ended));
+            }
+        }
         return verdict;
     }
 

@@ -4,6 +4,7 @@ package io.gossip.explorer.check;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Operation;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -24,12 +25,13 @@ final class SessionRules {
                 history.byKey(Operation.Kind::isOnSession).values()) {
             Operation acknowledged = null;
             Set<Optional<String>> uncertain = new HashSet<>();
-            int writes = 0;
+            List<Operation> writes = new ArrayList<>();
             for (Operation operation : session) {
                 if (operation.kind != Operation.Kind.SESSION_GET) {
-                    writes++;
+                    writes.add(operation);
                     if (operation.hasSucceeded()) {
                         acknowledged = operation;
+                        uncertain.clear();
                     } else {
                         uncertain.add(Optional.ofNullable(operation.argument));
                     }

@@ -55,6 +55,14 @@ public final class History {
             @Nullable String lastingTrouble,
             double finished) {}
 
+    /**
+     * An exception that escaped from a task, or that the product logged as its own bug.
+     *
+     * @param life the member; null for a plain node
+     * @param text the message and the stack trace
+     */
+    public record Bug(@Nullable Life life, String text) {}
+
     public final List<Life> lives = new ArrayList<>();
     public final List<Disturbance> disturbances = new ArrayList<>();
     public final List<Operation> operations = new ArrayList<>();
@@ -68,8 +76,7 @@ public final class History {
     /** The members' addresses that are literal seed nodes. */
     public final List<String> seedAddresses = new ArrayList<>();
 
-    /** The exceptions that no code of a member handled. */
-    public final List<String> unhandled = new ArrayList<>();
+    public final List<Bug> bugs = new ArrayList<>();
 
     public @Nullable Recovery recovery;
 
@@ -82,11 +89,14 @@ public final class History {
                 .noneMatch(fault -> fault.step().action() != Action.JUMP_CLOCK && fault.overlaps(from, to));
     }
 
-    /** {@return for how long in the interval some threads of a member could not run} Overlapping faults count twice. */
-    public double frozenMillis(Life life, double from, double to) {
+    /**
+     * {@return for how long in the interval some threads of a member could not run} Each freeze counts as longer by a grace period, and overlapping ones count twice.
+     */
+    public double frozenMillis(Life life, double from, double to, long graceMillis) {
         return disturbances.stream()
                 .filter(fault -> fault.step().action().freezes() && fault.step().involves(life.member))
-                .mapToDouble(fault -> Math.max(0, Math.min(to, fault.to()) - Math.max(from, fault.from())))
+                .mapToDouble(fault ->
+                        Math.max(0, Math.min(to, fault.to() + graceMillis) - Math.max(from, fault.from())))
                 .sum();
     }
 

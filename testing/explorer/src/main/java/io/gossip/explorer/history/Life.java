@@ -21,6 +21,9 @@ public final class Life {
     public final double started;
     public double ready = History.NEVER;
 
+    /** When its verticles had started. */
+    public double deployed = History.NEVER;
+
     /** When it was told to stop, or else when it ended. From then on it gets no new requests. */
     public double leaving = History.NEVER;
 

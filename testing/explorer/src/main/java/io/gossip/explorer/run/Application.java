@@ -38,7 +38,12 @@ final class Application {
     private static final int SESSION_CHARACTERS = 1_000;
     private static final long REQUEST_MILLIS = 5_000;
     private static final Duration LOCK_TIMEOUT = ofSeconds(3);
-    private static final long MAX_HOLD_MILLIS = 1_500;
+    private static final long SHORT_HOLD_MILLIS = 1_000;
+
+    /** Longer than the lease, so that a holder in a partition has to be told of its loss. */
+    private static final long LONG_HOLD_MILLIS = 10_000;
+
+    static final String LOCK = "lock";
     static final String SINGLETON = "singleton";
 
     private final Member member;
@@ -49,7 +54,7 @@ final class Application {
     private final Replica replica;
     private @Nullable KeyedBus keyed;
     private @Nullable ConsistentData data;
-    private boolean isDeployed;
+
     private int pending;
 
     Application(Member member, Life life, History history, DoubleSupplier clock, SplittableRandom random) {
@@ -75,7 +80,7 @@ final class Application {
 
     /** {@return whether a load balancer would send it requests} It does not notice a pause. */
     boolean isServing() {
-        return isDeployed && life.leaving == History.NEVER;
+        return life.deployed != History.NEVER && life.leaving == History.NEVER;
     }
 
     /** {@return the number of operations that have not returned} */
@@ -88,10 +93,10 @@ final class Application {
         replica.attach();
         member.call(vertx -> vertx.deployVerticle(new Consumers())
                         .compose(deployed -> hasConsistentData ? deploySingleton(vertx) : Future.succeededFuture()))
-                .onSuccess(deployed -> isDeployed = true)
+                .onSuccess(deployed -> life.deployed = clock.getAsDouble())
                 .onFailure(failure -> {
                     if (life.leaving == History.NEVER) {
-                        history.unhandled.add(life + " could not deploy its verticles: " + failure);
+                        history.bugs.add(new History.Bug(life, life + " could not deploy its verticles: " + failure));
                     }
                 });
     }
@@ -210,7 +215,8 @@ final class Application {
                 .map(lock -> {
                     Hold hold = beginHold(name, lock.token());
                     lock.lost().onSuccess(lost -> release(hold));
-                    vertx.setTimer(random.nextLong(1, MAX_HOLD_MILLIS), timer -> {
+                    long millis = random.nextInt(8) == 0 ? LONG_HOLD_MILLIS : random.nextLong(1, SHORT_HOLD_MILLIS);
+                    vertx.setTimer(millis, timer -> {
                         release(hold);
                         lock.release();
                     });

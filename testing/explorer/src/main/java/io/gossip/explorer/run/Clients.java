@@ -125,7 +125,7 @@ final class Clients {
     }
 
     Future<Operation> lock(Application application) {
-        return application.invoke(Kind.LOCK, "lock", null);
+        return application.invoke(Kind.LOCK, Application.LOCK, null);
     }
 
     private Future<Operation> use(Session session, Application application, Kind kind) {

@@ -4,6 +4,7 @@ package io.gossip.explorer.run;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Life.Ending;
+import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import io.gossip.transport.GossipNodeOptions;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The numbered members of a scenario: their hosts, their settings, and the process that each runs. */
@@ -112,6 +114,7 @@ final class Cluster {
         }
         if (isElsewhere && (number != 1 || history.seedAddresses.isEmpty())) {
             host(number).powerOff();
+            endFaults(number, action -> action != Action.ISOLATE_PAIR && !action.targetsName());
             hosts.put(number, simulation.addHost("m" + number + "-" + ++moves));
         }
         GossipNodeOptions own = new GossipNodeOptions(options);
@@ -128,12 +131,21 @@ final class Cluster {
         });
         member.ended().onSuccess(ended -> {
             running.remove(number);
-            if (life.ending == Ending.NONE) {
+            endFaults(number, action -> action.freezes() && action != Action.SUSPEND);
+            if (life.ending == Ending.NONE && history.ended == History.NEVER) { // the end of the simulation is no event
                 life.end(now(), life.ready == History.NEVER ? Ending.FAILED : Ending.STOPPED);
             }
         });
         onStart.accept(application);
         return true;
+    }
+
+    /** Records that some faults of a member do not affect its next process. */
+    private void endFaults(int member, Predicate<Action> actions) {
+        history.disturbances.stream()
+                .filter(fault ->
+                        actions.test(fault.step().action()) && fault.step().involves(member))
+                .forEach(fault -> fault.cutShort(now()));
     }
 
     void stop(Application application) {

@@ -58,9 +58,11 @@ final class CopyTracker {
             }
             if (last >= 0) {
                 List<Operation> current = session.writes.subList(last, session.writes.size());
-                // A purged tombstone looks like a session that never arrived, so only a tombstone proves that another
-                // has a removal.
-                if (has(ended, session, current)
+                // A purged tombstone looks like a session that never arrived. So only a tombstone proves that another
+                // member has a removal, and one without a tombstone can have had it only if it was running at the time.
+                boolean mayKnow = ended.replica().knows(session.key) || ended.life().started <= current.get(0).returned;
+                if (mayKnow
+                        && has(ended, session, current)
                         && others.stream()
                                 .noneMatch(
                                         other -> other.replica().knows(session.key) && has(other, session, current))) {

@@ -49,6 +49,8 @@ final class Injector {
     void perform(Step step) {
         if (apply(step)) {
             fired.merge(step.action(), 1, Integer::sum);
+        } else if (step.action() != Action.AWAIT_END && step.action() != Action.AWAIT_READY) {
+            simulation.timeline().note("skip " + step + ", which does not apply");
         }
     }
 
@@ -77,7 +79,11 @@ final class Injector {
             case STALL_NODE -> ifPresent(member, running -> last(step, running.stallNode()));
             case SUSPEND -> last(step, host.get().suspend());
             case ISOLATE -> last(step, network.partition(List.of(host.get())));
-            case ISOLATE_PAIR -> last(step, network.partition(List.of(host.get(), second.get())));
+            case ISOLATE_PAIR ->
+                last(
+                        step,
+                        network.partition(
+                                Stream.of(host.get(), second.get()).distinct().toList()));
             case CUT -> step.target() != step.amount() && last(step, network.cut(host.get(), second.get()));
             case BLOCK_GOSSIP -> last(step, host.get().block(Port.GOSSIP));
             case BLOCK_PEER_PORT -> last(step, host.get().block(Port.PEER));

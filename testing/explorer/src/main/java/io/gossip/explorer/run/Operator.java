@@ -39,6 +39,7 @@ final class Operator {
     private final Cluster cluster;
     private final Clients clients;
     private final History history;
+    private double healed;
 
     Operator(Simulation simulation, Scenario scenario, Cluster cluster, Clients clients, History history) {
         this.simulation = simulation;
@@ -55,7 +56,7 @@ final class Operator {
         simulation.runUntil(() -> stopping().isEmpty(), Injector.WAIT_LIMIT);
         stopping().forEach(cluster::kill);
         startMissingMembers();
-        double healed = cluster.now();
+        healed = cluster.now();
 
         String trouble = awaitHealth(SETTLE_MILLIS);
         String lasting = trouble;
@@ -147,7 +148,11 @@ final class Operator {
                 .filter(operation -> !operation.hasSucceeded())
                 .map(Operation::toString)
                 .findFirst()
-                .orElse(null);
+                .orElse(scenario.hasConsistentData() && !isLockGranted() ? "nobody gets the lock" : null);
+    }
+
+    private boolean isLockGranted() {
+        return history.holds.stream().anyMatch(hold -> hold.name.equals(Application.LOCK) && hold.from >= healed);
     }
 
     private Map<Application, GroupStatus> statuses() {

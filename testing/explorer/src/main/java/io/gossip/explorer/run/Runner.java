@@ -17,6 +17,7 @@ import java.io.StringWriter;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.logging.Level;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
@@ -24,6 +25,10 @@ import java.util.stream.DoubleStream;
 public final class Runner {
     /** The time for which the clients go on after the cluster has settled. */
     private static final long CALM_MILLIS = 3_000;
+
+    /** Vert.x logs these when a start or a stop fails, which faults can cause. The other checkers decide whether it had to. */
+    private static final List<String> LIFECYCLE_ERRORS =
+            List.of("Failed to initialize clustered Vert.x", "Failed to leave cluster", "Undeploy failed");
 
     /** Settings other than the defaults. */
     @FunctionalInterface
@@ -60,6 +65,7 @@ public final class Runner {
         Injector injector = new Injector(simulation, cluster, clients, history);
         clients.start();
         scenario.steps().forEach(injector::perform);
+        simulation.timeline().note("the steps are over");
         history.recovery = new Operator(simulation, scenario, cluster, clients, history).recover();
         audit(history.recovery.healed());
         readLogs();
@@ -102,11 +108,20 @@ public final class Runner {
             if (life != null && entry.text().contains("entries may be lost")) {
                 life.hasReportedLoss = true;
             }
-            if (entry.text().startsWith("Unhandled exception") && entry.thrown() != null) {
-                StringWriter stack = new StringWriter();
-                entry.thrown().printStackTrace(new PrintWriter(stack));
-                history.unhandled.add(entry.member() + " at " + History.format(entry.nanos() / 1e6) + ": " + stack);
+            if (isBug(entry)) {
+                StringWriter text =
+                        new StringWriter().append(entry.toString().strip()).append('\n');
+                if (entry.thrown() != null) {
+                    entry.thrown().printStackTrace(new PrintWriter(text));
+                }
+                history.bugs.add(new History.Bug(life, text.toString()));
             }
         }
+    }
+
+    private static boolean isBug(Timeline.Entry entry) {
+        boolean isError = entry.level().equals(Level.SEVERE) && entry.thrown() != null;
+        return entry.text().contains("report this bug")
+                || (isError && LIFECYCLE_ERRORS.stream().noneMatch(entry.text()::startsWith));
     }
 }

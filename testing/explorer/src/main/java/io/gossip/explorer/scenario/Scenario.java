@@ -99,26 +99,32 @@ public record Scenario(long randomSeed, int size, Seeds seeds, boolean hasConsis
         return then(Action.STOP, member, 0, 0);
     }
 
+    /** Ends a process as SIGKILL does. Its host closes its connections. */
     public Scenario kill(int member) {
         return then(Action.KILL, member, 0, 0);
     }
 
+    /** Ends a process and silences its host, until the next start. */
     public Scenario powerOff(int member) {
         return then(Action.POWER_OFF, member, 0, 0);
     }
 
+    /** Freezes a process. Its host still accepts connections. */
     public Scenario pause(int member, long millis) {
         return then(Action.PAUSE, member, 0, millis);
     }
 
+    /** Freezes a host and its monotonic clock. */
     public Scenario suspend(int member, long millis) {
         return then(Action.SUSPEND, member, 0, millis);
     }
 
+    /** Blocks the event loops of Vert.x, but not that of the node. */
     public Scenario stallApplication(int member, long millis) {
         return then(Action.STALL_APPLICATION, member, 0, millis);
     }
 
+    /** Blocks only the event loop of the node. */
     public Scenario stallNode(int member, long millis) {
         return then(Action.STALL_NODE, member, 0, millis);
     }
@@ -138,30 +144,37 @@ public record Scenario(long randomSeed, int size, Seeds seeds, boolean hasConsis
         return then(Action.CUT, from, to, millis);
     }
 
+    /** Drops the UDP datagrams to a host. */
     public Scenario blockGossip(int member, long millis) {
         return then(Action.BLOCK_GOSSIP, member, 0, millis);
     }
 
+    /** Drops the packets to the peer port of a host. */
     public Scenario blockPeerPort(int member, long millis) {
         return then(Action.BLOCK_PEER_PORT, member, 0, millis);
     }
 
+    /** Drops the packets to the event bus port of a host. */
     public Scenario blockBus(int member, long millis) {
         return then(Action.BLOCK_BUS, member, 0, millis);
     }
 
+    /** Loses packets from and to a host. */
     public Scenario lose(int member, int percent, long millis) {
         return then(Action.LOSE, member, percent, millis);
     }
 
+    /** Delays the packets from and to a host. */
     public Scenario delay(int member, long latencyMillis, long millis) {
         return then(Action.DELAY, member, latencyMillis, millis);
     }
 
+    /** Limits each link from and to a host. */
     public Scenario throttle(int member, long bytesPerSecond, long millis) {
         return then(Action.THROTTLE, member, bytesPerSecond, millis);
     }
 
+    /** Moves the wall clock of a host, and back at the end. */
     public Scenario jumpClock(int member, long offsetMillis, long millis) {
         return then(Action.JUMP_CLOCK, member, offsetMillis, millis);
     }
@@ -171,6 +184,7 @@ public record Scenario(long randomSeed, int size, Seeds seeds, boolean hasConsis
         return then(Action.DELAY_LOOKUPS, name, delayMillis, millis);
     }
 
+    /** Makes a seed name unknown. */
     public Scenario failLookups(int name, long millis) {
         return then(Action.FAIL_LOOKUPS, name, 0, millis);
     }

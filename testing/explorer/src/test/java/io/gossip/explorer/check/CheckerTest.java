@@ -128,6 +128,8 @@ class CheckerTest {
         assertFails(Checker.DURABILITY);
 
         history.lastCopies.put(write, List.of(one));
+        assertFails(Checker.DURABILITY);
+        disturb(Action.CUT, 1, 2, 20, 1);
         assertExcused(Checker.DURABILITY, Exemptions.Reason.LAST_COPY_CRASHED);
 
         end(one, 60, Ending.STOPPED);
@@ -154,6 +156,8 @@ class CheckerTest {
         succeed(one, 700, SESSION_GET, null, "value");
         assertFails(Checker.REMOVAL);
 
+        disturb(Action.JUMP_CLOCK, 1, 500, 40, 20);
+        assertFails(Checker.REMOVAL);
         disturb(Action.JUMP_CLOCK, 1, 60_000, 40, 20);
         assertExcused(Checker.REMOVAL, Exemptions.Reason.WRONG_CLOCK);
     }
@@ -166,11 +170,13 @@ class CheckerTest {
 
         history.joins.add(new History.Join(joiner, two, 1, 10, 1));
         disturb(Action.PAUSE, 3, 0, 45, 10);
+        disturb(Action.CUT, 3, 2, 45, 10);
+        disturb(Action.LOSE, 4, 2, 45, 10);
         disturb(Action.FAIL_LOOKUPS, 2, 0, 45, 10);
         disturb(Action.DELAY_LOOKUPS, 1, 4_000, 45, 10);
         assertFails(Checker.JOIN);
 
-        disturb(Action.CUT, 3, 2, 45, 10);
+        disturb(Action.CUT, 4, 2, 45, 10);
         assertExcused(Checker.JOIN, Exemptions.Reason.SEED_UNREACHABLE);
     }
 
@@ -206,7 +212,7 @@ class CheckerTest {
 
     @Test
     void aNewGroupMayLackDataOnlyIfTheOldOneLostItsMajority() {
-        succeed(one, 10, MAP_PUT, "a", null);
+        succeed(three, 10, MAP_PUT, "a", null);
         succeed(three, 200, MAP_GET, null, null).group = "second";
         end(one, 60, Ending.CRASHED);
         assertFails(Checker.LINEARIZABILITY);
@@ -233,6 +239,7 @@ class CheckerTest {
     void fencingTokensGrow() {
         hold(one, 2, 50, 51);
         hold(two, 2, 52, 53);
+        disturb(Action.PAUSE, 2, 0, 51, 1);
 
         assertFails(Checker.EXCLUSION);
     }
@@ -342,10 +349,42 @@ class CheckerTest {
 
     @Test
     void noExceptionEscapesButTheKnownOneOfVertx() {
-        history.unhandled.add("Promise already completed at OutboundConnection.writeMessage");
-        assertExcused(Checker.EXCEPTIONS, Exemptions.Reason.VERTX_SEND_FAILURE);
+        history.bugs.add(new History.Bug(one, "Promise already completed at OutboundConnection.writeMessage"));
+        assertExcused(Checker.EXCEPTIONS, Exemptions.Reason.COMPLETED_TWICE_BY_VERTX);
 
-        history.unhandled.add("Promise already completed at JoinSyncBarrier.poll");
+        one.deployed = 200;
+        history.bugs.add(new History.Bug(one, "Promise already completed at JoinSyncBarrier.poll"));
         assertFails(Checker.EXCEPTIONS);
+    }
+
+    @Test
+    void anEarlierFailedWriteMustNotUndoARemoval() {
+        fail(one, 50, SESSION_PUT, "value");
+        succeed(two, 51, SESSION_REMOVE, null, null);
+        succeed(one, 52, SESSION_GET, null, "value");
+
+        assertFails(Checker.REMOVAL);
+    }
+
+    @Test
+    void aRiskExcusesNothingOnceTheGroupHasGotOverIt() {
+        disturb(Action.BLOCK_BUS, 3, 0, 0, 1);
+        succeed(one, 10, MAP_GET, null, null);
+        fail(one, 100, MAP_GET, null);
+        assertExcused(Checker.AVAILABILITY, Exemptions.Reason.GROUP_AT_RISK);
+
+        succeed(one, 50, MAP_GET, null, null);
+        assertFails(Checker.AVAILABILITY);
+    }
+
+    @Test
+    void aStartFailsOnlyDuringAFault() {
+        Life failed = start(4, 50);
+        failed.ready = History.NEVER;
+        end(failed, 60, Ending.FAILED);
+        assertFails(Checker.AVAILABILITY);
+
+        disturb(Action.BLOCK_PEER_PORT, 4, 0, 50, 10);
+        assertExcused(Checker.AVAILABILITY, Exemptions.Reason.NOT_SETTLED);
     }
 }
