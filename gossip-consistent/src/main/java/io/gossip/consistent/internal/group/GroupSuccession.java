@@ -179,9 +179,13 @@ public final class GroupSuccession {
 
     /**
      * {@return whether another member has confirmed that no rival has taken over from this member's group} A member that
-     * returns from a pause sees that others are live before it sees their groups.
+     * returns from a pause sees that others are live before it sees their groups. A member of 0.2.0 or 0.3.0 that finds
+     * its group at once announces none until it votes, so its presence has to do.
      */
     public boolean isUndisputed() {
-        return !peers.groups().isEmpty() && !hasLedRival() && outlived.containsAll(rivals);
+        boolean isConfirmed = !peers.groups().isEmpty()
+                || peers.live().keySet().stream()
+                        .anyMatch(member -> !environment.describe(member).knowsLineage());
+        return isConfirmed && !hasLedRival() && outlived.containsAll(rivals);
     }
 }

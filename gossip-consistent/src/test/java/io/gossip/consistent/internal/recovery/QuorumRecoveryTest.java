@@ -107,6 +107,19 @@ class QuorumRecoveryTest extends SimulatedGroupTestBase {
     }
 
     @Test
+    void recoversIfTheRestartedMemberRunsAnEarlierReleaseAndAnnouncesNoGroup() {
+        List<Machine> machines = start(1, settings(2), 2);
+        increment(machines.get(0));
+
+        Machine successor = world.restart(machines.get(1));
+        successor.knowsLineage = false;
+        successor.losesNextAnnouncement = true;
+
+        assertThat(increment(successor)).isEqualTo(2);
+        assertThat(world.errors).isEmpty();
+    }
+
+    @Test
     void namesTheRemedyWhenTwoOfThreeVotersAreLost() {
         List<Machine> machines = start(1, settings(3), 3);
         world.restart(machines.get(0));

@@ -99,6 +99,10 @@ public final class SimulatedWorld {
         private int generation = 1;
         private boolean supportsRaftV2 = true;
         public boolean knowsLineage = true;
+
+        /** As in 0.2.0 and 0.3.0, if the first gossip snapshot shows the group. */
+        public boolean losesNextAnnouncement;
+
         private GroupSuccession.@Nullable Group superseding;
         private String published = "";
         private @Nullable Machine seed;
@@ -195,7 +199,8 @@ public final class SimulatedWorld {
 
         @Override
         public void publish(String text) {
-            published = text;
+            published = losesNextAnnouncement ? "" : text;
+            losesNextAnnouncement = false;
         }
 
         @Override
