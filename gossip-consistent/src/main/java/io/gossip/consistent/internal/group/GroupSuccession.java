@@ -173,6 +173,11 @@ public final class GroupSuccession {
         return rivals.stream().filter(this::works).findFirst().orElse(null);
     }
 
+    /** {@return the live voters of all rivals} */
+    public List<String> rivalVoters() {
+        return rivals.stream().flatMap(rival -> peers.voters(rival).stream()).toList();
+    }
+
     public boolean hasLedRival() {
         return rivals.stream().anyMatch(this::isLed);
     }

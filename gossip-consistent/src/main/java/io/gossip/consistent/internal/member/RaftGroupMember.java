@@ -316,11 +316,7 @@ public final class RaftGroupMember {
         if (hasLeft()) {
             throw new IllegalStateException(RaftFailureMessages.LEFT);
         }
-        List<String> rivalVoters = groups.rivals().isEmpty()
-                ? null
-                : groups.rivals().stream()
-                        .flatMap(rival -> peers.voters(rival).stream())
-                        .toList();
+        List<String> rivalVoters = groups.rivals().isEmpty() ? null : groups.rivalVoters();
         view().requireRestartable(self, rivalVoters, unavailableTicks * RaftMemberSettings.TICK_MILLIS, allowEmpty);
         return replaceGroup(groups.next(true), false);
     }

@@ -103,7 +103,10 @@ public final class QuorumRecoveryPolicy {
         if (voter != null && isLeaderless && wasRestarted(voter.onlyOtherVoter(), peers) && groups.isUndisputed()) {
             return Kind.LOSSLESS;
         }
-        return prefersAvailability && !groups.hasLedRival() && isMyTurn(group, node, peers) ? Kind.LOSSY : Kind.NONE;
+        // A rival's voter would yield to an empty group, so it goes first.
+        boolean defersToRival = groups.hasLedRival()
+                || ((node == null || !node.hasState()) && !groups.rivalVoters().isEmpty());
+        return prefersAvailability && !defersToRival && isMyTurn(group, node, peers) ? Kind.LOSSY : Kind.NONE;
     }
 
     /** Of two groups that were only bootstrapped, neither is the result of a recovery, so an operator chooses. */

@@ -25,6 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Groups of two lineages meet. Each has written its own name to the key {@code owner}. */
 class RivalGroupsTest extends SimulatedGroupTestBase {
+    private static final RaftMemberSettings AVAILABLE =
+            new RaftMemberSettings(2, true, 3, LEASE_MILLIS, 10_000, 60_000, 15_000, Long.MAX_VALUE);
+
     private List<Machine> earlier = List.of();
     private List<Machine> later = List.of();
 
@@ -200,7 +203,7 @@ class RivalGroupsTest extends SimulatedGroupTestBase {
 
     @Test
     void aRivalWithoutAQuorumYieldsIfAvailabilityIsPreferred() {
-        deployBoth(new RaftMemberSettings(2, true, 3, LEASE_MILLIS, 10_000, 60_000, 15_000, Long.MAX_VALUE), 2, 0);
+        deployBoth(AVAILABLE, 2, 0);
         String working = groupOf(later.get(0));
         world.kill(earlier.get(1));
 
@@ -210,6 +213,26 @@ class RivalGroupsTest extends SimulatedGroupTestBase {
         assertAllHaveTheDataOf("later");
         assertThat(groupOf(earlier.get(0))).isEqualTo(working);
         assertThat(world.errors).singleElement().asString().contains("Discarded");
+    }
+
+    @Test
+    void aMemberWithoutDataStartsNoEmptyGroupWhileARivalHasALiveVoter() {
+        world = new SimulatedWorld(1, AVAILABLE);
+        earlier = deploy("earlier", 0);
+        world.heal();
+        world.start("third");
+        awaitVoters(3);
+        increment(world.start("client"));
+        voters().forEach(world::kill);
+        later = deploy("later", 0);
+        world.run(20_000);
+        world.kill(later.get(1));
+
+        world.heal();
+        world.run(30_000);
+
+        assertAllHaveTheDataOf("later");
+        assertThat(world.errors).singleElement().asString().startsWith("Replaced");
     }
 
     @Test
