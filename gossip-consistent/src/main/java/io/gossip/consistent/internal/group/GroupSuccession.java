@@ -191,6 +191,15 @@ public final class GroupSuccession {
         boolean isConfirmed = !peers.groups().isEmpty()
                 || peers.live().keySet().stream()
                         .anyMatch(member -> !environment.describe(member).knowsLineage());
-        return isConfirmed && !hasLedRival() && outlived.containsAll(rivals);
+        return isConfirmed && !hasLedRival() && outlived.containsAll(rivals) && !wouldReplaceRivalVoter();
+    }
+
+    /** A rival of the same lineage has the same restart count, so any successor of this member's group replaces it too. */
+    private boolean wouldReplaceRivalVoter() {
+        Group group = own;
+        return group != null
+                && rivals.stream()
+                        .filter(rival -> lineage(rival).equals(lineage(group.name())))
+                        .anyMatch(rival -> !peers.voters(rival).isEmpty());
     }
 }

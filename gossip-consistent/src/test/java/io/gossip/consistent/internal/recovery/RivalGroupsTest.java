@@ -236,6 +236,32 @@ class RivalGroupsTest extends SimulatedGroupTestBase {
     }
 
     @Test
+    void noAutomaticRecoveryReplacesARivalOfTheSameLineage() {
+        world = new SimulatedWorld(1, settings(2));
+        List<Machine> pair = deploy("first", 0);
+        Machine stranded = pair.get(0);
+        world.partition(List.of(stranded));
+        world.run(15_000);
+        pair.forEach(machine -> machine.member.restart(false));
+        Machine lost = world.start("lost");
+        Machine restarted = world.start("restarted");
+        world.partition(List.of(stranded, lost));
+        world.run(5_000);
+        await(put(stranded, "owner", "stranded"));
+        world.kill(lost);
+        world.run(5_000);
+        world.heal();
+        world.run(5_000);
+
+        world.restart(restarted);
+        world.run(10_000);
+
+        assertThat(world.errors).isEmpty();
+        stranded.member.restart(false);
+        assertAllHaveTheDataOf("stranded");
+    }
+
+    @Test
     void aGroupWithoutALineageMatchesAnyOnlyWhileAnEarlierReleaseVotesInIt() {
         world = new SimulatedWorld(1, settings(2));
         Machine other = world.start("other");
