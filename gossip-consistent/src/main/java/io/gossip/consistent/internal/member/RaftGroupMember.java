@@ -280,12 +280,16 @@ public final class RaftGroupMember {
     }
 
     private void abandonGroupFor(String name) {
-        if (voter != null && voter.hasState()) {
-            environment.error("Discarded this member's copy of the Raft group " + group + " to join the group " + name
-                    + ", after a restart or a recovery. Writes that only " + group + " had are lost, even if they were"
-                    + " acknowledged. Check the application's data, and restore what is missing");
-        }
+        logDiscardedState("to join the group " + name + ", after a restart or a recovery");
         moveTo(groups.named(name));
+    }
+
+    private void logDiscardedState(String reason) {
+        if (voter != null && voter.hasState()) {
+            environment.error("Discarded this member's copy of the Raft group " + group + " " + reason
+                    + ". Writes that only " + group + " had are lost, even if they were acknowledged."
+                    + " Check the application's data, and restore what is missing");
+        }
     }
 
     private void moveTo(GroupSuccession.Group next) {
@@ -450,6 +454,10 @@ public final class RaftGroupMember {
         boolean isReleased = (voter == null || candidates().size() == 1) && client.session() == 0;
         if (isReleased || gracefulLeave.isOverdue(environment.nanoTime(), client)) {
             hasLeaveTimedOut = !isReleased;
+            boolean hasNoSuccessor = candidates().size() == 1 || !groups.hasLeader();
+            if (hasNoSuccessor && !groups.rivals().isEmpty()) {
+                logDiscardedState("because it stopped, while other members belong to " + groups.rivals());
+            }
             stop();
         }
     }

@@ -262,6 +262,20 @@ class RivalGroupsTest extends SimulatedGroupTestBase {
     }
 
     @Test
+    void aStrandedVoterThatIsStoppedReportsTheLossOfItsData() {
+        deployBoth(settings(2), 0, 0);
+        world.kill(earlier.get(1));
+        world.heal();
+        world.run(5_000);
+
+        await(later.get(1).member.leave());
+        assertThat(world.errors).isEmpty();
+        await(earlier.get(0).member.leave());
+
+        assertThat(world.errors).singleElement().asString().contains("Discarded");
+    }
+
+    @Test
     void aGroupWithoutALineageMatchesAnyOnlyWhileAnEarlierReleaseVotesInIt() {
         world = new SimulatedWorld(1, settings(2));
         Machine other = world.start("other");
