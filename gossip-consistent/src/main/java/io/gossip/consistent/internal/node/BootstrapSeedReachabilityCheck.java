@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * error.
  *
  * <p>A member that is its own only seed node has nobody to ask for an existing group. So the voters keep contacting a single
- * seed node that is not live, and that member gives them time to do so.
+ * seed node that is no longer live, until gossip forgets it, and that member gives them time to do so.
  *
  * <p>Confined to the node's context.
  */
@@ -35,6 +35,9 @@ final class BootstrapSeedReachabilityCheck {
 
     /** Longer than a round at the default interval, which is what reaches a seed node whose restart nobody has noticed. */
     private static final int STEPS_TO_BE_FOUND = 7;
+
+    /** One minute, which covers an ordinary restart. */
+    private static final int EAGER_STEPS = 300;
 
     private static final int MAX_CONTACTED = 8;
     private static final int PROBE_TIMEOUT_MILLIS = 50;
@@ -58,6 +61,7 @@ final class BootstrapSeedReachabilityCheck {
     private final boolean hasFixedPort;
     private boolean isProbing;
     private long steps;
+    private long missingSteps;
 
     BootstrapSeedReachabilityCheck(GossipNode node, Context context, GossipRaftMemberTracker membership) {
         this.node = node;
@@ -106,13 +110,23 @@ final class BootstrapSeedReachabilityCheck {
         }));
     }
 
-    /** Must be called at the same interval while this member is a voter. */
+    /**
+     * Must be called at the same interval while this member is a voter. An address that no member has had, such as that
+     * of a load balancer, would never become live.
+     */
     void contactOnlySeed() {
         node.withState(ClusterAccess::seedAddresses).onSuccess(resolved -> {
-            if (resolved.size() == 1 && !membership.isLiveAt(resolved.get(0))) {
+            boolean isMissing = resolved.size() == 1 && membership.isMissingAt(resolved.get(0));
+            missingSteps = isMissing ? missingSteps + 1 : 0;
+            if (isMissing && isContactDue(missingSteps)) {
                 node.gossip(resolved.get(0));
             }
         });
+    }
+
+    /** The slower rate still reaches a restarted seed node within {@link #STEPS_TO_BE_FOUND}. */
+    static boolean isContactDue(long missingSteps) {
+        return missingSteps <= EAGER_STEPS || missingSteps % STEPS_BETWEEN_PROBES == 0;
     }
 
     private List<GossipAddress> withoutMember() {

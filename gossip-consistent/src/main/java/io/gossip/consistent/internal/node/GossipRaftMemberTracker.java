@@ -270,6 +270,13 @@ final class GossipRaftMemberTracker {
                         member.isLive && member.identity.gossipAddress().equals(address));
     }
 
+    /** {@return whether a member that gossip still remembers had this gossip address, and no live member has it} */
+    boolean isMissingAt(GossipAddress address) {
+        return !isLiveAt(address)
+                && members.values().stream()
+                        .anyMatch(member -> member.identity.gossipAddress().equals(address));
+    }
+
     /** {@return the gossip addresses of the live members, including this one} */
     List<GossipAddress> liveAddresses() {
         return members.values().stream()
