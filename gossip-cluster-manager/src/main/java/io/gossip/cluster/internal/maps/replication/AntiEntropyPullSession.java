@@ -43,11 +43,12 @@ final class AntiEntropyPullSession {
     private boolean hasRejected;
 
     /** Starts at {@code firstBucket}, so that concurrent runs do not fetch the same entries. */
-    AntiEntropyPullSession(LocalMapEntryStore store, ReplicationConnection connection, int firstBucket) {
+    AntiEntropyPullSession(
+            LocalMapEntryStore store, ReplicationConnection connection, int firstBucket, boolean checksSuspend) {
         this.store = store;
         this.connection = connection;
         this.cursor = firstBucket;
-        this.lifetimes = new LifetimeCheck(store, firstBucket);
+        this.lifetimes = new LifetimeCheck(store, firstBucket, checksSuspend);
         connection.send(new ReplicationMessage.SyncRequest(store.hashes()));
     }
 

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A suspend prolongs all values alike. If the first of them agree with the peer, the others are not fetched, so a step of
  * the wall clock costs little.
+ *
+ * <p>The peer's time can be too short, because the gossip fallback computes it from wall clocks. So a lifetime shrinks by no
+ * more than it can have grown, and a copy that differs by much more is ignored.
  */
 final class LifetimeCheck {
     private static final int VALUES_PER_FETCH = 256;
@@ -22,31 +25,47 @@ final class LifetimeCheck {
     /** A smaller difference between two lifetimes is network delay. */
     static final long TOLERANCE_MILLIS = 400;
 
+    /** A peer whose wall clock is further ahead, or a copy with a larger unexplained difference, is not trusted. */
+    static final long MAX_ERROR_MILLIS = 5_000;
+
     private final LocalMapEntryStore store;
     private final SuspectLifetimes suspects;
     private final int firstBucket;
+    private final boolean checksSuspend;
     private int visited;
     private int compared;
     private boolean hasDisagreed;
 
-    LifetimeCheck(LocalMapEntryStore store, int firstBucket) {
+    LifetimeCheck(LocalMapEntryStore store, int firstBucket, boolean checksSuspend) {
         this.store = store;
         this.suspects = store.suspects();
         this.firstBucket = firstBucket;
+        this.checksSuspend = checksSuspend;
     }
 
-    /** Compares an entry of the peer with the own one, before it is merged. */
+    /** Corrects the own copy of an entry of the peer, before that is merged. */
     void compare(VersionedMapEntry entry) {
-        VersionedMapEntry own = suspects.suspectsSuspend() ? store.get(entry.key()) : null;
-        if (own != null && own.hasVersionOf(entry) && suspects.isSample(own)) {
-            hasDisagreed |= entry.expiresAtMillis() < own.expiresAtMillis() - TOLERANCE_MILLIS;
+        VersionedMapEntry own = suspects.isEmpty() ? null : store.get(entry.key());
+        if (own == null || !own.hasVersionOf(entry)) {
+            return;
+        }
+        long maxGrowthMillis = suspects.maxGrowthMillis(own, checksSuspend);
+        boolean isShorter = maxGrowthMillis > 0
+                && entry.expiresAtMillis() < own.expiresAtMillis()
+                && entry.expiresAtMillis() >= own.expiresAtMillis() - maxGrowthMillis - MAX_ERROR_MILLIS;
+        long excessMillis = isShorter ? own.expiresAtMillis() - entry.expiresAtMillis() : 0;
+        if (isShorter) {
+            store.shorten(own, Math.min(excessMillis, maxGrowthMillis));
+        }
+        if (suspects.isSample(own)) {
+            hasDisagreed |= excessMillis > TOLERANCE_MILLIS;
             compared++;
         }
     }
 
     /** {@return the next request; null if there is none} */
     ReplicationMessage.@Nullable Fetch next(int maxBuckets) {
-        boolean fetchesAll = suspects.suspectsSuspend() && (hasDisagreed || compared < SAMPLES);
+        boolean fetchesAll = checksSuspend && suspects.suspectsSuspend() && (hasDisagreed || compared < SAMPLES);
         BitSet buckets = new BitSet();
         LongStream.Builder fingerprints = LongStream.builder();
         int values = 0;

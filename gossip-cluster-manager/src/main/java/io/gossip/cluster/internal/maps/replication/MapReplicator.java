@@ -371,8 +371,9 @@ public final class MapReplicator {
             resumedAtMillis = runningAtTickMillis;
             status.links().forEach(ReplicationProtocolHandler::resumed);
             long uncountedMillis = (wallMillis - lastTickWallMillis) - (monotonicMillis - lastTickMillis);
+            store.suspects().addPause(monotonicMillis - lastTickMillis);
             if (uncountedMillis > LifetimeCheck.TOLERANCE_MILLIS) {
-                store.suspects().addAll(store.seen());
+                store.suspects().addSuspend(uncountedMillis, store.seen());
             }
         }
         lastTickMillis = monotonicMillis;

@@ -168,7 +168,8 @@ final class ReplicationProtocolHandler {
         wasPeerLeavingAtSync = isPeerLeaving;
         isOverCapacity = false;
         syncProgressMillis = nowMillis;
-        sync = new AntiEntropyPullSession(store, connection, firstBucket);
+        boolean checksSuspend = peerAheadMillis <= LifetimeCheck.MAX_ERROR_MILLIS;
+        sync = new AntiEntropyPullSession(store, connection, firstBucket, checksSuspend);
     }
 
     private void advanceSync(ReplicationMessage message, long nowMillis) {

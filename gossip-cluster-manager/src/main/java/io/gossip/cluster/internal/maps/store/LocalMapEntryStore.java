@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Entries are spread over a fixed number of buckets. Each bucket keeps the XOR of its entries' fingerprints, so two
  * members find their differences without reading the entries, and every pass over the store can run in small slices.
- * An expired value becomes a tombstone with the same version. Expiry therefore changes no hash. A remaining time can only
- * be overestimated, so of two copies of one version, the shorter time wins.
+ * An expired value becomes a tombstone with the same version. Expiry therefore changes no hash. Another copy of a version
+ * does not change its lifetime, because that copy may have been imported with a wrong wall clock.
  *
  * <p>A removal must win against an earlier write that this member has not seen, which the {@link VersionVector} cannot
  * decide. Only a member that has been out of contact can have such a write, so no tombstone ends by age while there is
@@ -152,12 +152,6 @@ public final class LocalMapEntryStore {
     public Merge merge(VersionedMapEntry entry) {
         VersionedMapEntry current = get(entry.key());
         if (current == null ? seen.covers(entry) : !entry.supersedes(current)) {
-            if (current != null
-                    && current.value() != null
-                    && entry.hasVersionOf(current)
-                    && entry.expiresAtMillis() < current.expiresAtMillis()) {
-                replace(current, current.expiringAt(entry.expiresAtMillis()));
-            }
             return Merge.OBSOLETE;
         }
         long removedUpTo =
@@ -173,6 +167,11 @@ public final class LocalMapEntryStore {
         replace(current, entry.withKey(current == null ? sharingMapName(entry.key()) : current.key()));
         evictTombstones();
         return Merge.APPLIED;
+    }
+
+    /** Shortens the lifetime of the current value of a key. */
+    public void shorten(VersionedMapEntry current, long millis) {
+        replace(current, current.expiringAt(current.expiresAtMillis() - millis));
     }
 
     /** Sets the {@link VersionedMapEntry#publishedExpiry} of the current entry of a key. */

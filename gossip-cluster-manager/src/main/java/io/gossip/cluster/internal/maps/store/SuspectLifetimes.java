@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A lifetime travels as the remaining time, so it grows by the time that a message waits for a paused member. In a
  * suspend, the monotonic clock stands still, and all lifetimes grow. The wall clock reveals a suspend, but cannot tell it
- * from its own error. So it only raises the suspicion, and the correction comes from the other members.
+ * from its own error. So it only raises the suspicion, and the correction comes from the other members. The measured
+ * time limits that correction.
  */
 public final class SuspectLifetimes {
     /** Beyond this number of delayed entries, all values in their buckets are suspect. */
@@ -20,8 +21,15 @@ public final class SuspectLifetimes {
     private final Set<QualifiedMapKey> delayed = new HashSet<>();
     private final BitSet delayedBuckets = new BitSet();
     private @Nullable VersionVector seenAtSuspend;
+    private long pausedMillis;
+    private long suspendedMillis;
 
     SuspectLifetimes() {}
+
+    /** Records a pause on the monotonic clock. */
+    public void addPause(long millis) {
+        pausedMillis += millis;
+    }
 
     /** Suspects an entry that may have waited during a pause. */
     public void addDelayed(VersionedMapEntry entry) {
@@ -32,7 +40,8 @@ public final class SuspectLifetimes {
     }
 
     /** Suspects all values, and remembers which writes are older than the suspend. */
-    public void addAll(VersionVector seen) {
+    public void addSuspend(long millis, VersionVector seen) {
+        suspendedMillis += millis;
         seenAtSuspend = new VersionVector();
         seenAtSuspend.advance(seen.toMap());
     }
@@ -40,11 +49,18 @@ public final class SuspectLifetimes {
     public void clear() {
         delayed.clear();
         delayedBuckets.clear();
+        pausedMillis = 0;
         seenAtSuspend = null;
+        suspendedMillis = 0;
+    }
+
+    /** {@return by how much the lifetime of an entry can have grown; 0 if it is not suspect} */
+    public long maxGrowthMillis(VersionedMapEntry entry, boolean includesSuspend) {
+        return (isDelayed(entry) ? pausedMillis : 0) + (includesSuspend && hasLifetime(entry) ? suspendedMillis : 0);
     }
 
     public boolean isEmpty() {
-        return delayed.isEmpty() && seenAtSuspend == null;
+        return delayed.isEmpty() && pausedMillis == 0 && seenAtSuspend == null;
     }
 
     public boolean suspectsSuspend() {

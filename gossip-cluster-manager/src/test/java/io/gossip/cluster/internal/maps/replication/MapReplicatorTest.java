@@ -302,6 +302,37 @@ class MapReplicatorTest {
         assertThat(b.size()).isEqualTo(20_000);
     }
 
+    /** Gives both members the same write, as the gossip fallback does, each with its own idea of the remaining time. */
+    private void importSession(long ttlAtA, long ttlAtB) {
+        a.replica.importWrite(SimulatedCluster.key("session"), new byte[] {'x'}, 1, ttlAtA);
+        b.replica.importWrite(SimulatedCluster.key("session"), new byte[] {'x'}, 1, ttlAtB);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 3_600_000})
+    void aStepOfTheWallClockDoesNotAdoptALifetimeThatWasImportedWithAWrongClock(long remainingErrorMillis) {
+        b.clockErrorMillis = remainingErrorMillis;
+        cluster.run(5_000);
+        importSession(100_000, -10_000);
+
+        a.clockErrorMillis = 1_000;
+        cluster.run(99_900);
+
+        assertThat(a.get("session")).isEqualTo("x");
+    }
+
+    @Test
+    void aSuspendIsNotCheckedAgainstAMemberWhoseClockIsAhead() {
+        b.clockErrorMillis = 3_600_000;
+        cluster.run(5_000);
+        importSession(100_000, 40_000);
+
+        a.clockErrorMillis = 120_000;
+        cluster.run(99_000);
+
+        assertThat(a.get("session")).isEqualTo("x");
+    }
+
     @Test
     void theSmallestLimitAppliesAndRemovalsFreeIt() {
         Member small = cluster.start(1 << 20);

@@ -102,7 +102,7 @@ class LocalMapEntryStoreTest {
     }
 
     @Test
-    void ofTwoCopiesOfOneVersionTheShorterLifetimeWins() {
+    void anotherCopyOfAVersionDoesNotShortenItsLifetime() {
         store.merge(entry(KEY, VALUE, 10, 5_000));
         long[] hashes = store.hashes();
 
@@ -110,8 +110,8 @@ class LocalMapEntryStoreTest {
         store.merge(entry(KEY, VALUE, 10, 4_000));
         store.merge(entry(KEY, VALUE, 9, 1_000));
 
-        assertThat(store.size("m", 2_999)).isOne();
-        assertThat(store.size("m", 3_000)).isZero();
+        assertThat(store.size("m", 4_999)).isOne();
+        assertThat(store.size("m", 5_000)).isZero();
         assertThat(store.hashes()).isEqualTo(hashes);
     }
 
