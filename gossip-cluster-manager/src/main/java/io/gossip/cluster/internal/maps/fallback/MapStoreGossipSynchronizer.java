@@ -257,6 +257,25 @@ final class MapStoreGossipSynchronizer {
         return Result.WRITTEN;
     }
 
+    /** Hides the earlier values of a write that gossip cannot carry. A reader would serve them, and might store them again. */
+    void leaveOut(VersionedMapEntry entry, GossipKeyWriter gossip) {
+        QualifiedMapKey key = entry.key();
+        GossipEncodedMapEntry removal = GossipEncodedMapEntry.removal(entry.timestamp() - 1);
+        boolean hasEarlierValue = copies.of(key).stream()
+                .anyMatch(copy -> !copy.publisher().equals(self)
+                        && !copy.entry().isRemoval()
+                        && removal.supersedes(copy.entry()));
+        try {
+            if (!hasEarlierValue) {
+                withdraw(key, gossip);
+            } else if (!removal.equals(copies.of(key, self))) {
+                publish(key, removal, gossip);
+            }
+        } catch (RefusedWriteException stateFull) {
+            withdraw(key, gossip);
+        }
+    }
+
     /** {@return the keys of a bucket that are in the gossip state} */
     List<QualifiedMapKey> publishedKeys(int bucket) {
         return copies.keys(bucket);
@@ -292,11 +311,16 @@ final class MapStoreGossipSynchronizer {
             return Result.UNCHANGED;
         }
         if (entry.bytes() - VersionedMapEntry.OVERHEAD_BYTES > MAX_VALUE_BYTES) {
-            withdraw(entry.key(), gossip);
+            leaveOut(entry, gossip);
             return Result.OMITTED;
         }
-        publish(entry, gossip);
-        return Result.WRITTEN;
+        try {
+            publish(entry, gossip);
+            return Result.WRITTEN;
+        } catch (FallbackBudgetExceededException | RefusedWriteException cannotCarry) {
+            leaveOut(entry, gossip);
+            return Result.OMITTED;
+        }
     }
 
     private Result reconcileAbsence(

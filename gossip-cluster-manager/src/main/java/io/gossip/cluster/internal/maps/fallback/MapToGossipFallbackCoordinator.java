@@ -217,7 +217,7 @@ public final class MapToGossipFallbackCoordinator {
             if (!readyReaders.isEmpty()) {
                 throw cannotCarry;
             }
-            entries.withdraw(entry.key(), gossip);
+            entries.leaveOut(entry, gossip);
             omitted++;
             omittedInScan++;
             return 0;

@@ -300,6 +300,23 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     }
 
     @Test
+    void aWriteThatIsLeftOutHidesTheEarlierValueThatAnotherMemberPublishes() {
+        old("a").keyChanged(EventBusReservedKeys.NODE, "{}");
+        GossipedReplicationPeerInfo peer = old("c");
+        peer.keyChanged(ReplicationGossipKeys.ENDPOINT_KEY, ReplicationGossipKeys.endpointValue(7_280, null));
+        fallback.keyChanged(peer, GOSSIP_KEY, "1  =searlier");
+        run(100);
+
+        VersionedMapEntry entry = write(KEY, "x".repeat(200_000));
+
+        Map<String, String> hiding = Map.of(GOSSIP_KEY, Long.toString(entry.timestamp() - 1, 36) + "  -");
+        assertThat(published).isEqualTo(hiding);
+        run(25_000);
+        assertThat(published).isEqualTo(hiding);
+        assertThat(value()).hasSize(200_000);
+    }
+
+    @Test
     void doesNotChooseTheRestartedWriterAsItsSuccessor() {
         GossipedReplicationPeerInfo writer = old("a");
         listed(identity("a", 2, 9)).setLive(true, now);
