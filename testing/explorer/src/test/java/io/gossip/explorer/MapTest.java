@@ -241,6 +241,33 @@ class MapTest {
         });
     }
 
+    @ParameterizedTest(name = "the last member never saw it live: {0}")
+    @ValueSource(booleans = {false, true})
+    void aMachineThatWasLostLongAgoNeitherFailsNorDelaysAStop(boolean isLastMemberNew) {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 2, options -> options);
+            Member last = members.get(0);
+            simulation.await(call(last, map -> map.put("session", "value")));
+            members.get(1).host().powerOff();
+            simulation.sleep(ofMinutes(2));
+            if (isLastMemberNew) {
+                last = start(simulation.addHost("successor"), options -> options);
+                simulation.await(last.ready());
+                simulation.sleep(ofSeconds(5));
+                simulation.await(members.get(0).stop());
+            }
+
+            Future<Void> left = leave(last);
+            simulation.sleep(ofSeconds(3));
+
+            assertThat(left.succeeded()).isTrue();
+        });
+    }
+
+    private static Future<Void> leave(Member member) {
+        return member.call(vertx -> Future.<Void>future(left -> member.manager().leave(left)));
+    }
+
     @Test
     void aStepOfAllWallClocksExpiresNothing() {
         Simulation.run(1, simulation -> {

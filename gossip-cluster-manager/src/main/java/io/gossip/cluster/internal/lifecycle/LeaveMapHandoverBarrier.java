@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * just restarted is not known at all. So this member waits while another may stay and is live or was so recently, and it
  * asks its seed nodes before it concludes that there is none. That takes half a second, so a whole cluster stops quickly.
  *
- * <p>Every leave without a taker logs that entries may be lost. It also fails, unless all known members are leaving or
- * have ended, which is how a cluster is meant to stop.
+ * <p>Every leave without a taker logs that entries may be lost. It also fails, if a member that was worth waiting for
+ * has not taken them. A machine that was lost long ago stays listed, and must not fail the stop of a cluster.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
@@ -50,6 +50,9 @@ final class LeaveMapHandoverBarrier {
 
     /** A member that has been unreachable for longer is unlikely to return within the wait. */
     private static final long RECENT_MILLIS = 60_000;
+
+    /** The time that a newly listed member has to become live. Otherwise it was dead before this member heard of it. */
+    private static final long NEWLY_LISTED_MILLIS = 3_000;
 
     /** The wait for a response from the seed nodes, after their names have been looked up again. */
     private static final long SEED_TIMEOUT_MILLIS = 500;
@@ -156,7 +159,8 @@ final class LeaveMapHandoverBarrier {
     }
 
     private boolean isWorthWaitingFor(GossipedReplicationPeerInfo member) {
-        return member.isLive() || maps.nowMillis() - member.changedAtMillis() < RECENT_MILLIS;
+        long limitMillis = member.wasLive() ? RECENT_MILLIS : NEWLY_LISTED_MILLIS;
+        return member.isLive() || maps.nowMillis() - member.changedAtMillis() < limitMillis;
     }
 
     /** {@return whether one of the members that have the entries stays} */
@@ -186,16 +190,19 @@ final class LeaveMapHandoverBarrier {
     }
 
     private void leaveWithoutTaker(List<GossipedReplicationPeerInfo> staying) {
-        if (!staying.isEmpty() && !maps.store().seen().isEmpty()) {
-            fail(MemberNamesAbbreviator.of(staying.stream()
-                            .map(GossipedReplicationPeerInfo::identity)
-                            .toList())
+        List<NodeIdentity> awaited = staying.stream()
+                .filter(this::isWorthWaitingFor)
+                .map(GossipedReplicationPeerInfo::identity)
+                .toList();
+        if (!awaited.isEmpty() && !maps.store().seen().isEmpty()) {
+            fail(MemberNamesAbbreviator.of(awaited)
                     + " did not confirm them in time. Check that they are running, their load, and the TCP peer port"
                     + " (peer-port), and stop members one at a time");
             return;
         }
-        if (maps.store().bytes() > 0) {
-            warn("it knows no member that stays. This is normal when the whole cluster stops;"
+        if (maps.store().bytes() > 0
+                || (!staying.isEmpty() && !maps.store().seen().isEmpty())) {
+            warn("it knows no reachable member that stays. This is normal when the whole cluster stops;"
                     + " otherwise stop a member only while another one is ready");
         }
         passed.complete();
