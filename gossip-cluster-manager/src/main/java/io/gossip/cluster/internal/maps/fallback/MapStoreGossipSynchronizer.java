@@ -109,7 +109,7 @@ final class MapStoreGossipSynchronizer {
 
     /**
      * Sets whether a reader has been away. It may still have values whose copies are gone, and
-     * release 0.2 serves those for up to a minute, so all recent removals are published.
+     * release 0.2 serves those for up to a minute, so recent removals are published as far as they fit.
      */
     void setReturnedReader(boolean hasReturned) {
         hasReturnedReader = hasReturned;
@@ -344,12 +344,22 @@ final class MapStoreGossipSynchronizer {
                 && clock.nowMillis() - tombstone.expiresAtMillis() < LocalMapEntryStore.TOMBSTONE_MILLIS;
         if (isRecent && tombstone != null && tombstone.isRemoval() && hasReturnedReader) {
             GossipEncodedMapEntry removal = GossipEncodedMapEntry.removal(tombstone.timestamp());
-            if (!isPublished(copiesSince(key, removal))) {
-                checkBudget(own == null ? PublishedEntryIndex.bytesOf(key, removal) : 0);
-                return publishRemoval(key, tombstone.timestamp(), gossip);
+            if (!isPublished(copiesSince(key, removal)) && (own != null || fitsOptionalRemoval(key, removal))) {
+                try {
+                    return publishRemoval(key, tombstone.timestamp(), gossip);
+                } catch (RefusedWriteException cannotCarry) {
+                    return withdraw(key, gossip);
+                }
             }
         }
         return isRecent && own != null && own.isRemoval() ? Result.UNCHANGED : withdraw(key, gossip);
+    }
+
+    /** A removal that hides no published value must leave capacity for writes. */
+    private boolean fitsOptionalRemoval(QualifiedMapKey key, GossipEncodedMapEntry removal) {
+        long bytes = PublishedEntryIndex.bytesOf(key, removal);
+        long quarter = budgetBytes.getAsLong() / 4;
+        return copies.liveRemovalBytes() + bytes <= quarter && copies.liveBytes() + bytes <= 3 * quarter;
     }
 
     /** {@return the copies of a removal and of later writes} */

@@ -21,6 +21,7 @@ final class PublishedEntryIndex {
 
     private final Map<Integer, Map<QualifiedMapKey, List<Copy>>> buckets = new HashMap<>();
     private final Map<GossipedReplicationPeerInfo, Long> bytesByPublisher = new HashMap<>();
+    private final Map<GossipedReplicationPeerInfo, Long> removalBytesByPublisher = new HashMap<>();
 
     static long bytesOf(QualifiedMapKey key, GossipEncodedMapEntry entry) {
         return (long) OVERHEAD_BYTES + Utf8.length(key.map()) + Utf8.length(key.key()) + Utf8.length(entry.text());
@@ -50,9 +51,11 @@ final class PublishedEntryIndex {
     void set(QualifiedMapKey key, GossipedReplicationPeerInfo publisher, @Nullable GossipEncodedMapEntry entry) {
         List<Copy> copies = new ArrayList<>();
         long change = 0;
+        long removalChange = 0;
         for (Copy copy : of(key)) {
             if (copy.publisher().equals(publisher)) {
                 change -= bytesOf(key, copy.entry());
+                removalChange -= copy.entry().isRemoval() ? bytesOf(key, copy.entry()) : 0;
             } else {
                 copies.add(copy);
             }
@@ -60,9 +63,13 @@ final class PublishedEntryIndex {
         if (entry != null) {
             copies.add(new Copy(publisher, entry));
             change += bytesOf(key, entry);
+            removalChange += entry.isRemoval() ? bytesOf(key, entry) : 0;
         }
         if (bytesByPublisher.merge(publisher, change, Long::sum) == 0) {
             bytesByPublisher.remove(publisher);
+        }
+        if (removalBytesByPublisher.merge(publisher, removalChange, Long::sum) == 0) {
+            removalBytesByPublisher.remove(publisher);
         }
         Map<QualifiedMapKey, List<Copy>> bucket = buckets.computeIfAbsent(key.bucket(), index -> new HashMap<>());
         if (!copies.isEmpty()) {
@@ -91,8 +98,17 @@ final class PublishedEntryIndex {
 
     /** {@return the size of what live members publish; the gossip state evicts the rest when it needs the capacity} */
     long liveBytes() {
+        return sumOfLive(bytesByPublisher);
+    }
+
+    /** {@return the part of {@link #liveBytes} that removals take} */
+    long liveRemovalBytes() {
+        return sumOfLive(removalBytesByPublisher);
+    }
+
+    private static long sumOfLive(Map<GossipedReplicationPeerInfo, Long> sizes) {
         long bytes = 0;
-        for (Map.Entry<GossipedReplicationPeerInfo, Long> publisher : bytesByPublisher.entrySet()) {
+        for (Map.Entry<GossipedReplicationPeerInfo, Long> publisher : sizes.entrySet()) {
             bytes += publisher.getKey().isLive() ? publisher.getValue() : 0;
         }
         return bytes;

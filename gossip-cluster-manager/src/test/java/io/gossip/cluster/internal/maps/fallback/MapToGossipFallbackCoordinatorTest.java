@@ -419,6 +419,22 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     }
 
     @Test
+    void theRemovalsForAReturnedMemberLeaveCapacityForWritesAndDoNotCountAsLeftOut() {
+        GossipedReplicationPeerInfo frozen = old("a");
+        run(100);
+        frozen.setLive(false, now);
+        run(20_000);
+        IntStream.range(0, 1_000).forEach(i -> write(new QualifiedMapKey("m", "s" + i), null));
+
+        frozen.setLive(true, now);
+        run(100);
+
+        assertThat(published).isNotEmpty();
+        assertThat(fallback.omitted()).isZero();
+        IntStream.range(0, 60).forEach(i -> write(new QualifiedMapKey("m", "slogin" + i), "x".repeat(1_000)));
+    }
+
+    @Test
     void withdrawsAnOldRemovalWhoseTombstoneIsKeptForAnAbsentMember() {
         old("a");
         run(100);
