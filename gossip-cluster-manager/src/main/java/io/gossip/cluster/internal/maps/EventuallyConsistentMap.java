@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** An eventually consistent map, in which the last write wins. It rejects the conditional operations. */
@@ -49,26 +50,27 @@ public final class EventuallyConsistentMap<K, V> extends AbstractSerializingMap<
 
     @Override
     public Future<Void> clear() {
-        return encodedKeys().compose(keys -> removeAll(keys.iterator(), new AtomicReference<>()));
+        return encodedKeys().compose(keys -> removeAll(keys.iterator(), this::removeEncoded, new AtomicReference<>()));
     }
 
-    /** A timeout says that this member has the write, so it is reported only after all keys have been removed here. */
-    private Future<Void> removeAll(Iterator<String> keys, AtomicReference<@Nullable Throwable> timeout) {
+    /** A timeout of the replication says that this member has the write, so it is reported after all keys are removed. */
+    static Future<Void> removeAll(
+            Iterator<String> keys, Function<String, Future<?>> remove, AtomicReference<@Nullable Throwable> timeout) {
         if (!keys.hasNext()) {
             Throwable failure = timeout.get();
             return failure == null ? Future.succeededFuture() : Future.failedFuture(failure);
         }
         List<Future<?>> batch = new ArrayList<>();
         while (keys.hasNext() && batch.size() < REMOVALS_PER_BATCH) {
-            batch.add(removeEncoded(keys.next()).recover(failure -> {
-                if (!(failure instanceof TimeoutException)) {
+            batch.add(remove.apply(keys.next()).recover(failure -> {
+                if (!(failure instanceof TimeoutException) || failure instanceof HeldOperations.NotStartedException) {
                     return Future.failedFuture(failure);
                 }
                 timeout.compareAndSet(null, failure);
                 return Future.succeededFuture();
             }));
         }
-        return Future.all(batch).compose(removed -> removeAll(keys, timeout));
+        return Future.all(batch).compose(removed -> removeAll(keys, remove, timeout));
     }
 
     @Override

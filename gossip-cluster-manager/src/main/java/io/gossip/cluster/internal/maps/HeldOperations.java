@@ -18,6 +18,15 @@ final class HeldOperations {
     /** It outlasts the time after which a member that makes no progress serves what it has. */
     static final long TIMEOUT_MILLIS = 8_000;
 
+    /** Unlike a write whose replication timed out, the operation had no effect. */
+    static final class NotStartedException extends TimeoutException {
+        private static final long serialVersionUID = 1L;
+
+        NotStartedException(String message) {
+            super(message);
+        }
+    }
+
     private record Held(long bytes, long sinceMillis, Runnable start, Consumer<Exception> fail) {}
 
     private final long maxBytes;
@@ -54,7 +63,7 @@ final class HeldOperations {
     void failOverdue() {
         while (!queue.isEmpty() && runningMillis.getAsLong() - queue.element().sinceMillis() >= TIMEOUT_MILLIS) {
             remove().fail()
-                    .accept(new TimeoutException(
+                    .accept(new NotStartedException(
                             "Cannot use the map: this member was paused, and has not caught up with"
                                     + " the others within " + TIMEOUT_MILLIS / 1_000
                                     + " s. The operation had no effect."

@@ -3,10 +3,12 @@ package io.gossip.cluster.internal.maps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class HeldOperationsTest {
@@ -31,6 +33,20 @@ class HeldOperationsTest {
 
         assertThat(started).containsExactly("first", "second", "third");
         assertThat(failures).singleElement().isInstanceOf(RejectedExecutionException.class);
+    }
+
+    @Test
+    void aClearReportsARemovalThatWasNeverStartedRatherThanOneThatWasNotReplicated() {
+        add("overdue");
+        now = HeldOperations.TIMEOUT_MILLIS;
+        held.failOverdue();
+
+        Future<Void> clear = EventuallyConsistentMap.removeAll(
+                List.of("applied", "held").iterator(),
+                key -> Future.failedFuture(key.equals("held") ? failures.get(0) : new TimeoutException()),
+                new AtomicReference<>());
+
+        assertThat(clear.cause()).isSameAs(failures.get(0));
     }
 
     @Test
