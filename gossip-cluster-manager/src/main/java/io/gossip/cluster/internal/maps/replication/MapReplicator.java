@@ -65,6 +65,7 @@ public final class MapReplicator {
     private long lastWriteSequence;
     private long lastImportSequence;
     private boolean isReady;
+    private boolean isLeaving;
     private boolean wasOfferedEntries;
     private boolean hasFullCopy;
     private boolean isFlushScheduled;
@@ -215,7 +216,7 @@ public final class MapReplicator {
         }
         closeLink(peer);
         ReplicationProtocolHandler link =
-                new ReplicationProtocolHandler(store, connection, isOutgoing, lastWriteSequence, now);
+                new ReplicationProtocolHandler(store, connection, () -> isLeaving, isOutgoing, lastWriteSequence, now);
         peer.attach(link);
         connection.send(new ReplicationMessage.Hello(
                 isReady, store.limitBytes(), store.seen().toMap()));
@@ -433,6 +434,11 @@ public final class MapReplicator {
         sendHeartbeats();
     }
 
+    /** Records that this member leaves, so that it confirms no further handover. */
+    public void markLeaving() {
+        isLeaving = true;
+    }
+
     /** Closes all connections and fails the pending writes. */
     public void close() {
         peers.values().forEach(this::closeLink);
@@ -475,7 +481,7 @@ public final class MapReplicator {
     }
 
     /**
-     * Advances the handover of a member that leaves. Call it repeatedly.
+     * Advances the handover of a member that is {@linkplain #markLeaving leaving}. Call it repeatedly.
      *
      * @return the ready peers that have everything that this member has, and have not asked for a handover themselves;
      *     none while a write is pending

@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.maps.replication;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ final class ReplicationProtocolHandler {
     private final LocalMapEntryStore store;
     private final ReplicationConnection connection;
     private final EntrySendQueue queue;
+    private final BooleanSupplier isLeaving;
     private final boolean isOutgoing;
     private final long openedAtMillis;
     private final long firstSequence;
@@ -61,12 +63,14 @@ final class ReplicationProtocolHandler {
     ReplicationProtocolHandler(
             LocalMapEntryStore store,
             ReplicationConnection connection,
+            BooleanSupplier isLeaving,
             boolean isOutgoing,
             long lastSequence,
             long nowMillis) {
         this.store = store;
         this.connection = connection;
         this.queue = new EntrySendQueue(connection, lastSequence);
+        this.isLeaving = isLeaving;
         this.isOutgoing = isOutgoing;
         this.openedAtMillis = nowMillis;
         this.firstSequence = lastSequence + 1;
@@ -196,7 +200,7 @@ final class ReplicationProtocolHandler {
             if (!isOverCapacity) {
                 hasFullCopy |= wasPeerReadyAtSync && running.hadHistory();
                 synced();
-                if (wasPeerLeavingAtSync && !hasRequestedHandover) {
+                if (wasPeerLeavingAtSync && !isLeaving.getAsBoolean()) {
                     connection.send(new ReplicationMessage.HandedOver());
                 }
             }

@@ -171,12 +171,25 @@ class MapReplicatorTest {
     @Test
     void twoLeavingMembersDoNotHandOverToEachOther() {
         a.write("key", "value");
+        a.replica.markLeaving();
+        b.replica.markLeaving();
         for (int i = 0; i < 100; i++) {
             assertThat(a.replica.handOver()).isEmpty();
             assertThat(b.replica.handOver()).isEmpty();
             cluster.run(10);
         }
         assertThat(a.replica.status().leavingPeers()).containsExactly(b.identity);
+    }
+
+    @Test
+    void aLeavingMemberThatHasNotAskedForAHandoverConfirmsNone() {
+        a.write("key", "value");
+        b.replica.markLeaving();
+
+        for (int i = 0; i < 100; i++) {
+            assertThat(a.replica.handOver()).isEmpty();
+            cluster.run(10);
+        }
     }
 
     @Test
