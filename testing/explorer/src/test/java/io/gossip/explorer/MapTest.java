@@ -269,6 +269,23 @@ class MapTest {
     }
 
     @Test
+    void suspendedMembersCorrectTheirLifetimesWhenTheyReachOneThatKeptRunning() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 3, options -> options);
+            simulation.await(call(members.get(0), map -> map.put("session", "value", 200_000)));
+            Fault partition =
+                    simulation.network().partition(List.of(members.get(0).host()));
+            members.subList(1, 3).forEach(member -> member.host().suspend().endAfter(ofSeconds(60)));
+            simulation.sleep(ofMinutes(2));
+
+            partition.end();
+            simulation.sleep(ofSeconds(81));
+
+            assertThat(members).allMatch(member -> read(simulation, member, "session") == null);
+        });
+    }
+
+    @Test
     void aStepOfAllWallClocksExpiresNothing() {
         Simulation.run(1, simulation -> {
             List<Member> members = cluster(simulation, 2, options -> options);

@@ -375,20 +375,24 @@ public final class MapReplicator {
             store.suspects().addPause(monotonicMillis - lastTickMillis);
             if (uncountedMillis > LifetimeCheck.TOLERANCE_MILLIS) {
                 store.suspects().addSuspend(uncountedMillis, store.seen());
+                status.links().forEach(ReplicationProtocolHandler::suspended);
             }
         }
         lastTickMillis = monotonicMillis;
         lastTickWallMillis = wallMillis;
     }
 
-    /** Lifetimes are compared with every ready peer, because some may have been suspended too. */
+    /** Lifetimes are compared with every ready peer, because only an absent one may have kept running. */
     private void clearCheckedSuspects() {
         if (!isResyncing && !store.suspects().isEmpty()) {
             List<ReplicationProtocolHandler> ready = status.links().stream()
                     .filter(ReplicationProtocolHandler::isPeerReady)
                     .toList();
             if (!ready.isEmpty() && ready.stream().allMatch(ReplicationProtocolHandler::isCaughtUp)) {
-                store.suspects().clear();
+                store.suspects().clearPauses();
+                if (!store.isMemberAbsent()) {
+                    store.suspects().clearSuspend();
+                }
             }
         }
     }

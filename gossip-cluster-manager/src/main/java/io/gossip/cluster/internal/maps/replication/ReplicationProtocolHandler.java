@@ -45,6 +45,9 @@ final class ReplicationProtocolHandler {
     /** Whether what arrives may have waited during a pause. The response to a later request ends that. */
     private boolean isDelayed;
 
+    /** Whether a pull has compared the lifetimes since the last suspected suspend. The suspicion can last for hours. */
+    private boolean hasCheckedSuspend;
+
     private boolean isOverCapacity;
     private @Nullable VersionedMapEntry lastWrite;
     private int unacknowledgedBatches;
@@ -172,7 +175,8 @@ final class ReplicationProtocolHandler {
         wasPeerLeavingAtSync = isPeerLeaving;
         isOverCapacity = false;
         syncProgressMillis = nowMillis;
-        boolean checksSuspend = peerAheadMillis <= LifetimeCheck.MAX_ERROR_MILLIS;
+        boolean checksSuspend = !hasCheckedSuspend && isPeerReady && peerAheadMillis <= LifetimeCheck.MAX_ERROR_MILLIS;
+        hasCheckedSuspend |= checksSuspend;
         sync = new AntiEntropyPullSession(store, connection, firstBucket, checksSuspend);
     }
 
@@ -242,6 +246,11 @@ final class ReplicationProtocolHandler {
     void resumed() {
         isDelayed = true;
         requestSync();
+    }
+
+    /** Makes the next synchronization compare the lifetimes that a suspend may have prolonged. */
+    void suspended() {
+        hasCheckedSuspend = false;
     }
 
     boolean hasReceivedHello() {

@@ -200,7 +200,7 @@ public final class LocalMapEntryStore {
         }
     }
 
-    private boolean isMemberAbsent() {
+    public boolean isMemberAbsent() {
         return absenceSinceMillis != VersionedMapEntry.NEVER;
     }
 

@@ -46,10 +46,13 @@ public final class SuspectLifetimes {
         seenAtSuspend.advance(seen.toMap());
     }
 
-    public void clear() {
+    public void clearPauses() {
         delayed.clear();
         delayedBuckets.clear();
         pausedMillis = 0;
+    }
+
+    public void clearSuspend() {
         seenAtSuspend = null;
         suspendedMillis = 0;
     }

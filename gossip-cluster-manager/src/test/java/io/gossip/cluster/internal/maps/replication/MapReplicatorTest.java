@@ -347,6 +347,24 @@ class MapReplicatorTest {
     }
 
     @Test
+    void aSuspendStaysSuspectedWhileAMemberIsAbsentAndIsSampledOnlyOnce() {
+        IntStream.range(0, 200).forEach(i -> a.put("key " + i, KILOBYTE, 600_000));
+        cluster.run(5_000);
+        b.store.setMemberAbsent(true, b.nowMillis());
+        b.clockErrorMillis = 60_000;
+        cluster.run(5_000);
+        long before = b.receivedBytes;
+
+        b.freeze(1_500);
+        cluster.run(3_000);
+
+        assertThat(b.store.suspects().suspectsSuspend()).isTrue();
+        assertThat(b.receivedBytes - before).isLessThan(100_000);
+        b.store.setMemberAbsent(false, b.nowMillis());
+        cluster.runUntil(() -> b.store.suspects().isEmpty());
+    }
+
+    @Test
     void theSmallestLimitAppliesAndRemovalsFreeIt() {
         Member small = cluster.start(1 << 20);
         cluster.runUntil(small::isReady);
