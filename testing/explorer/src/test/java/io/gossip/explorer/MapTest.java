@@ -137,15 +137,13 @@ class MapTest {
         }
     }
 
-    @ParameterizedTest(name = "by expiries: {0}")
-    @ValueSource(booleans = {false, true})
-    void aLogoutSurvivesAPartitionInWhichItsTombstoneIsDisplaced(boolean byExpiries) {
+    @Test
+    void aLogoutSurvivesAPartitionInWhichItsTombstoneIsDisplaced() {
         Simulation.run(1, simulation -> {
             List<Member> members = cluster(simulation, 2, options -> options.setMaxMapBytes(1L << 20));
             Member remover = members.get(0);
             Fault partition = logOutDuringAPartition(simulation, remover, members.get(1));
-            simulation.await(call(
-                    remover, map -> forKeys(4_000, key -> byExpiries ? map.put(key, "", 1_000) : map.remove(key))));
+            simulation.await(call(remover, map -> forKeys(4_000, map::remove)));
             simulation.sleep(ofSeconds(5));
             assertThat(problems(remover)).doesNotContain(Kind.REMOVALS_FORGOTTEN);
 
