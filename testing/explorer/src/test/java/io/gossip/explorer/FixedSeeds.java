@@ -6,60 +6,65 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the first random scenarios in two JVMs. Its name keeps it out of {@code mvn verify}, because it takes both cores for a minute.
+ * Runs random scenarios in two JVMs: those of the listed seeds, or the first {@code gossip.seeds}. Its name keeps it out of {@code mvn verify}, because it takes both cores for a minute.
  * {@code .ci/run} selects it.
  */
 class FixedSeeds {
-    /** The seeds that the list of open faults covers. */
-    private static final int LISTED = 12;
+    private static final int FIRST_SEEDS = Integer.getInteger("gossip.seeds", 0);
 
-    private static final int SEEDS = Integer.getInteger("gossip.seeds", LISTED);
-
-    private static SortedMap<Long, Report> run(LongStream seeds) {
-        SortedMap<Long, Report> reports = new TreeMap<>();
+    private static Map<Long, Report> run(Stream<Long> seeds) {
         try (Worker worker = new Worker()) {
-            seeds.forEach(seed -> reports.put(seed, worker.run(seed)));
+            return seeds.collect(Collectors.toMap(seed -> seed, worker::run));
         }
-        return reports;
     }
 
     @Test
     void giveTheSameTracesInTwoJvmsAndShowOnlyTheOpenFaults() throws IOException {
-        // In the opposite order, so that whatever one run leaves behind in its JVM shows as a difference.
-        CompletableFuture<SortedMap<Long, Report>> backwards = CompletableFuture.supplyAsync(
-                () -> run(LongStream.range(0, SEEDS).map(index -> SEEDS - index)), task -> new Thread(task).start());
-        SortedMap<Long, Report> reports = run(LongStream.rangeClosed(1, SEEDS));
+        Map<Long, Set<String>> listed = listedSeeds();
+        Set<Long> seeds = new TreeSet<>(listed.keySet());
+        LongStream.rangeClosed(1, FIRST_SEEDS).forEach(seeds::add);
 
-        assertThat(reports.values())
-                .filteredOn(report -> !report.equals(backwards.join().get(report.randomSeed())))
-                .extracting(Report::randomSeed)
+        // In the opposite order, so that whatever one run leaves behind in its JVM shows as a difference.
+        CompletableFuture<Map<Long, Report>> backwards = CompletableFuture.supplyAsync(
+                () -> run(seeds.stream().sorted(Comparator.reverseOrder())), task -> new Thread(task).start());
+        Map<Long, Report> reports = run(seeds.stream());
+
+        assertThat(seeds)
+                .filteredOn(seed ->
+                        !Objects.equals(reports.get(seed), backwards.join().get(seed)))
                 .as("the seeds whose runs differ")
                 .isEmpty();
-        assertThat(reports.values().stream().map(Report::trace)).hasSize(SEEDS).doesNotHaveDuplicates();
+        assertThat(reports.values().stream().map(Report::trace)).doesNotHaveDuplicates();
 
         Summary summary = new Summary();
         reports.values().forEach(summary::add);
-        System.out.println(summary.totals());
+        System.out.println(summary.totals() + ", violations: " + summary.failingSeeds());
         assertThat(summary.idleCheckers()).isEmpty();
-        assertThat(reports.headMap(LISTED + 1L).values().stream()
-                        .flatMap(report -> report.violations().keySet().stream()
-                                .map(checker -> report.randomSeed() + " " + checker)))
-                .as("the violations, which '.ci/explore 0 SEED' explains")
-                .containsExactlyInAnyOrderElementsOf(openFaults());
+        listed.forEach((seed, open) -> assertThat(
+                        Objects.requireNonNull(reports.get(seed)).violations().keySet())
+                .as("the violations that '.ci/explore 0 %s' explains", seed)
+                .isEqualTo(open));
     }
 
-    private static List<String> openFaults() throws IOException {
-        return Files.readAllLines(Path.of("src/test/resources/open-faults.txt")).stream()
+    private static Map<Long, Set<String>> listedSeeds() throws IOException {
+        return Files.readAllLines(Path.of("src/test/resources/fixed-seeds.txt")).stream()
                 .map(line -> line.replaceFirst("#.*", "").strip())
                 .filter(line -> !line.isEmpty())
-                .toList();
+                .map(line -> List.of(line.split("\\s+", -1)))
+                .collect(Collectors.toMap(
+                        words -> Long.valueOf(words.get(0)), words -> Set.copyOf(words.subList(1, words.size()))));
     }
 }
