@@ -11,6 +11,7 @@ import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
@@ -151,11 +152,15 @@ final class LeaveMapHandoverBarrier {
     /** {@return the other members with a cluster manager that are not leaving and have not ended} */
     private List<GossipedReplicationPeerInfo> staying(ClusterAccess access) {
         List<NodeIdentity> leaving = maps.replica().status().leavingPeers();
-        return maps.others().stream()
+        List<GossipedReplicationPeerInfo> candidates = maps.others().stream()
                 .filter(member -> member.intendsToStay() && !leaving.contains(member.identity()))
-                .filter(member -> member.isLive()
-                        || !AbsentMembers.hasEnded(
-                                member.identity(), access.snapshot().members(), access))
+                .toList();
+        if (candidates.stream().allMatch(GossipedReplicationPeerInfo::isLive)) {
+            return candidates;
+        }
+        List<MemberSnapshot> members = access.snapshot().members(); // copies the gossip state
+        return candidates.stream()
+                .filter(member -> member.isLive() || !AbsentMembers.hasEnded(member.identity(), members, access))
                 .toList();
     }
 
