@@ -88,10 +88,6 @@ public final class Machine {
         return hasPower && suspensions == 0;
     }
 
-    public boolean isSuspended() {
-        return suspensions > 0;
-    }
-
     /** Suspends the machine, and returns the action that ends this suspension. */
     public Runnable suspend() {
         if (suspensions++ == 0) {
