@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a search needs to know of one run. It travels between JVMs as one line of JSON.
+ * The result of one run, as a search needs it. It travels between JVMs as one line of JSON.
  *
  * @param randomSeed the seed of the scenario
  * @param trace the hash of the run

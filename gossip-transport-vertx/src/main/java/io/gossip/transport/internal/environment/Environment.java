@@ -12,7 +12,7 @@ import java.util.concurrent.Executor;
 /**
  * Everything that a member takes from its machine other than through Vert.x.
  *
- * <p>Whoever replaces the event loops and channels of a Vert.x instance can replace this too, and so run the unchanged
+ * <p>Code that replaces the event loops and channels of a Vert.x instance can replace this too, and so run the unchanged
  * member in virtual time. The build forbids the direct calls. Cryptographic generators are not part of the environment,
  * so that nothing can make a key predictable through it.
  *

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * The rules for sessions. Each session has one client, which waits for an operation before it begins the next. So its writes have an
- * order in real time, and a read must return the last acknowledged one, or one whose outcome is unknown.
+ * order in real time, and a read must return the last acknowledged one, or a later one whose outcome is unknown.
  */
 final class SessionRules {
     private SessionRules() {}

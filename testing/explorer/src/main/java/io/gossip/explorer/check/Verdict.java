@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What one checker has found. */
+/** The result of one checker. */
 public final class Verdict {
     private final List<String> violations = new ArrayList<>();
     private long checked;

@@ -18,7 +18,7 @@ public final class History {
     public static final double NEVER = Double.POSITIVE_INFINITY;
 
     /**
-     * What a member lacked, when it became ready, of the sessions that one of its seed nodes had during the whole start.
+     * A comparison of a member that has become ready with a seed node, by the sessions that the seed node had during the whole start.
      *
      * @param life the new member
      * @param seed the seed node

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** What a run records for the checkers. Times are virtual milliseconds since the start, with fractions. */
+/** The records of a run, which the checkers read. Times are virtual milliseconds since the start, with fractions. */
 @NullMarked
 package io.gossip.explorer.history;
 

@@ -4,7 +4,7 @@ package io.gossip.explorer.scenario;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** What a step does. Each is described by the method of {@link Scenario} with the same name. */
+/** The kinds of step. Each is described by the method of {@link Scenario} with the same name. */
 public enum Action {
     SLEEP(Shape.TIME),
     AWAIT_READY(Shape.MEMBER),

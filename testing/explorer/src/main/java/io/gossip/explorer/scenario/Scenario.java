@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What happens to a cluster while its clients work. Immutable: each method returns a longer scenario.
+ * The steps that a cluster goes through while its clients work. Immutable: each method returns a longer scenario.
  *
  * <p>Members are numbered from 1. Only {@link #sleep}, {@link #fill} and the {@code await} steps take time. A fault ends by itself after
  * its last argument, in milliseconds. A step that does not apply, such as the kill of a stopped member, does nothing, so any steps can be

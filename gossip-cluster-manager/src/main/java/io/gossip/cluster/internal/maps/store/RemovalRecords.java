@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * What remains of the tombstones that had to go early: a hash of the key and a timestamp, in 16 bytes.
+ * Compact records of the tombstones that were dropped early: a hash of the key and a timestamp, in 16 bytes.
  *
  * <p>A record applies to one key. A Bloom filter, or one timestamp for many keys, would be smaller but would drop writes
  * to other keys. The hash has 64 bits, like the fingerprints on which anti-entropy relies.
