@@ -181,7 +181,7 @@ public final class Exemptions {
         for (Disturbance fault : history.disturbances) {
             Step step = fault.step();
             if (fault.overlaps(from, to)) {
-                isHidden |= separates(step, join.life().member, join.seed().member);
+                isHidden |= separates(fault, join.life(), join.seed());
                 if (step.action().targetsName() && step.target() == join.name()) {
                     lookupMillis += step.action() == Action.FAIL_LOOKUPS ? LOOKUP_MILLIS : step.amount();
                 }
@@ -190,15 +190,16 @@ public final class Exemptions {
         return applies(Reason.SEED_UNREACHABLE, isHidden || lookupMillis >= LOOKUP_MILLIS);
     }
 
-    private static boolean separates(Step fault, int one, int other) {
-        boolean hitsEither = fault.involves(one) || fault.involves(other);
-        return switch (fault.action()) {
+    private static boolean separates(Disturbance fault, Life one, Life other) {
+        boolean hitsEither = fault.hits(one) || fault.hits(other);
+        long amount = fault.step().amount();
+        return switch (fault.step().action()) {
             case PAUSE, SUSPEND, STALL_NODE, ISOLATE, BLOCK_GOSSIP -> hitsEither;
-            case ISOLATE_PAIR -> fault.involves(one) != fault.involves(other);
-            case CUT -> fault.involves(one) && fault.involves(other);
-            case LOSE -> hitsEither && fault.amount() >= HIDING_LOSS_PERCENT;
-            case DELAY -> hitsEither && fault.amount() >= HIDING_DELAY_MILLIS;
-            case THROTTLE -> hitsEither && fault.amount() <= HIDING_BYTES_PER_SECOND;
+            case ISOLATE_PAIR -> fault.hits(one) != fault.hits(other);
+            case CUT -> fault.hits(one) && fault.hits(other);
+            case LOSE -> hitsEither && amount >= HIDING_LOSS_PERCENT;
+            case DELAY -> hitsEither && amount >= HIDING_DELAY_MILLIS;
+            case THROTTLE -> hitsEither && amount <= HIDING_BYTES_PER_SECOND;
             case STALL_APPLICATION, BLOCK_PEER_PORT, BLOCK_BUS, JUMP_CLOCK, DELAY_LOOKUPS, FAIL_LOOKUPS -> false;
             case SLEEP, AWAIT_READY, AWAIT_END, FILL, START, START_ELSEWHERE, STOP, KILL, POWER_OFF -> false;
         };

@@ -1,22 +1,31 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.history;
 
+import java.util.Set;
 import io.gossip.explorer.scenario.Step;
 
 /** A timed fault that took effect. */
 public final class Disturbance {
     private final Step step;
+    private final Set<String> addresses;
     private final double from;
     private double to;
 
-    public Disturbance(Step step, double from) {
+    /** @param addresses those of the hosts of the members that the step names */
+    public Disturbance(Step step, Set<String> addresses, double from) {
         this.step = step;
+        this.addresses = addresses;
         this.from = from;
         this.to = from + step.millis();
     }
 
     public Step step() {
         return step;
+    }
+
+    /** {@return whether it was applied to the host of a process} A member that has moved is outside a partition of its old host. */
+    public boolean hits(Life life) {
+        return addresses.contains(life.address);
     }
 
     public double from() {

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.run;
 
+import io.gossip.explorer.scenario.Step;
+import java.util.stream.Collectors;
+import java.util.Set;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Life.Ending;
@@ -83,6 +86,14 @@ final class Cluster {
 
     Host host(int member) {
         return hosts.computeIfAbsent(member, number -> simulation.addHost("m" + number));
+    }
+
+    /** {@return the current addresses of the members that a step names} */
+    Set<String> addresses(Step step) {
+        return hosts.keySet().stream()
+                .filter(step::involves)
+                .map(member -> host(member).address())
+                .collect(Collectors.toSet());
     }
 
     /** {@return the process of a member, unless it has ended} */

@@ -104,7 +104,7 @@ final class Injector {
 
     /** Lets a fault last for the time of its step. */
     private boolean last(Step step, Fault fault) {
-        history.disturbances.add(new Disturbance(step, cluster.now()));
+        history.disturbances.add(new Disturbance(step, cluster.addresses(step), cluster.now()));
         fault.endAfter(ofMillis(step.millis()));
         return true;
     }

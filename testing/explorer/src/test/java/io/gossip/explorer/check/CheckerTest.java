@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.check;
 
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import java.util.Set;
 import static io.gossip.explorer.history.Operation.Kind.COUNTER_GET;
 import static io.gossip.explorer.history.Operation.Kind.COUNTER_INCREMENT;
 import static io.gossip.explorer.history.Operation.Kind.KEYED_REQUEST;
@@ -62,8 +65,12 @@ class CheckerTest {
     }
 
     private void disturb(Action action, int target, long amount, double fromSeconds, long seconds) {
-        history.disturbances.add(
-                new Disturbance(new Step(action, target, amount, seconds * 1_000), fromSeconds * 1_000));
+        Step step = new Step(action, target, amount, seconds * 1_000);
+        Set<String> addresses = IntStream.of(target, (int) amount)
+                .filter(step::involves)
+                .mapToObj(member -> "address " + member)
+                .collect(Collectors.toSet());
+        history.disturbances.add(new Disturbance(step, addresses, fromSeconds * 1_000));
     }
 
     private Hold hold(Life life, long token, double fromSeconds, double toSeconds) {
@@ -177,6 +184,19 @@ class CheckerTest {
         assertFails(Checker.JOIN);
 
         disturb(Action.CUT, 4, 2, 45, 10);
+        assertExcused(Checker.JOIN, Exemptions.Reason.SEED_UNREACHABLE);
+    }
+
+    @Test
+    void aMemberThatHasMovedIsOutsideThePartitionOfItsOldHost() {
+        disturb(Action.ISOLATE_PAIR, 1, 4, 45, 10);
+        history.joins.add(new History.Join(start(4, 50), one, 1, 10, 1));
+        assertFails(Checker.JOIN);
+
+        history.joins.clear();
+        Life moved = new Life(4, "m4-1", "another address", 50_000);
+        moved.ready = 53_000;
+        history.joins.add(new History.Join(moved, one, 1, 10, 1));
         assertExcused(Checker.JOIN, Exemptions.Reason.SEED_UNREACHABLE);
     }
 
