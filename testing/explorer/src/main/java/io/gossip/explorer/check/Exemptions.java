@@ -126,10 +126,8 @@ public final class Exemptions {
 
     /** {@return whether a read need not see the last acknowledged one of the writes to its session} */
     boolean mayLose(Operation write, List<Operation> writes, Operation read) {
-        for (Life last : history.lastCopies.getOrDefault(write, List.of())) {
-            if (last.ended <= read.returned && mayTakeLastCopy(write, last)) {
-                return true;
-            }
+        if (mayBeGone(write, read)) {
+            return true;
         }
         double skewMillis = history.disturbances.stream()
                 .filter(fault -> fault.step().action() == Action.JUMP_CLOCK && fault.from() <= write.returned)
@@ -139,10 +137,17 @@ public final class Exemptions {
         return applies(
                 Reason.WRONG_CLOCK,
                 skewMillis > 0
-                        && earlier.stream().anyMatch(other -> Objects.equals(other.argument, read.result))
+                        && earlier.stream()
+                                .anyMatch(other -> Objects.equals(other.argument, read.result)
+                                        || (read.result == null && mayBeGone(other, read)))
                         && earlier.stream()
                                 .anyMatch(other ->
                                         write.invoked - Math.min(other.returned, other.life.ended) <= skewMillis));
+    }
+
+    private boolean mayBeGone(Operation write, Operation read) {
+        return history.lastCopies.getOrDefault(write, List.of()).stream()
+                .anyMatch(last -> last.ended <= read.returned && mayTakeLastCopy(write, last));
     }
 
     private boolean mayTakeLastCopy(Operation write, Life last) {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.history;
 
-import java.util.Set;
 import io.gossip.explorer.scenario.Step;
+import java.util.Set;
 
 /** A timed fault that took effect. */
 public final class Disturbance {

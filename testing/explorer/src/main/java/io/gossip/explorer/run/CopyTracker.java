@@ -61,16 +61,24 @@ final class CopyTracker {
                 // A purged tombstone looks like a session that never arrived. So only a tombstone proves that another
                 // member has a removal, and one without a tombstone can have had it only if it was running at the time.
                 boolean mayKnow = ended.replica().knows(session.key) || ended.life().started <= current.get(0).returned;
-                if (mayKnow
-                        && has(ended, session, current)
-                        && others.stream()
-                                .noneMatch(
-                                        other -> other.replica().knows(session.key) && has(other, session, current))) {
-                    history.lastCopies
-                            .computeIfAbsent(current.get(0), write -> new ArrayList<>())
-                            .add(ended.life());
+                if (mayKnow) {
+                    recordIfLast(ended, others, session, current);
                 }
+                // A wrong clock can have made an earlier write win.
+                session.writes.subList(0, last).stream()
+                        .filter(write -> write.argument != null)
+                        .forEach(write -> recordIfLast(ended, others, session, List.of(write)));
             }
+        }
+    }
+
+    private void recordIfLast(Application ended, List<Application> others, Session session, List<Operation> writes) {
+        if (has(ended, session, writes)
+                && others.stream()
+                        .noneMatch(other -> other.replica().knows(session.key) && has(other, session, writes))) {
+            history.lastCopies
+                    .computeIfAbsent(writes.get(0), write -> new ArrayList<>())
+                    .add(ended.life());
         }
     }
 

@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.check;
 
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import java.util.Set;
 import static io.gossip.explorer.history.Operation.Kind.COUNTER_GET;
 import static io.gossip.explorer.history.Operation.Kind.COUNTER_INCREMENT;
 import static io.gossip.explorer.history.Operation.Kind.KEYED_REQUEST;
@@ -24,6 +21,9 @@ import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Step;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -167,6 +167,19 @@ class CheckerTest {
         assertFails(Checker.REMOVAL);
         disturb(Action.JUMP_CLOCK, 1, 60_000, 40, 20);
         assertExcused(Checker.REMOVAL, Exemptions.Reason.WRONG_CLOCK);
+    }
+
+    @Test
+    void anEarlierWriteThatAWrongClockLetWinCanBeLostInTurn() {
+        Operation earlier = succeed(one, 50, SESSION_PUT, "first", null);
+        succeed(two, 51, SESSION_PUT, "second", null);
+        List.of(one, two, three).forEach(life -> end(life, 60, Ending.STOPPED));
+        history.lastCopies.put(earlier, List.of(three));
+        succeed(start(1, 70), 200, SESSION_GET, null, null);
+        assertFails(Checker.DURABILITY);
+
+        disturb(Action.JUMP_CLOCK, 2, -60_000, 40, 20);
+        assertExcused(Checker.DURABILITY, Exemptions.Reason.WRONG_CLOCK);
     }
 
     @Test
