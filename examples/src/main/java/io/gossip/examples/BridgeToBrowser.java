@@ -4,6 +4,7 @@ package io.gossip.examples;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
+import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
@@ -45,7 +46,8 @@ public final class BridgeToBrowser extends VerticleBase {
      * @param args the gossip address (default 127.0.0.1:10001), and optionally a seed node
      */
     public static void main(String[] args) {
-        GossipOptions options = new GossipOptions().setJsonPublications(true);
+        GossipOptions options =
+                new GossipOptions().setNode(GossipNodeOptions.ofProcess()).setJsonPublications(true);
         options.getNode().setListenAddress(args.length > 0 ? args[0] : "127.0.0.1:10001");
         if (args.length > 1) {
             options.getNode().addSeedNode(args[1]);

@@ -42,8 +42,9 @@ public final class CallEachOther extends VerticleBase {
      */
     public static void main(String[] args) {
         boolean isPong = args.length > 0 && args[0].equals("pong");
-        GossipNodeOptions options =
-                new GossipNodeOptions().setListenAddress(isPong ? PONG : PING).addSeedNode(isPong ? PING : PONG);
+        GossipNodeOptions options = GossipNodeOptions.ofProcess()
+                .setListenAddress(isPong ? PONG : PING)
+                .addSeedNode(isPong ? PING : PONG);
         CallEachOther verticle =
                 new CallEachOther(isPong ? "pong" : "ping", isPong ? "ping" : "pong", System.out::println);
         Vertx.builder()

@@ -49,7 +49,7 @@ public final class CustomerCache extends VerticleBase {
         }
         String member = "cache-" + args[0];
         GossipNodeOptions options =
-                new GossipNodeOptions().setNodeId(member).setListenAddress("127.0.0.1:1000" + args[0]);
+                GossipNodeOptions.ofProcess().setNodeId(member).setListenAddress("127.0.0.1:1000" + args[0]);
         MEMBERS.forEach(number -> options.addSeedNode("127.0.0.1:1000" + number));
         GossipClusterManager manager = new GossipClusterManager(options);
         Vertx.builder()

@@ -8,6 +8,7 @@ import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.eventbus.ServiceProvider;
 import io.gossip.eventbus.ServiceRegistry;
+import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -30,7 +31,7 @@ public final class DiscoverServices {
      * @param args the gossip address and, for a provider, a seed node
      */
     public static void main(String[] args) {
-        GossipOptions options = new GossipOptions();
+        GossipOptions options = new GossipOptions().setNode(GossipNodeOptions.ofProcess());
         options.getNode().setListenAddress(args.length > 0 ? args[0] : "127.0.0.1:10001");
         if (args.length > 1) {
             options.getNode().addSeedNode(args[1]);

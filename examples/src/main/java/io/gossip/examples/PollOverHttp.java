@@ -3,6 +3,7 @@ package io.gossip.examples;
 
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
+import io.gossip.transport.GossipNodeOptions;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
 import io.vertx.core.Vertx;
@@ -44,7 +45,7 @@ public final class PollOverHttp {
     public static void main(String[] args) throws InterruptedException {
         String address = args.length > 0 ? args[0] : "127.0.0.1:10000";
         URI parts = URI.create("http://" + address);
-        GossipOptions options = new GossipOptions();
+        GossipOptions options = new GossipOptions().setNode(GossipNodeOptions.ofProcess());
         options.getNode().setListenAddress(address);
         if (args.length > 1) {
             options.getNode().addSeedNode(args[1]);

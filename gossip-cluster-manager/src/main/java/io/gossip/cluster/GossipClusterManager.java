@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * uses one UDP port for gossip and one TCP peer port.
  *
  * <pre>{@code
- * GossipClusterManager manager = new GossipClusterManager(new GossipNodeOptions().addSeedNode("shop-members:7280"));
+ * GossipClusterManager manager = new GossipClusterManager(GossipNodeOptions.ofProcess().setClusterId("shop"));
  * Vertx.builder().withClusterManager(manager).buildClustered().onSuccess(vertx -> …);
  * }</pre>
  *
@@ -107,7 +107,8 @@ public class GossipClusterManager implements ClusterManager {
      * shorter. The failure of a member that has only just joined is then detected sooner, so the bus stops sending to
      * it.
      *
-     * @param options the options of the gossip node, which are copied. A cluster of several machines needs a seed node
+     * @param options the options of the gossip node, which are copied. A cluster of several machines needs a seed node.
+     *     Start from {@link GossipNodeOptions#ofProcess}, or settings such as {@code GOSSIP_SEED} are ignored
      * @throws IllegalStateException if the version of Vert.x is older than 5
      */
     public GossipClusterManager(GossipNodeOptions options) {

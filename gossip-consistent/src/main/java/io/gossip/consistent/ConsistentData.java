@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * the voters keeps working, and operations on the other side fail.
  *
  * <pre>{@code
- * GossipNode.start(vertx, new GossipNodeOptions().setExpectedMembers(3).setSeedNodes(…))
+ * GossipNode.start(vertx, GossipNodeOptions.ofProcess().setExpectedMembers(3))
  *         .compose(ConsistentData::join)
  *         .compose(data -> data.lock("invoices", Duration.ofSeconds(10)))
  *         .onSuccess(lock -> …);

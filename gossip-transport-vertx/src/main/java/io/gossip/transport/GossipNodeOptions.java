@@ -11,6 +11,7 @@ import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.core.wire.ProtocolVersion;
+import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.settings.EmbeddedNodeConfigReader;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionException;
@@ -121,7 +122,10 @@ public class GossipNodeOptions {
     @Nullable
     List<String> chosenAddresses;
 
-    /** Creates options with the default values. */
+    /**
+     * Creates options with the default values. A node with such options ignores settings such as {@code GOSSIP_SEED},
+     * and warns about them. To use them, start from {@link #ofProcess}.
+     */
     public GossipNodeOptions() {
         values = new OptionValueStore(OPTIONS);
     }
@@ -156,8 +160,9 @@ public class GossipNodeOptions {
      * @throws IllegalArgumentException if a value is invalid; the message names the property, variable or line
      */
     public static GossipNodeOptions ofProcess() {
+        ProcessSettings process = ProcessSettings.system();
         return new GossipNodeOptions(
-                new EmbeddedNodeConfigReader(NodeOptionTable.OPTIONS).read(System.getProperties(), System.getenv()));
+                new EmbeddedNodeConfigReader(NodeOptionTable.OPTIONS).read(process.properties(), process.variables()));
     }
 
     /** {@return the option names that are valid in JSON, in the order of the documentation} */

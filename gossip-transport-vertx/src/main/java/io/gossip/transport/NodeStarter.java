@@ -121,6 +121,14 @@ final class NodeStarter {
         ZstdAvailability.requireAvailable();
         NodeAddressSelector.check(options);
         options.checkPlaintextPolicy();
+        return SetupCheck.warnings(context, options, transport, addressHints.isClusterManager())
+                .compose(warnings -> {
+                    warnings.forEach(warning -> logger.log(Level.WARNING, warning));
+                    return readIdentityKey();
+                });
+    }
+
+    private Future<GossipNode> readIdentityKey() {
         String keyFile = options.getIdentityKey();
         return keyFile == null
                 ? openKeyring()

@@ -113,16 +113,12 @@ class EmbeddedNodeConfigReaderTest {
     }
 
     @Test
-    void suggestsTheIntendedNameForAMisspelledOne() {
-        properties.setProperty("gossip.seeed", "a:1");
-        properties.setProperty("gossip.shop", "mine");
-        Map<String, String> variables = Map.of(
-                "GOSSIP_CLUSTERID", "a", "GOSSIP_PORT", "tcp://10.0.0.1:80", "GOSSIP_CONFIG", "", "GOSSIP_SEED", "");
+    void acceptsAFileThatNamesItsSchema() throws IOException {
+        Path file =
+                Files.writeString(directory.resolve("a.json"), "{\"$schema\": \"gossip.schema.json\", \"fanout\": 4}");
 
-        assertThat(SETTINGS.misspellingWarnings(properties, variables))
-                .containsExactly(
-                        "Ignoring unknown system property gossip.seeed, did you mean gossip.seed?",
-                        "Ignoring unknown environment variable GOSSIP_CLUSTERID, did you mean GOSSIP_CLUSTER_ID?");
+        assertThat(optionsOf(properties, Map.of("GOSSIP_CONFIG", file.toString())))
+                .isEqualTo(new GossipNodeOptions().setFanout(4));
     }
 
     @Test

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -25,10 +24,6 @@ import picocli.CommandLine.Spec;
  * The connection options shared by all operator commands. Each option except the timeout has an environment variable.
  */
 public final class ConnectionOptions {
-    /** The environment variables of these options. They do not configure a member. */
-    public static final Set<String> VARIABLES =
-            Set.of("GOSSIP_URL", "GOSSIP_TOKEN", "GOSSIP_TOKEN_FILE", "GOSSIP_TLS_TRUST");
-
     private static final String DEFAULT_URL = "http://127.0.0.1:10000";
 
     private static final int MAX_TOKEN_FILE_BYTES = 1 << 16;

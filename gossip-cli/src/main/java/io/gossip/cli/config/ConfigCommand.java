@@ -4,6 +4,7 @@ package io.gossip.cli.config;
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.CommandStreams;
 import io.gossip.config.internal.source.ConfigException;
+import io.gossip.transport.internal.settings.ClusterIdCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -106,7 +107,8 @@ public final class ConfigCommand implements Callable<Integer> {
             throw new ConfigException(errors);
         }
         if (checked != null) {
-            ValidatedNodeConfig.of(ConfigSources.ofFile(checked).read());
+            warnAboutClusterId(
+                    ValidatedNodeConfig.of(ConfigSources.ofFile(checked).read()));
             streams.line(checked + ": no errors found");
         } else if (task.schema) {
             streams.line(
@@ -116,9 +118,15 @@ public final class ConfigCommand implements Callable<Integer> {
         }
     }
 
+    private void warnAboutClusterId(ValidatedNodeConfig config) {
+        ClusterIdCheck.warning(config.member().gossip().getNode().getClusterId())
+                .ifPresent(streams::printError);
+    }
+
     private void printEffective(ConfigSources sources) {
         ValidatedNodeConfig loaded = ValidatedNodeConfig.of(sources.read());
-        sources.environment().warnings().forEach(streams::printError);
+        sources.warnings(System.getProperties()).forEach(streams::printError);
+        warnAboutClusterId(loaded);
         streams.line(
                 json
                         ? EffectiveConfigFormatter.json(loaded.configuration()).toPrettyString()

@@ -3,6 +3,7 @@ package io.gossip.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gossip.config.internal.fileparser.ConfigFileReader;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.key.ConfigKeyCatalog;
 import io.gossip.config.internal.text.DelimitedTextSplitter;
@@ -25,6 +26,7 @@ final class ConfigJsonSchemaGenerator {
                 .put("title", "Configuration of a gossip member")
                 .put("type", "object")
                 .put("additionalProperties", false)
+                .put("patternProperties", Map.of("^\\" + ConfigFileReader.SCHEMA_KEY + "$", Map.of("type", "string")))
                 .put("properties", properties);
         return new ObjectMapper().valueToTree(schema.getMap());
     }

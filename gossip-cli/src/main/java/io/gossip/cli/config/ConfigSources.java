@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
-import io.gossip.cli.client.ConnectionOptions;
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.config.internal.fileparser.ConfigFileReader;
@@ -18,8 +17,8 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,11 +49,9 @@ public record ConfigSources(@Nullable Path file, EnvironmentVariableSettings env
      * @throws InvalidOptionException if that variable is not a valid path
      */
     static ConfigSources of(@Nullable Path fileFlag, Map<String, String> variables, List<RawSetting> flags) {
-        Set<String> otherVariables = new TreeSet<>(ConnectionOptions.VARIABLES);
-        otherVariables.add(ConfigFileReader.VARIABLE);
         return new ConfigSources(
                 fileFlag != null ? fileFlag : path(variables.getOrDefault(ConfigFileReader.VARIABLE, "")),
-                EnvironmentVariableSettings.read(variables, ProgramOptionTable.KEYS, otherVariables),
+                EnvironmentVariableSettings.read(variables, ProgramOptionTable.KEYS, Set.of(ConfigFileReader.VARIABLE)),
                 flags);
     }
 
@@ -95,6 +92,17 @@ public record ConfigSources(@Nullable Path file, EnvironmentVariableSettings env
         } catch (CommandException unreadable) {
             return unreadable.lines();
         }
+    }
+
+    /** {@return a warning for each variable and system property that looks like a setting, but is ignored} */
+    public List<String> warnings(Properties properties) {
+        Stream<String> names = Stream.concat(
+                Stream.of(ConfigKey.PROPERTY_PREFIX + "config"),
+                ProgramOptionTable.ALL_KEYS.all().stream().map(ConfigKey::property));
+        Stream<String> ofProperties = names.filter(name -> properties.getProperty(name) != null)
+                .map(name -> "Ignoring system property " + name + ", because only applications read system properties."
+                        + " Use a flag, an environment variable or the configuration file");
+        return Stream.concat(environment.warnings().stream(), ofProperties).toList();
     }
 
     /** {@return the files whose change triggers a reload: the configuration file and the token files} */

@@ -77,7 +77,7 @@ final class ConfigReloadingMember {
     /** Starts the member, and then polls its files. */
     Future<GossipServer> start(InProcessMemberRunner lifecycle) {
         running.log().apply();
-        sources.environment().warnings().forEach(LOG::warn);
+        sources.warnings(System.getProperties()).forEach(LOG::warn);
         if (sources.file() != null && running.configuration().file().settings().isEmpty()) {
             LOG.info("Configuration file {} contains no settings", sources.file());
         }

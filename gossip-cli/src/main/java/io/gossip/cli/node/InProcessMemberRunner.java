@@ -4,6 +4,7 @@ package io.gossip.cli.node;
 import io.gossip.cli.config.MemberLibraryOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.persistence.FileMemberStore;
+import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.web.GossipServer;
 import io.gossip.web.GossipWebVerticle;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -47,6 +48,7 @@ final class InProcessMemberRunner {
     /** For tests, which must not depend on how fast a member starts. */
     InProcessMemberRunner(Duration pendingStartTimeout) {
         this.pendingStartTimeout = pendingStartTimeout;
+        ProcessSettings.system().claim(); // the program has more keys than a node, and flags override them
     }
 
     /**

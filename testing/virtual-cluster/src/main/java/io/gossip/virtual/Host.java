@@ -7,6 +7,8 @@ import io.gossip.virtual.internal.kernel.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A machine with one address. To restart a member at the same address, start it on the same host again. To restart it at another
@@ -19,6 +21,7 @@ public final class Host {
     private final String name;
     private final Machine machine;
     private final List<Member> members = new ArrayList<>();
+    private final Map<String, String> variables = new TreeMap<>();
     private int starts;
 
     Host(Simulation simulation, String name, Machine machine) {
@@ -35,6 +38,16 @@ public final class Host {
     /** {@return the address with the default gossip port, for use as a seed node} */
     public String gossipAddress() {
         return address() + ":" + GOSSIP_PORT;
+    }
+
+    /** Sets an environment variable for the processes that start later. They never see those of the real process. */
+    public Host setVariable(String variable, String value) {
+        variables.put(variable, value);
+        return this;
+    }
+
+    Map<String, String> variables() {
+        return new TreeMap<>(variables);
     }
 
     /**

@@ -38,7 +38,7 @@ public final class Member {
         this.simulation = simulation;
         this.host = host;
         this.process = new VirtualProcess(name, host.machine(), simulation.thread());
-        this.launcher = new VertxLauncher(process, simulation.nameServer()::resolve);
+        this.launcher = new VertxLauncher(process, simulation.nameServer()::resolve, host.variables());
     }
 
     Member startClustered(GossipNodeOptions options) {

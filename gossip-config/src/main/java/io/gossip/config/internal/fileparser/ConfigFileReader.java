@@ -15,6 +15,9 @@ public final class ConfigFileReader {
     /** The environment variable that names the file. */
     public static final String VARIABLE = "GOSSIP_CONFIG";
 
+    /** The key with which a JSON or YAML file names its schema for editors. It sets nothing. */
+    public static final String SCHEMA_KEY = "$schema";
+
     private ConfigFileReader() {}
 
     /**

@@ -78,7 +78,9 @@ final class JsonYamlFileParser {
             return;
         }
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
-            Optional<ConfigKey> key = content.begin(parser.currentName(), line());
+            String name = parser.currentName();
+            Optional<ConfigKey> key =
+                    name.equals(ConfigFileReader.SCHEMA_KEY) ? Optional.empty() : content.begin(name, line());
             int line = line();
             parser.nextToken();
             if (key.isPresent()) {

@@ -25,6 +25,9 @@ public record ConfigKey(String name, OptionTable table, Option<?> option, Config
     /** The prefix of all environment variables. */
     public static final String VARIABLE_PREFIX = "GOSSIP_";
 
+    /** The prefix of all system properties. */
+    public static final String PROPERTY_PREFIX = "gossip.";
+
     /** The number and arrangement of a key's values. */
     public enum Shape {
         /** One value. */
@@ -48,6 +51,11 @@ public record ConfigKey(String name, OptionTable table, Option<?> option, Config
     /** {@return the name of the environment variable} */
     public String variable() {
         return VARIABLE_PREFIX + name.replace('-', '_').toUpperCase(Locale.ROOT);
+    }
+
+    /** {@return the name of the system property} */
+    public String property() {
+        return PROPERTY_PREFIX + name;
     }
 
     /** {@return whether the key has one value, a list or a map} */

@@ -16,9 +16,14 @@ import java.util.regex.Pattern;
  * The settings in the environment.
  *
  * @param settings the keys that are set; an empty variable sets nothing
- * @param warnings one line for each unknown {@code GOSSIP_} variable, without its value
+ * @param unknown the names of the unknown {@code GOSSIP_} variables, in order
+ * @param warnings one line for each of them, without its value
  */
-public record EnvironmentVariableSettings(List<RawSetting> settings, List<String> warnings) {
+public record EnvironmentVariableSettings(List<RawSetting> settings, List<String> unknown, List<String> warnings) {
+    /** The variables of the commands that call a member, and of the image's health check. A member inherits them. */
+    public static final Set<String> OF_CLIENTS =
+            Set.of("GOSSIP_URL", "GOSSIP_TOKEN", "GOSSIP_TOKEN_FILE", "GOSSIP_TLS_TRUST", "GOSSIP_PID");
+
     private static final String PREFIX = ConfigKey.VARIABLE_PREFIX;
     // Kubernetes and Docker links set variables for each service. For a service named "gossip", these include
     // GOSSIP_SERVICE_HOST, GOSSIP_PORT=tcp://… and GOSSIP_PORT_80_TCP_ADDR.
@@ -31,6 +36,7 @@ public record EnvironmentVariableSettings(List<RawSetting> settings, List<String
     /** Copies the lists. */
     public EnvironmentVariableSettings {
         settings = List.copyOf(settings);
+        unknown = List.copyOf(unknown);
         warnings = List.copyOf(warnings);
     }
 
@@ -47,17 +53,21 @@ public record EnvironmentVariableSettings(List<RawSetting> settings, List<String
         keys.all().forEach(key -> byVariable.put(key.variable(), key));
         Set<String> known = new TreeSet<>(byVariable.keySet());
         known.addAll(others);
+        known.addAll(OF_CLIENTS);
         List<RawSetting> settings = new ArrayList<>();
-        List<String> warnings = new ArrayList<>();
+        List<String> unknown = new ArrayList<>();
         new TreeMap<>(variables).forEach((name, value) -> {
             ConfigKey key = byVariable.get(name);
             if (key != null && !value.isBlank() && !isPortLink(name, value) && !isHostLink(name, variables)) {
                 settings.add(setting(key, value));
             } else if (name.startsWith(PREFIX) && !known.contains(name) && !isServiceLink(name, value)) {
-                warnings.add(warning(name, known));
+                unknown.add(name);
             }
         });
-        return new EnvironmentVariableSettings(settings, warnings);
+        return new EnvironmentVariableSettings(
+                settings,
+                unknown,
+                unknown.stream().map(name -> warning(name, known)).toList());
     }
 
     /** Returns whether a variable that is not a key was set by Kubernetes or Docker. */
@@ -85,7 +95,7 @@ public record EnvironmentVariableSettings(List<RawSetting> settings, List<String
 
     /** {@return an environment that sets nothing} */
     public static EnvironmentVariableSettings empty() {
-        return new EnvironmentVariableSettings(List.of(), List.of());
+        return new EnvironmentVariableSettings(List.of(), List.of(), List.of());
     }
 
     private static RawSetting setting(ConfigKey key, String value) {

@@ -32,6 +32,11 @@ public record SettingOrigin(Kind kind, String where) {
         return new SettingOrigin(Kind.FILE, file + ":" + line);
     }
 
+    /** {@return the name of a key that was set here, for a list of settings} */
+    public String name(ConfigKey key) {
+        return kind == Kind.FILE ? key.name() + " in " + where : where;
+    }
+
     /** {@return the prefix of an error about a key that was set here} */
     public String describe(ConfigKey key) {
         return switch (kind) {

@@ -47,6 +47,9 @@ public interface Environment {
     /** {@return the size to which the heap may grow} */
     long maxHeapBytes();
 
+    /** {@return the environment variables and system properties; the same object on every call} */
+    ProcessSettings settings();
+
     /**
      * Creates a pool of daemon threads, which are named {@code NAME-n} and end when they are idle.
      *

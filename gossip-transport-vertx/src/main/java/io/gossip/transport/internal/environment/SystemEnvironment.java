@@ -9,9 +9,11 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.List;
 
-/** The real machine. It holds no state, so all Vert.x instances share it. */
+/** The real machine. It holds no state of a member, so all Vert.x instances share it. */
 final class SystemEnvironment implements Environment {
     static final Environment INSTANCE = new SystemEnvironment();
+
+    private final ProcessSettings settings = new ProcessSettings(System.getenv(), System::getProperties);
 
     private SystemEnvironment() {}
 
@@ -33,6 +35,11 @@ final class SystemEnvironment implements Environment {
     @Override
     public long maxHeapBytes() {
         return Runtime.getRuntime().maxMemory();
+    }
+
+    @Override
+    public ProcessSettings settings() {
+        return settings;
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.gossip.config.internal.source.RawSetting;
 import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.config.internal.text.QuoteStripper;
-import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.option.OptionTable;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -19,7 +18,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -33,9 +31,18 @@ import java.util.stream.Stream;
  * names. Keys and values are the same as for the program.
  */
 public final class EmbeddedNodeConfigReader {
-    private static final String PROPERTY_PREFIX = "gossip.";
-    private static final String FILE_KEY = "config";
-    private static final System.Logger LOG = VertxAwareLoggerFactory.of(EmbeddedNodeConfigReader.class);
+    private static final String FILE_PROPERTY = ConfigKey.PROPERTY_PREFIX + "config";
+
+    /**
+     * Everything that a process sets.
+     *
+     * @param settings for each key, the setting with the highest precedence, which may be invalid
+     * @param fileSource the property or variable that names the file
+     */
+    record Found(List<RawSetting> settings, String fileSource, List<String> fileErrors, List<Unknown> unknown) {}
+
+    /** A property or variable that has the prefix of the settings, but is none of them. */
+    record Unknown(String kind, String name, String value, Optional<String> suggestion) {}
 
     private final ConfigKeyCatalog keys;
 
@@ -53,83 +60,76 @@ public final class EmbeddedNodeConfigReader {
      * @throws IllegalArgumentException with all errors, each naming its property, variable or line
      */
     public JsonObject read(Properties properties, Map<String, String> environment) {
+        Found found = find(properties, environment);
+        List<String> errors = new ArrayList<>(found.fileErrors());
+        found.settings().forEach(setting -> errors.addAll(setting.errors()));
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(ErrorMessageSecretRedactor.of(String.join("; ", errors)));
+        }
+        JsonObject json = new JsonObject();
+        found.settings().forEach(setting -> json.put(setting.key().option().name(), setting.toJson()));
+        return json;
+    }
+
+    /** Like {@link #read}, but does not validate. */
+    Found find(Properties properties, Map<String, String> environment) {
         String fileVariable = QuoteStripper.unquoted(environment.getOrDefault(ConfigFileReader.VARIABLE, ""));
-        ParsedConfigFile file = readFile(properties.getProperty(PROPERTY_PREFIX + FILE_KEY, fileVariable));
+        ParsedConfigFile file = readFile(properties.getProperty(FILE_PROPERTY, fileVariable));
+        EnvironmentVariableSettings variables =
+                EnvironmentVariableSettings.read(environment, keys, Set.of(ConfigFileReader.VARIABLE));
 
         // Unlike the program, a library accepts a key together with its alternative, and the options class chooses
         // between them.
         Map<ConfigKey, RawSetting> effective = new HashMap<>();
-        Stream.of(
-                        file.settings(),
-                        EnvironmentVariableSettings.read(environment, keys, Set.of())
-                                .settings(),
-                        fromProperties(properties))
+        Stream.of(file.settings(), variables.settings(), fromProperties(properties))
                 .flatMap(List::stream)
                 .forEach(setting -> effective.put(setting.key(), setting));
         List<RawSetting> settings = keys.all().stream()
                 .flatMap(key -> Stream.ofNullable(effective.get(key)))
                 .toList();
 
-        List<String> errors = new ArrayList<>(file.errors());
-        settings.forEach(setting -> errors.addAll(setting.errors()));
-        if (!errors.isEmpty()) {
-            throw new IllegalArgumentException(ErrorMessageSecretRedactor.of(String.join("; ", errors)));
-        }
-        misspellingWarnings(properties, environment).forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
-        JsonObject json = new JsonObject();
-        settings.forEach(setting -> json.put(setting.key().option().name(), setting.toJson()));
-        return json;
-    }
-
-    /**
-     * Returns a warning for each property and variable that resembles a key. Other names with the same prefix are ignored, because they may
-     * belong to the application.
-     */
-    public List<String> misspellingWarnings(Properties properties, Map<String, String> environment) {
-        List<String> warnings = new ArrayList<>();
+        List<Unknown> unknown = new ArrayList<>();
         for (String name : new TreeSet<>(properties.stringPropertyNames())) {
-            if (name.startsWith(PROPERTY_PREFIX)) {
-                suggest(name.substring(PROPERTY_PREFIX.length()))
-                        .ifPresent(key -> warnings.add("Ignoring unknown system property " + name + ", did you mean "
-                                + PROPERTY_PREFIX + key.name() + "?"));
+            if (name.startsWith(ConfigKey.PROPERTY_PREFIX) && !name.equals(FILE_PROPERTY)) {
+                String key = name.substring(ConfigKey.PROPERTY_PREFIX.length());
+                if (keys.find(key).isEmpty()) {
+                    unknown.add(new Unknown(
+                            "system property",
+                            name,
+                            properties.getProperty(name, ""),
+                            keys.suggest(key).map(ConfigKey::property)));
+                }
             }
         }
-        for (String name : new TreeSet<>(environment.keySet())) {
-            if (name.startsWith(ConfigKey.VARIABLE_PREFIX)) {
-                suggest(name.substring(ConfigKey.VARIABLE_PREFIX.length())
-                                .toLowerCase(Locale.ROOT)
-                                .replace('_', '-'))
-                        .ifPresent(key -> warnings.add("Ignoring unknown environment variable " + name
-                                + ", did you mean " + key.variable() + "?"));
-            }
+        for (String name : variables.unknown()) {
+            String key = name.substring(ConfigKey.VARIABLE_PREFIX.length());
+            unknown.add(new Unknown(
+                    "environment variable",
+                    name,
+                    environment.getOrDefault(name, ""),
+                    keys.suggest(key).map(ConfigKey::variable)));
         }
-        return warnings;
-    }
-
-    private Optional<ConfigKey> suggest(String name) {
-        return name.equals(FILE_KEY) || keys.find(name).isPresent() ? Optional.empty() : keys.suggest(name);
+        String fileSource = properties.getProperty(FILE_PROPERTY) != null ? FILE_PROPERTY : ConfigFileReader.VARIABLE;
+        return new Found(settings, fileSource, file.errors(), unknown);
     }
 
     private List<RawSetting> fromProperties(Properties properties) {
         List<RawSetting> settings = new ArrayList<>();
         for (ConfigKey key : keys.all()) {
-            String property = PROPERTY_PREFIX + key.name();
-            String text = properties.getProperty(property);
+            String text = properties.getProperty(key.property());
             if (text != null) {
-                settings.add(RawSetting.ofArguments(key, List.of(text), property));
+                settings.add(RawSetting.ofArguments(key, List.of(text), key.property()));
             }
         }
         return settings;
     }
 
-    @SuppressWarnings("UnusedException") // the cause repeats the file name, which may be a misplaced secret
     private ParsedConfigFile readFile(String name) {
         try {
             return name.isBlank() ? ParsedConfigFile.empty() : ConfigFileReader.read(Path.of(name), keys);
         } catch (IOException | InvalidPathException unreadable) {
-            throw new IllegalArgumentException(
-                    ErrorMessageSecretRedactor.of("cannot read " + name + ": " + ErrorTextSanitizer.ofFile(unreadable)
-                            + ". Check the configuration file that -Dgossip.config or GOSSIP_CONFIG names"));
+            return ParsedConfigFile.failed(List.of("cannot read " + name + ": " + ErrorTextSanitizer.ofFile(unreadable)
+                    + ". Check the configuration file that -Dgossip.config or GOSSIP_CONFIG names"));
         }
     }
 }

@@ -15,6 +15,7 @@ import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.VertxThreadFactory;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -26,10 +27,11 @@ public final class VertxLauncher {
     private final VirtualProcess process;
     private final Environment environment;
 
-    /** Creates a launcher. {@code nameServer} resolves a host name to IP addresses. */
-    public VertxLauncher(VirtualProcess process, Function<String, Future<List<byte[]>>> nameServer) {
+    /** Creates a launcher. {@code nameServer} resolves a host name to IP addresses, and {@code variables} is the environment. */
+    public VertxLauncher(
+            VirtualProcess process, Function<String, Future<List<byte[]>>> nameServer, Map<String, String> variables) {
         this.process = process;
-        this.environment = new VirtualEnvironment(process, nameServer);
+        this.environment = new VirtualEnvironment(process, nameServer, variables);
     }
 
     /** {@return an instance without a cluster manager} */

@@ -4,6 +4,7 @@ package io.gossip.virtual.internal.vertx;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.HostRoutingTable;
 import io.gossip.transport.internal.environment.PortProbeDatagram;
+import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.virtual.internal.kernel.Machine;
 import io.gossip.virtual.internal.kernel.UdpSocket;
 import io.netty.util.NetUtil;
@@ -17,7 +18,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.SplittableRandom;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
@@ -31,8 +34,11 @@ final class VirtualEnvironment implements Environment, HostRoutingTable {
     private final Machine machine;
     private final Function<String, Future<List<byte[]>>> nameServer;
     private final SplittableRandom random;
+    private final ProcessSettings settings;
 
-    VirtualEnvironment(VirtualProcess process, Function<String, Future<List<byte[]>>> nameServer) {
+    VirtualEnvironment(
+            VirtualProcess process, Function<String, Future<List<byte[]>>> nameServer, Map<String, String> variables) {
+        this.settings = new ProcessSettings(variables, Properties::new);
         this.process = process;
         this.machine = process.machine();
         this.nameServer = nameServer;
@@ -57,6 +63,11 @@ final class VirtualEnvironment implements Environment, HostRoutingTable {
     @Override
     public long maxHeapBytes() {
         return HEAP_BYTES;
+    }
+
+    @Override
+    public ProcessSettings settings() {
+        return settings;
     }
 
     @Override

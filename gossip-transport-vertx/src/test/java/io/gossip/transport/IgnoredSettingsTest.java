@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.transport.internal.environment.ProcessSettings;
+import io.gossip.transport.internal.settings.EmbeddedNodeConfigReader;
+import io.gossip.transport.internal.settings.IgnoredSettings;
+import io.gossip.transport.option.ConfigKeyMetadata.Scope;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class IgnoredSettingsTest {
+    private final Map<String, String> variables = new HashMap<>();
+    private final Properties properties = new Properties();
+    private final ProcessSettings process = new ProcessSettings(variables, () -> properties);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void namesIgnoredPropertiesVariablesAndLinesOnce() throws IOException {
+        Path file = Files.writeString(directory.resolve("a.properties"), "cluster-id=shop\nfanout=4");
+        properties.setProperty("gossip.seed", "a:1");
+        variables.putAll(Map.of("GOSSIP_CONFIG", file.toString(), "GOSSIP_EXPECTED_MEMBERS", "many"));
+        GossipNodeOptions options = new GossipNodeOptions().setClusterId("shop");
+
+        assertThat(warnings(options))
+                .singleElement()
+                .asString()
+                .contains("gossip.seed", "GOSSIP_EXPECTED_MEMBERS", "fanout in ", "a.properties:2")
+                .doesNotContain("cluster-id");
+        assertThat(warnings(options)).isEmpty();
+    }
+
+    @Test
+    void namesASettingThatCodeOverrides() {
+        variables.putAll(Map.of("GOSSIP_EXPECTED_MEMBERS", "5", "GOSSIP_SEED", "a:1"));
+
+        assertThat(warnings(ofProcess().setExpectedMembers(3).addSeedNode("b:1")))
+                .singleElement()
+                .asString()
+                .startsWith("Ignoring GOSSIP_EXPECTED_MEMBERS, because");
+    }
+
+    @Test
+    void acceptsSettingsThatThisOrAnEarlierNodeUses() {
+        variables.putAll(Map.of(
+                "GOSSIP_SEED", "'A.example:1, [0::1]:2'",
+                "GOSSIP_LOCK_LEASE", "10s",
+                "GOSSIP_BOOTSTRAP_TIMEOUT", "never",
+                "GOSSIP_PHI_THRESHOLD", "9",
+                "GOSSIP_PLAIN", "accept",
+                "GOSSIP_LIFE_LINE_PORT", "7281",
+                "GOSSIP_INITIAL_INTERVAL", "5s",
+                "GOSSIP_FANOUT", "4"));
+        properties.setProperty("gossip.fanout", "5");
+
+        assertThat(warnings(ofProcess().setInitialIntervalMillis(2_000))).isEmpty();
+        assertThat(warnings(new GossipNodeOptions())).isEmpty();
+    }
+
+    @Test
+    void acceptsWhatOthersSetOrRead() {
+        variables.putAll(Map.of(
+                "GOSSIP_SERVICE_HOST", "10.96.0.8",
+                "GOSSIP_SERVICE_PORT", "7280",
+                "GOSSIP_PORT", "udp://10.96.0.8:7280",
+                "GOSSIP_PORT_7280_UDP_ADDR", "10.96.0.8",
+                "GOSSIP_PEER_PORT", "tcp://10.96.0.9:7281",
+                "GOSSIP_URL", "http://127.0.0.1:8080",
+                "GOSSIP_TOKEN", "token",
+                "GOSSIP_NODE_ID", "",
+                "GOSSIP_PEERS", "a:1,b:1"));
+
+        assertThat(warnings(new GossipNodeOptions().setSeedNodes(List.of("a:1", "b:1"))))
+                .isEmpty();
+    }
+
+    @Test
+    void namesUnknownSettingsAndSuggestsTheIntendedOnes() {
+        properties.setProperty("gossip.seeed", "a:1");
+        variables.putAll(Map.of("GOSSIP_CLUSTERID", "a", "GOSSIP_DATA_DIR", "/data", "GOSSIP_CONFIG", ""));
+
+        assertThat(warnings(ofProcess()))
+                .hasSize(3)
+                .startsWith(
+                        "Ignoring unknown system property gossip.seeed, did you mean gossip.seed?",
+                        "Ignoring unknown environment variable GOSSIP_CLUSTERID, did you mean GOSSIP_CLUSTER_ID?")
+                .last()
+                .asString()
+                .contains("GOSSIP_DATA_DIR");
+    }
+
+    @Test
+    void namesASettingThatOnlyAClusterManagerUses() {
+        variables.put("GOSSIP_BUS_PORT", "7290");
+
+        assertThat(new IgnoredSettings(NodeOptionTable.OPTIONS, ofProcess().values, Scope.VERTICLE, process).warnings())
+                .singleElement()
+                .asString()
+                .contains("GOSSIP_BUS_PORT", "not a cluster manager");
+    }
+
+    @Test
+    void neverShowsASecret() {
+        String secret = "0123456789abcdef".repeat(4);
+        variables.putAll(Map.of("GOSSIP_SECRET", "hunter2", "GOSSIP_SEED", "hunter2", "GOSSIP_CONFIG", "hunter2.json"));
+        properties.setProperty("gossip.secret:" + secret, "x");
+
+        assertThat(String.join("\n", warnings(new GossipNodeOptions())))
+                .contains("GOSSIP_SECRET", "GOSSIP_SEED", "GOSSIP_CONFIG", "gossip.secret:")
+                .doesNotContain("hunter2", secret);
+    }
+
+    @Test
+    void leavesTheSettingsToAProgramThatClaimsThem() {
+        variables.put("GOSSIP_SEED", "a:1");
+        assertThat(IgnoredSettings.mayExist(process)).isTrue();
+
+        process.claim();
+        assertThat(IgnoredSettings.mayExist(process)).isFalse();
+    }
+
+    private GossipNodeOptions ofProcess() {
+        return new GossipNodeOptions(new EmbeddedNodeConfigReader(NodeOptionTable.OPTIONS).read(properties, variables));
+    }
+
+    private List<String> warnings(GossipNodeOptions options) {
+        return new IgnoredSettings(NodeOptionTable.OPTIONS, options.values, Scope.CLUSTER_MANAGER, process).warnings();
+    }
+}
