@@ -8,10 +8,14 @@ import java.net.InetAddress;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +43,17 @@ final class AddressSelectionRules {
      */
     record Choice(List<GossipAddress> addresses, String reason) {}
 
+    private record Route(InetAddress source, GossipAddress target) {}
+
     private final List<Seed> seeds;
     private final @Nullable InetAddress clusterHost;
     private final HostRoutingTable routes;
+    private final boolean prefersIpv6;
 
-    AddressSelectionRules(List<Seed> seeds, @Nullable InetAddress clusterHost, HostRoutingTable routes) {
+    /** Creates the rules. {@code prefersIpv6} decides the IP version only if no seed does. */
+    AddressSelectionRules(
+            List<Seed> seeds, @Nullable InetAddress clusterHost, HostRoutingTable routes, boolean prefersIpv6) {
+        this.prefersIpv6 = prefersIpv6;
         this.seeds = List.copyOf(seeds);
         this.clusterHost = clusterHost;
         this.routes = routes;
@@ -157,32 +167,83 @@ final class AddressSelectionRules {
         if (!own.isEmpty()) {
             return new Choice(own, "this machine is a seed");
         }
-        for (GossipAddress target : networkTargets(remote).toList()) {
-            Optional<InetAddress> source = usable.test(ip(target)) ? routes.sourceFor(ip(target)) : Optional.empty();
-            if (source.isPresent() && !staysOnMachine(source.get())) {
-                return new Choice(List.of(address(source.get(), target.port())), "the route to seed " + target);
-            }
+        // A socket on the wildcard sends from the address that the kernel chooses, so that is the one to advertise.
+        UnaryOperator<InetAddress> lasting = isForListening ? routes::lasting : ip -> ip;
+        Optional<Route> best = bestRoute(routesTo(remote, usable));
+        if (best.isPresent()) {
+            GossipAddress target = best.get().target();
+            return new Choice(
+                    List.of(address(lasting.apply(best.get().source()), target.port())), "the route to seed " + target);
         }
         if (!remote.isEmpty()
                 && remote.stream().noneMatch(seed -> seed.addresses().isEmpty())) {
             throw new NoRouteToHostException("This machine has no route to any seed (" + names(remote)
                     + "); correct the seed addresses (seedNodes, GOSSIP_SEED), or add a route to their network");
         }
-        return withoutSeed(remote, usable, port);
+        Choice guess = withoutSeed(remote, usable, port);
+        return new Choice(List.of(address(lasting.apply(ip(guess.addresses().get(0))), port)), guess.reason());
+    }
+
+    private List<Route> routesTo(List<Seed> remote, Predicate<InetAddress> usable) {
+        return networkTargets(remote)
+                .distinct()
+                .filter(target -> usable.test(ip(target)))
+                .flatMap(target -> routes.sourceFor(ip(target)).stream().map(source -> new Route(source, target)))
+                .filter(route -> !staysOnMachine(route.source()))
+                .toList();
+    }
+
+    /**
+     * Prefers the source that reaches the most seeds, so that one outdated seed cannot decide. The first seed still
+     * decides the IP version, because running members of earlier releases have chosen theirs that way.
+     */
+    private static Optional<Route> bestRoute(List<Route> all) {
+        Map<InetAddress, Long> seedsBySource =
+                all.stream().collect(Collectors.groupingBy(Route::source, Collectors.counting()));
+        Comparator<Route> bySeeds = Comparator.comparing(route -> seedsBySource.getOrDefault(route.source(), 0L));
+        return all.stream()
+                .filter(route -> route.target().isIpv6() == all.get(0).target().isIpv6())
+                .reduce(BinaryOperator.maxBy(bySeeds)); // the first of equals
+    }
+
+    /** {@return a warning if the seeds of its IP version are all reached from other addresses than the chosen one} */
+    Optional<String> contradiction(GossipAddress chosen) {
+        InetAddress own = ip(chosen);
+        Predicate<InetAddress> sameVersion = ip -> (ip instanceof Inet4Address) != chosen.isIpv6();
+        List<Route> all = routesTo(seeds, sameVersion);
+        boolean isConfirmed = all.stream()
+                .anyMatch(route -> ip(route.target()).equals(own)
+                        || routes.lasting(route.source()).equals(routes.lasting(own)));
+        return bestRoute(all)
+                .filter(route -> !isConfirmed)
+                .map(route -> "This member has chosen the address " + chosen + ", but it now reaches the seed "
+                        + route.target() + " from " + address(route.source(), 0).host()
+                        + ". If the other members cannot reach it, restart it so that it chooses again, or set"
+                        + " gossip-addr (GOSSIP_GOSSIP_ADDR)");
+    }
+
+    /** {@return whether this machine has a network address of the other IP version} */
+    boolean hasOtherVersion(GossipAddress chosen) {
+        return !networkAddresses(ip -> (ip instanceof Inet4Address) == chosen.isIpv6())
+                .isEmpty();
+    }
+
+    /** {@return the addresses of all seeds} */
+    List<GossipAddress> seedAddresses() {
+        return seeds.stream().flatMap(seed -> seed.addresses().stream()).toList();
     }
 
     private Choice withoutSeed(List<Seed> remote, Predicate<InetAddress> usable, int port)
             throws NoRouteToHostException {
-        Optional<InetAddress> byDefault = routes.defaultSources().stream()
-                .filter(usable.and(ip -> !staysOnMachine(ip) && !ip.isLinkLocalAddress()))
+        Optional<InetAddress> byDefault = ofOneVersion(routes.defaultSources().stream()
+                        .filter(usable.and(ip -> !staysOnMachine(ip) && !ip.isLinkLocalAddress()))
+                        .toList())
+                .stream()
                 .findFirst();
         if (byDefault.isPresent()) {
             return new Choice(List.of(address(byDefault.get(), port)), "the default route");
         }
-        List<InetAddress> all = networkAddresses(usable);
-        List<InetAddress> ipv4 =
-                all.stream().filter(Inet4Address.class::isInstance).toList();
-        List<InetAddress> candidates = ipv4.isEmpty() ? all : ipv4;
+        List<InetAddress> candidates = ofOneVersion(networkAddresses(usable));
         if (candidates.size() == 1) {
             return new Choice(List.of(address(candidates.get(0), port)), "the only address of this machine");
         }
@@ -194,6 +255,13 @@ final class AddressSelectionRules {
                         : candidates.stream()
                                 .map(InetAddress::getHostAddress)
                                 .collect(Collectors.joining(", ", "several addresses (", ")" + ADVICE))));
+    }
+
+    private List<InetAddress> ofOneVersion(List<InetAddress> all) {
+        List<InetAddress> preferred = all.stream()
+                .filter(ip -> (ip instanceof Inet4Address) != prefersIpv6)
+                .toList();
+        return preferred.isEmpty() ? all : preferred;
     }
 
     private List<InetAddress> networkAddresses(Predicate<InetAddress> usable) {

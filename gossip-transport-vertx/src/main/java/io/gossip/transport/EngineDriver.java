@@ -13,6 +13,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ProtocolVersion;
+import io.gossip.transport.internal.address.LocalPorts;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.event.ApplicationListenerDispatcher;
 import io.gossip.transport.internal.event.LeaveAcknowledgementTracker;
@@ -273,7 +274,27 @@ final class EngineDriver {
                     bug);
             return DONE;
         }
-        return perform(effects);
+        return perform(
+                input instanceof Input.Received received
+                        ? withoutNeighbourNotice(effects, received.source())
+                        : effects);
+    }
+
+    /** Local discovery contacts every cluster on the machine, so another cluster id is no fault unless a seed has it. */
+    private List<Effect> withoutNeighbourNotice(List<Effect> effects, GossipAddress source) {
+        if (!LocalPorts.areNeighbours(socket.address(), source)
+                || effects.stream().noneMatch(EngineDriver::isOtherCluster)
+                || options.getSeedNodes().stream().anyMatch(seed -> seed.endsWith(":" + source.port()))) {
+            return effects;
+        }
+        logger.log(
+                Level.INFO,
+                "The member at " + source + " on this machine has another cluster id, so the two stay apart");
+        return effects.stream().filter(effect -> !isOtherCluster(effect)).toList();
+    }
+
+    private static boolean isOtherCluster(Effect effect) {
+        return effect instanceof Effect.Notice notice && notice.kind() == Effect.Notice.Kind.BAD_CLUSTER;
     }
 
     // ---- effects

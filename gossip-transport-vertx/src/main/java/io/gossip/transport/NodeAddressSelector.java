@@ -5,6 +5,8 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.AddressSelectionRules.Choice;
 import io.gossip.transport.AddressSelectionRules.Seed;
 import io.gossip.transport.internal.address.ClusterManagerAddressHints;
+import io.gossip.transport.internal.address.LocalPorts;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.HostRoutingTable;
 import io.gossip.transport.internal.hostlookup.HostResolver;
 import io.gossip.transport.internal.seeds.FaultTolerantSeedFetcher;
@@ -18,21 +20,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the addresses that a starting node listens on and advertises. It looks up the input of
- * {@link AddressSelectionRules}, but only if the options leave something to choose or to check. Confined to the node's
- * context.
+ * {@link AddressSelectionRules}, but only if the options leave something to choose or to check. It checks a choice again when
+ * the seeds get new addresses. Confined to the node's context.
  */
 final class NodeAddressSelector {
     private static final GossipAddress DEFAULT = GossipAddress.parse(GossipNodeOptions.DEFAULT_LISTEN_ADDRESS);
-    private static final List<GossipAddress> LOCAL_RANGE = IntStream.range(0, 10)
-            .mapToObj(offset -> GossipAddress.of(DEFAULT.ip(), DEFAULT.port() + offset))
-            .toList();
 
     /** A slow name server must not block the start. */
     private static final long CHOICE_TIMEOUT_MILLIS = 5_000;
@@ -48,10 +48,15 @@ final class NodeAddressSelector {
     private final ClusterManagerAddressHints hints;
     private final Network network;
     private final @Nullable FaultTolerantSeedFetcher seedPoller;
+    private final String kubernetesHost;
     private @Nullable String reason;
     private boolean isAutomatic;
     private List<GossipAddress> localRange = List.of();
     private List<String> warnings = List.of();
+    private boolean isDualStack;
+
+    /** The seed addresses against which the choice was last checked; null if it needs no further check. */
+    private @Nullable Set<GossipAddress> evidence;
 
     NodeAddressSelector(
             NodeEventLoopContext context,
@@ -64,6 +69,7 @@ final class NodeAddressSelector {
         this.hints = hints;
         this.network = network;
         this.seedPoller = seedPoller;
+        this.kubernetesHost = Environment.of(context.vertx()).settings().kubernetesHost();
     }
 
     /** Rejects options that cannot work on any network. */
@@ -102,6 +108,28 @@ final class NodeAddressSelector {
         return warnings;
     }
 
+    /** {@return whether the node listens on an address that the routes have led to, on a machine with both IP versions} */
+    boolean isDualStack() {
+        return isDualStack;
+    }
+
+    /** Warns, at most once, if the current seeds contradict an address that the routes have led to. */
+    void recheck(GossipAddress advertised, Set<GossipAddress> seeds, Consumer<String> warn) {
+        if (evidence == null || evidence.containsAll(seeds)) {
+            return;
+        }
+        evidence = seeds;
+        Seed all =
+                new Seed("the seeds", advertised.port(), seeds.stream().sorted().toList());
+        AddressSelectionRules rules = rules(List.of(all), null);
+        context.callBlocking(() -> rules.contradiction(advertised)).onSuccess(warning -> {
+            if (warning.isPresent() && evidence != null) {
+                evidence = null;
+                warn.accept(warning.get());
+            }
+        });
+    }
+
     /**
      * Returns the addresses to listen on, in order of preference. The routes of the machine apply only to a transport that
      * {@linkplain Transport#hasTcp uses its network}.
@@ -133,8 +161,22 @@ final class NodeAddressSelector {
         return rules().compose(rules -> {
             warnings = rules.warnings();
             return own.compose(known -> context.callBlocking(() -> rules.listen(known.orElse(null))))
-                    .map(choice -> choice.orElseGet(() -> loopback(rules.needsIpv6())));
+                    .compose(choice -> choice.map(found -> onNetwork(rules, found))
+                            .orElseGet(() -> Future.succeededFuture(loopback(rules.needsIpv6()))));
         });
+    }
+
+    private Future<Choice> onNetwork(AddressSelectionRules rules, Choice choice) {
+        if (options.advertiseAddressAsSet() != null || hints.clusterHost() != null) {
+            return Future.succeededFuture(choice);
+        }
+        evidence = Set.copyOf(rules.seedAddresses());
+        return context.callBlocking(
+                        () -> rules.hasOtherVersion(choice.addresses().get(0)))
+                .map(hasBoth -> {
+                    isDualStack = hasBoth;
+                    return choice;
+                });
     }
 
     private boolean mayUseLocalRange() {
@@ -143,10 +185,8 @@ final class NodeAddressSelector {
 
     /** A member that takes a port of the range also probes it, because its seeds may name none of those ports. */
     private Choice loopback(boolean isIpv6) {
-        List<GossipAddress> ports = (mayUseLocalRange() ? LOCAL_RANGE : List.of(DEFAULT))
-                .stream()
-                        .map(address -> isIpv6 ? GossipAddress.parse("[::1]:" + address.port()) : address)
-                        .toList();
+        List<GossipAddress> range = LocalPorts.of(isIpv6);
+        List<GossipAddress> ports = mayUseLocalRange() ? range : range.subList(0, 1);
         localRange = mayUseLocalRange() ? ports : List.of();
         return new Choice(ports, "reachable from this machine only");
     }
@@ -162,7 +202,7 @@ final class NodeAddressSelector {
         }
         return lookUp(seeds, CHECK_TIMEOUT_MILLIS)
                 .compose(known -> context.callBlocking(() -> {
-                    new AddressSelectionRules(known, null, network.routes()).requireReachableFrom(listen);
+                    rules(known, null).requireReachableFrom(listen);
                     return listen;
                 }));
     }
@@ -183,7 +223,10 @@ final class NodeAddressSelector {
             return Future.succeededFuture(bound);
         }
         isAutomatic = true;
-        return rules().compose(rules -> context.callBlocking(() -> rules.advertise(bound)))
+        return rules().compose(rules -> {
+                    evidence = hints.clusterHost() == null ? Set.copyOf(rules.seedAddresses()) : null;
+                    return context.callBlocking(() -> rules.advertise(bound));
+                })
                 .map(choice -> {
                     reason = choice.reason();
                     return choice.addresses().get(0);
@@ -198,8 +241,12 @@ final class NodeAddressSelector {
                 .map(seeds -> seeds.isEmpty() && seedPoller != null
                         ? List.of(new Seed("the seed source", DEFAULT.port(), List.of()))
                         : seeds)
-                .compose(seeds -> clusterHost()
-                        .map(host -> new AddressSelectionRules(seeds, host.orElse(null), network.routes())));
+                .compose(seeds -> clusterHost().map(host -> rules(seeds, host.orElse(null))));
+    }
+
+    /** By default, a Service of Kubernetes has the same IP version as the cluster's API. */
+    private AddressSelectionRules rules(List<Seed> seeds, @Nullable InetAddress clusterHost) {
+        return new AddressSelectionRules(seeds, clusterHost, network.routes(), kubernetesHost.contains(":"));
     }
 
     private Future<Optional<InetAddress>> clusterHost() {

@@ -85,13 +85,14 @@ final class NodeStarter {
         this.environment = Environment.of(context.vertx());
         this.options = options;
         this.initialKeyValues = initialKeyValues;
-        this.transport = new PortProbeFilteringTransport(transport);
         this.writer = store == null ? null : new GroupCommitStoreWriter(context, store, logger, storeLimits);
         this.clock = clock;
         this.resolver = network.resolver();
         this.addressHints = addressHints;
         this.seedPoller = FaultTolerantSeedFetcher.of(options.getSeedSource(), context, logger);
         this.addresses = new NodeAddressSelector(context, options, addressHints, network, seedPoller);
+        this.transport =
+                new PortProbeFilteringTransport(new DualStackTransport(transport, addresses::isDualStack, logger));
     }
 
     /** Starts a node with the clock, the name resolver and the routes of its environment. */
@@ -304,10 +305,14 @@ final class NodeStarter {
         PeriodicSeedRefresher seeds = new PeriodicSeedRefresher(
                 options.getSeedNodes(),
                 seedPoller,
-                resolver.reachableFrom(socket.address()),
+                addresses.isDualStack()
+                        ? resolver.preferablyReachableFrom(socket.address())
+                        : resolver.reachableFrom(socket.address()),
                 context,
                 logger,
                 options.getSeedRefreshMillis());
+        seeds.watch(found -> addresses.recheck(
+                engine.config().self().gossipAddress(), found, warning -> logger.log(Level.WARNING, warning)));
         PeerPortConnectionManager livenessPort = options.isLifeLine() ? port : null;
         EngineDriver driver =
                 new EngineDriver(context, options, engine, socket, seeds, random.split(), memory, livenessPort, logger);

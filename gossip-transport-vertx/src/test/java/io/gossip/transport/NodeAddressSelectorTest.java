@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
+import io.gossip.transport.AddressSelectionRules.Seed;
 import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.address.NodeStartupInfo;
 import io.gossip.transport.internal.hostlookup.HostResolver;
@@ -21,14 +22,17 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +48,7 @@ class NodeAddressSelectorTest {
             "me", List.of("10.1.0.7"),
             "local", List.of("127.0.1.1"));
 
+    private final Map<String, List<String>> names = new ConcurrentHashMap<>(NAMES);
     private final Vertx vertx = Vertx.vertx();
     private final Transport memory = new InMemoryNetwork(TestRandom.create()).transport();
     private FakeNetworkRoutes routes = new FakeNetworkRoutes()
@@ -76,6 +81,9 @@ class NodeAddressSelectorTest {
             with-me:7280                  |              | 172.17.0.1:7280
             10.1.0.8:7280 10.1.0.7:7281   |              | 10.1.0.7:7281
             members:7280                  | 192.168.0.7  | 192.168.0.7:7280
+            172.17.0.2:1 members:7280     |              | 10.1.0.7:7280
+            172.17.0.2:1 10.1.0.8:7280    |              | 172.17.0.1:1
+            [fd00::8]:7280 members:7280   |              | [fd00::7]:7280
             unknown:7280                  | me           | 10.1.0.7:7280
             """)
     void choosesItsAddressFromTheSeeds(@Nullable String seeds, @Nullable String clusterHost, String chosen) {
@@ -254,12 +262,64 @@ class NodeAddressSelectorTest {
     @ParameterizedTest
     @CsvSource({"local:7280, 1", "localhost:7280, 0", "127.0.1.1:7280, 0", "me:7280, 0", "unknown:7280, 0"})
     void warnsIfASeedNameResolvesOnlyToTheLoopback(String seed, int expected) {
+        assertThat(warningsWith("/etc/hosts", warnings -> Waiting.result(start(seeded(seed), MANAGER))))
+                .hasSize(expected)
+                .allSatisfy(line -> assertThat(line).contains(seed, "gossip-addr"));
+    }
+
+    @Test
+    void warnsIfASeedNameLaterContradictsItsChoice() {
+        List<String> logged = warningsWith("has chosen", warnings -> {
+            Waiting.result(start(seeded("late:7280").setSeedRefreshMillis(10), MANAGER));
+            names.put("late", List.of("10.1.0.8"));
+            Waiting.until(vertx, () -> Future.succeededFuture(!warnings.isEmpty()));
+        });
+
+        assertThat(logged).singleElement().asString().contains("192.168.0.7:7280", "10.1.0.8:7280 from 10.1.0.7");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.168.0.8:1", "10.1.0.8:1 198.51.100.1:1", "[fd00::8]:1"})
+    void oneSeedOnItsRouteConfirmsAChoiceAndTheOtherVersionSaysNothing(String addresses) {
+        List<GossipAddress> found =
+                Stream.of(addresses.split(" ", -1)).map(GossipAddress::parse).toList();
+
+        assertThat(new AddressSelectionRules(List.of(new Seed("late:1", 1, found)), null, routes, false)
+                        .contradiction(GossipAddress.parse("192.168.0.7:1")))
+                .isEmpty();
+    }
+
+    @Test
+    void joinsIfTheSeedNameLaterHasOnlyTheOtherIpVersion() {
+        GossipNode first = Waiting.result(start(seeded("late:7280").setSeedRefreshMillis(10), MANAGER));
+        names.put("late", List.of("fd00::7"));
+        GossipNode second = Waiting.result(start(seeded("late:7280"), MANAGER));
+
+        assertThat(first.listenAddress()).hasToString("192.168.0.7:7280");
+        assertThat(second.listenAddress()).hasToString("[fd00::7]:7280");
+        Waiting.until(vertx, () -> first.liveNodes().map(live -> live.contains(second.self())));
+        Waiting.until(vertx, () -> second.liveNodes().map(live -> live.contains(first.self())));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 192.168.0.7:1", "true, [fd00::7]:1"})
+    void usesThePreferredIpVersionWhileNoSeedResolves(boolean prefersIpv6, String chosen) throws Exception {
+        routes.withDefault("fd00::7");
+
+        assertThat(new AddressSelectionRules(List.of(new Seed("late:1", 1, List.of())), null, routes, prefersIpv6)
+                        .listen(null)
+                        .orElseThrow()
+                        .addresses())
+                .containsExactly(GossipAddress.parse(chosen));
+    }
+
+    private static List<String> warningsWith(String text, Consumer<List<String>> action) {
         List<String> warnings = new CopyOnWriteArrayList<>();
         Handler recorder = new StreamHandler() {
             @Override
             public synchronized void publish(LogRecord record) {
                 if (record.getLevel().equals(Level.WARNING)
-                        && record.getMessage().contains("/etc/hosts")) {
+                        && record.getMessage().contains(text)) {
                     warnings.add(record.getMessage());
                 }
             }
@@ -269,15 +329,12 @@ class NodeAddressSelectorTest {
         logger.setLevel(Level.WARNING);
         logger.addHandler(recorder);
         try {
-            Waiting.result(start(seeded(seed), MANAGER));
+            action.accept(warnings);
         } finally {
             logger.removeHandler(recorder);
             logger.setLevel(before);
         }
-
-        assertThat(warnings)
-                .hasSize(expected)
-                .allSatisfy(line -> assertThat(line).contains(seed, "gossip-addr"));
+        return warnings;
     }
 
     @Test
@@ -336,8 +393,8 @@ class NodeAddressSelectorTest {
     }
 
     private Future<GossipNode> start(GossipNodeOptions options, ClusterManagerAddressHints addressHints) {
-        HostResolver resolver = host -> NAMES.containsKey(host)
-                ? Future.succeededFuture(NAMES.get(host).stream()
+        HostResolver resolver = host -> names.containsKey(host)
+                ? Future.succeededFuture(names.getOrDefault(host, List.of()).stream()
                         .map(ip -> FakeNetworkRoutes.ip(ip).getAddress())
                         .toList())
                 : Future.failedFuture(new UnknownHostException(host));

@@ -13,6 +13,11 @@ public interface HostRoutingTable {
     /** {@return the local addresses of the default routes, IPv4 before IPv6} */
     List<InetAddress> defaultSources();
 
+    /** {@return the local address itself, or if that is known to be temporary, a lasting one in the same network} */
+    default InetAddress lasting(InetAddress local) {
+        return local;
+    }
+
     /** {@return the addresses of all interfaces that are up} */
     List<InetAddress> localAddresses();
 }

@@ -11,6 +11,8 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,6 +48,18 @@ final class SystemRoutingTable implements HostRoutingTable {
                 .map(NetUtil::createInetAddressFromIpAddressString)
                 .flatMap(target -> sourceFor(target).stream())
                 .toList();
+    }
+
+    @Override
+    public InetAddress lasting(InetAddress local) {
+        try {
+            return local instanceof Inet4Address
+                    ? local
+                    : TemporaryAddresses.replacement(local, Files.readAllLines(Path.of("/proc/net/if_inet6")))
+                            .orElse(local);
+        } catch (IOException notLinux) {
+            return local;
+        }
     }
 
     @Override

@@ -29,6 +29,15 @@ public interface HostResolver {
         });
     }
 
+    /** {@return a resolver that omits the addresses that the local socket cannot send to, unless there are no others} */
+    default HostResolver preferablyReachableFrom(GossipAddress local) {
+        return host -> resolve(host).map(ips -> {
+            List<byte[]> reachable =
+                    ips.stream().filter(ip -> isReachable(local, ip)).toList();
+            return reachable.isEmpty() ? ips : reachable;
+        });
+    }
+
     /** {@return a resolver that lists first the addresses of the IP version that the local socket can use} */
     default HostResolver preferring(GossipAddress local) {
         return host -> resolve(host)

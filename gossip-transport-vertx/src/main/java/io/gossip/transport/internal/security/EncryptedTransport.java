@@ -6,6 +6,7 @@ import io.gossip.transport.Datagram;
 import io.gossip.transport.GossipSocket;
 import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.Transport;
+import io.gossip.transport.internal.address.LocalPorts;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -73,13 +74,13 @@ public final class EncryptedTransport implements Transport {
         return delegate.payloadBytes(datagramBytes) - ReplayProtectedDatagramEncryption.BYTES;
     }
 
-    private void reject(DatagramRejectionReason reason, Datagram datagram) {
+    private void reject(DatagramRejectionReason reason, Datagram datagram, GossipAddress local) {
         Objects.requireNonNull(rejections.get(reason)).increment();
-        // Networks duplicate datagrams, so a replay does not deserve a warning.
-        log.log(
-                reason == DatagramRejectionReason.REPLAYED ? Level.DEBUG : Level.WARNING,
-                reason,
-                () -> text(reason, datagram));
+        // Networks duplicate datagrams, so a replay does not deserve a warning. Nor does another cluster with
+        // the same secret that local discovery has found.
+        boolean isExpected = reason == DatagramRejectionReason.REPLAYED
+                || (reason == DatagramRejectionReason.NOT_OPENED && LocalPorts.areNeighbours(local, datagram.source()));
+        log.log(isExpected ? Level.DEBUG : Level.WARNING, reason, () -> text(reason, datagram));
     }
 
     private static String text(DatagramRejectionReason reason, Datagram datagram) {
@@ -121,7 +122,7 @@ public final class EncryptedTransport implements Transport {
             if (ReplayProtectedDatagramEncryption.isEncrypted(datagram.bytes())) {
                 encryption.decrypt(datagram.bytes(), datagram.source(), new DecryptionResult(datagram));
             } else if (plain == PlainDatagrams.REFUSE) {
-                reject(DatagramRejectionReason.PLAIN, datagram);
+                reject(DatagramRejectionReason.PLAIN, datagram, localAddress());
             } else {
                 receiver.handle(datagram);
             }
@@ -148,7 +149,7 @@ public final class EncryptedTransport implements Transport {
 
             @Override
             public void rejected(DatagramRejectionReason reason) {
-                reject(reason, datagram);
+                reject(reason, datagram, localAddress());
             }
         }
     }

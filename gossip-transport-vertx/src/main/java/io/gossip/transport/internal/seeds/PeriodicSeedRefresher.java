@@ -48,6 +48,7 @@ public final class PeriodicSeedRefresher {
     private long refreshMillis;
     private ExponentialBackoff aloneBackoff;
     private Consumer<Set<GossipAddress>> resolved = addresses -> {};
+    private Consumer<Set<GossipAddress>> watcher = addresses -> {};
     private Set<GossipAddress> reported = Set.of();
     private boolean alone = true;
     private boolean stopped;
@@ -118,6 +119,11 @@ public final class PeriodicSeedRefresher {
         resolved = receiver;
         reportChanges();
         return needsLookups() ? lookUp() : Future.succeededFuture();
+    }
+
+    /** Sets a second receiver of the addresses. Call it before {@link #start}. */
+    public void watch(Consumer<Set<GossipAddress>> receiver) {
+        watcher = receiver;
     }
 
     /** Replaces the seeds, reports their known addresses, and starts a lookup of all names. */
@@ -253,6 +259,7 @@ public final class PeriodicSeedRefresher {
         if (!stopped && !addresses.equals(reported)) {
             reported = addresses;
             resolved.accept(addresses);
+            watcher.accept(addresses);
         }
     }
 

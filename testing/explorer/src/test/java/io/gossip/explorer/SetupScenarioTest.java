@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.virtual.Host;
+import io.gossip.virtual.Member;
+import io.gossip.virtual.Simulation;
+import io.gossip.virtual.Timeline;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.logging.Level;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What members log about mistakes in their settings, and that they log no warning without one. */
+class SetupScenarioTest {
+    private static final String POD = "KUBERNETES_SERVICE_HOST";
+
+    @Test
+    void namesTheVariablesThatOptionsFromCodeIgnore() {
+        List<String> warnings = Simulation.call(1, simulation -> {
+            Host host = simulation
+                    .addHost("a")
+                    .setVariable("GOSSIP_SEED", "members:7280")
+                    .setVariable("GOSSIP_SECRET_FILE", "hunter2")
+                    .setVariable("GOSSIP_CLUSTER_ID", "shop");
+            return warningsAfter(simulation, host.start(new GossipNodeOptions().setClusterId("shop")));
+        });
+
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("GOSSIP_SEED", "GOSSIP_SECRET_FILE", "ofProcess()")
+                .doesNotContain("GOSSIP_CLUSTER_ID", "hunter2");
+    }
+
+    @Test
+    void warnsInAPodWithoutASeed() {
+        List<String> warnings = Simulation.call(1, simulation -> {
+            Host pod = simulation.addHost("a").setVariable(POD, "10.96.0.1");
+            return warningsAfter(simulation, pod.start(new GossipNodeOptions()));
+        });
+
+        assertThat(warnings).singleElement().asString().contains("pod", "GOSSIP_SEED");
+    }
+
+    @Test
+    void acceptsAPodWithASeedAndATestInAPod() {
+        List<String> warnings = Simulation.call(1, simulation -> {
+            Host pod = simulation.addHost("a").setVariable(POD, "10.96.0.1");
+            pod.start(new GossipNodeOptions().setListenAddress("127.0.0.1:0"));
+            return warningsAfter(simulation, pod.start(new GossipNodeOptions().addSeedNode(pod.gossipAddress())));
+        });
+
+        assertThat(warnings).noneMatch(warning -> warning.contains("pod"));
+    }
+
+    @Test
+    void warnsAboutASlipInTheClusterIdAndKeepsIt() {
+        Simulation.run(1, simulation -> {
+            Member member = simulation.addHost("a").start(new GossipNodeOptions().setClusterId("shop # live"));
+
+            assertThat(warningsAfter(simulation, member))
+                    .singleElement()
+                    .asString()
+                    .contains("'shop # live'", "comment");
+            assertThat(member.node())
+                    .isNotNull()
+                    .extracting(node -> node.options().getClusterId())
+                    .isEqualTo("shop # live");
+        });
+    }
+
+    @Test
+    void localClustersWithDifferentIdsStayApartWithoutWarnings() {
+        assertThat(warningsOfNeighbours(new GossipNodeOptions())).isEmpty();
+    }
+
+    @Test
+    void localClustersWithOneSecretStayApartWithoutWarnings(@TempDir Path directory) throws IOException {
+        Path secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef".repeat(4));
+
+        assertThat(warningsOfNeighbours(new GossipNodeOptions().setSecretFile(secret.toString())))
+                .noneMatch(warning -> warning.contains("rejected"));
+    }
+
+    @Test
+    void aLocalSeedWithAnotherIdStillCausesAWarning() {
+        assertThat(warningsOfNeighbours(new GossipNodeOptions().addSeedNode("127.0.0.1:10000")))
+                .anyMatch(warning -> warning.contains("rejected this node's cluster id 'blog'"));
+    }
+
+    private static List<String> warningsOfNeighbours(GossipNodeOptions options) {
+        return Simulation.call(1, simulation -> {
+            Host laptop = simulation.addHost("laptop");
+            Member shop = laptop.start(new GossipNodeOptions(options).setClusterId("shop"));
+            simulation.await(shop.ready());
+            Member blog = laptop.start(new GossipNodeOptions(options).setClusterId("blog"));
+            List<String> warnings = warningsAfter(simulation, blog);
+
+            assertThat(shop.manager().getNodes()).hasSize(1);
+            assertThat(blog.manager().getNodes()).hasSize(1);
+            return warnings;
+        });
+    }
+
+    private static List<String> warningsAfter(Simulation simulation, Member member) {
+        simulation.await(member.ready());
+        simulation.sleep(Duration.ofSeconds(30));
+        return simulation.timeline().entries().stream()
+                .filter(entry -> entry.level().intValue() >= Level.WARNING.intValue())
+                .map(Timeline.Entry::text)
+                .toList();
+    }
+}
