@@ -124,7 +124,8 @@ final class NodeStarter {
         options.checkPlaintextPolicy();
         return SetupCheck.warnings(context, options, transport, addressHints.isClusterManager())
                 .compose(warnings -> {
-                    warnings.forEach(warning -> logger.log(Level.WARNING, warning));
+                    Logger setup = VertxAwareLoggerFactory.of(SetupCheck.class); // can be turned off alone
+                    warnings.forEach(warning -> setup.log(Level.WARNING, warning));
                     return readIdentityKey();
                 });
     }

@@ -30,6 +30,11 @@ class ClusterIdCheckTest {
     }
 
     @Test
+    void recognizesFullWidthLetters() {
+        assertThat(ClusterIdCheck.warning("\uff53\uff48\uff4f\uff50")).isPresent();
+    }
+
+    @Test
     void showsInvisibleCharactersAndHidesASecret() {
         assertThat(ClusterIdCheck.warning("0123456789abcdef".repeat(4) + "\n").orElseThrow())
                 .contains("'[hidden: may be a secret]<U+000A>'");
