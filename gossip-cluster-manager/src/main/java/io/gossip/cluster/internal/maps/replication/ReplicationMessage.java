@@ -16,7 +16,7 @@ public sealed interface ReplicationMessage {
      * @param seen the sender's version vector, which shows the receiver whether it has missed writes
      */
     record Hello(boolean isReady, long limitBytes, Map<Long, Long> seen) implements ReplicationMessage {
-        /** {@return whether the sender has anything to synchronize from} */
+        /** {@return whether the sender has written, or has completed a pull of writes} */
         boolean hasHistory() {
             return !seen.isEmpty();
         }

@@ -136,7 +136,8 @@ final class ReplicationProtocolHandler {
     private void helloReceived(ReplicationMessage.Hello first) {
         hello = first;
         isPeerReady = first.isReady();
-        if (!first.hasHistory() && !isDelayed) {
+        // A ready peer can have entries without a history, from a pull that has not ended.
+        if (!first.isReady() && !first.hasHistory() && !isDelayed) {
             isSyncRequested = false;
             synced();
         }

@@ -42,6 +42,24 @@ class MapReplicatorTest {
     }
 
     @Test
+    void aJoiningMemberReceivesTheEntriesOfAReadyPeerWhoseFirstTransferWasCutShort() {
+        cluster.isolate(b);
+        cluster.run(20_000);
+        fill(a, "", 20_000);
+        cluster.heal();
+        cluster.runUntil(() -> b.size() > 0);
+        cluster.isolate(a);
+        cluster.run(20_000);
+        assertThat(b.size()).isLessThan(20_000);
+
+        Member c = cluster.start();
+        cluster.partition(c, a);
+        cluster.runUntil(c::isReady);
+
+        assertThat(c.size()).isEqualTo(b.size());
+    }
+
+    @Test
     void aJoiningMemberTurnsToAnotherPeerWhenTheTransferStalls() {
         fill(a, "", 20_000);
         Member c = cluster.start();
