@@ -27,4 +27,9 @@ class RemovalScenarioTest {
     void aLogoutSurvivesAPartitionThatOutlastsTheTombstoneLifetime() {
         passes(partition(660_000), Checker.REMOVAL);
     }
+
+    @Test
+    void aLogoutSurvivesAtAMemberThatStartedInALongPartitionAndKnowsNobody() {
+        passes(partition(660_000).kill(2).start(2), Checker.REMOVAL);
+    }
 }

@@ -40,7 +40,7 @@ public final class MapHealthCheck {
                             + (maps.isOverCapacity() ? ", and this member has dropped entries of other members" : "")
                             + ". Remove entries, or raise max-map-bytes on every member"));
         }
-        if (maps.store().hasForgottenRemovals()) {
+        if (maps.store().hasForgottenRemovals() && !maps.absentMembers().isEmpty()) {
             problems.add(
                     new Problem(
                             Kind.REMOVALS_FORGOTTEN,

@@ -50,6 +50,8 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private final ClusterManagerStatusRecorder statusRecorder;
     private final Runnable onTick;
     private final long startNanos;
+    private final boolean hasSeeds;
+    private final long deadNodeGraceMillis;
     private final Map<NodeIdentity, GossipedReplicationPeerInfo> others = new HashMap<>();
     private final AbsentMembers absent = new AbsentMembers(others.values());
     private final LocalMapEntryStore store;
@@ -83,6 +85,8 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         this.onTick = onTick;
         this.startNanos = environment.nanoTime();
         GossipNodeOptions options = node.options();
+        hasSeeds = options.hasSeeds();
+        deadNodeGraceMillis = options.getDeadNodeGraceMillis();
         boolean usesSignatures =
                 options.getIdentityKey() != null || !options.getTrustedSigners().isEmpty();
         KeyPair keys = usesSignatures ? ReplicationMessageAuthenticator.newKeyPair() : null;
@@ -144,13 +148,20 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
 
     private void reviewAbsentMembers() {
         absent.update(replica.status().unsynchronizedPeers(), fallback.readers(), nowMillis());
-        store.setMemberAbsent(!absent.isEmpty(), nowMillis());
+        store.setMemberAbsent(!absent.isEmpty() || mayHaveStartedInPartition(), nowMillis());
         if (absent.beginSearch(nowMillis())) {
             node.withState(access -> {
                 absent.searchEnded(access);
                 return null;
             });
         }
+    }
+
+    /** The members behind the seed nodes are then unknown, and count as absent for as long as a dead member would. */
+    private boolean mayHaveStartedInPartition() {
+        return hasSeeds
+                && nowMillis() < deadNodeGraceMillis
+                && others().stream().noneMatch(member -> member.replicates() || member.isReady());
     }
 
     /** {@return the members that may be running and have not exchanged all writes with this one} */
