@@ -24,6 +24,9 @@ module io.gossip.transport {
     exports io.gossip.transport.internal.environment to
             io.gossip.cluster,
             io.gossip.consistent;
+    exports io.gossip.transport.internal.health to
+            io.gossip.cluster,
+            io.gossip.common;
     exports io.gossip.transport.internal.logging to
             io.gossip.cluster,
             io.gossip.common,
@@ -34,6 +37,7 @@ module io.gossip.transport {
             io.gossip.web;
     exports io.gossip.transport.internal.node to
             io.gossip.cluster,
+            io.gossip.common,
             io.gossip.consistent,
             io.gossip.eventbus;
     exports io.gossip.transport.internal.peer to

@@ -3,10 +3,15 @@ package io.gossip.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.web.AccessToken;
 import io.gossip.web.TokenRole;
 import io.vertx.core.Vertx;
@@ -15,6 +20,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -74,6 +80,23 @@ final class DoctorIT {
                 .contains(
                         "failed: 401: the member at " + two.url() + " requires a bearer token. Advice: run the doctor")
                 .doesNotContain("--token-file");
+    }
+
+    @Test
+    void reportsTheProblemsThatTheMemberLists() {
+        LocalNode one = node("one");
+        GossipNode started = LocalNode.await(GossipNode.start(vertx, one.node));
+        one.serve(started);
+        List<Problem> problems = List.of(new Problem(Kind.MAP_FULL, "The maps are full"));
+        ClusterManagerStatus status =
+                new ClusterManagerStatus(problems, List.of(), 0, 0, List.of(), List.of(), 0, Map.of());
+        NodeInternals.of(started).attach(ClusterManagerStatusSupplier.class, () -> status);
+
+        assertThat(one.run("doctor").out()).contains("note: the member is degraded (map_full): The maps are full");
+
+        NodeInternals.of(started).health().loop().add(-60_000); // long overdue, and never beats
+
+        assertFinds(one.run("doctor"), "problem: the member is down (loop_");
     }
 
     @Test

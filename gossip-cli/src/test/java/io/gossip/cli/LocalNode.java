@@ -6,6 +6,7 @@ import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.testkit.Waiting;
+import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
@@ -65,6 +66,13 @@ public final class LocalNode {
         GossipOptions options =
                 new GossipOptions().setAddressPrefix(web.getAddressPrefix()).setNode(node);
         gossipDeployment = await(vertx.deployVerticle(new GossipVerticle(options)));
+        return startWeb();
+    }
+
+    /** Serves a node that the caller has started. */
+    LocalNode serve(GossipNode started) {
+        GossipOptions options = new GossipOptions().setAddressPrefix(web.getAddressPrefix());
+        gossipDeployment = await(vertx.deployVerticle(new GossipVerticle(options, started)));
         return startWeb();
     }
 

@@ -3,9 +3,8 @@ package io.gossip.cluster;
 
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.gossip.common.internal.status.ClusterManagerMeters;
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Health;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -61,9 +60,7 @@ public final class ClusterMetrics implements AutoCloseable {
     private void sample() {
         if (!closed) {
             ClusterManagerVertxInternals.timer(context, 1, TimeUnit.SECONDS).onSuccess(elapsed -> sample());
-            NodeInternals.of(node)
-                    .extension(ClusterManagerStatusSupplier.class)
-                    .ifPresent(monitor -> meters.update(monitor.status()));
+            Health.managerStatus(node).ifPresent(meters::update);
         }
     }
 

@@ -75,6 +75,16 @@ public interface GossipService {
     }
 
     /**
+     * Returns the problems of this member, including those of its cluster manager. The health checks report the same list.
+     * The call does not need the node's event loop, and takes up to half a second if that loop is late.
+     *
+     * @return the problems; empty if there are none
+     */
+    default Future<List<ClusterManagerStatus.Problem>> problems() {
+        return Future.succeededFuture(List.of());
+    }
+
+    /**
      * Returns the problems of this member's cluster manager and the size of its maps. The health check, the meters and
      * the HTTP API report the same values.
      *

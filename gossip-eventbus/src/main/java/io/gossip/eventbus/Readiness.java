@@ -3,8 +3,8 @@ package io.gossip.eventbus;
 
 /**
  * The result of a node's readiness check. A node becomes ready when a peer has responded, when it has no other seed
- * nodes, or when its {@linkplain GossipOptions#setReadyTimeoutMillis ready timeout} expires. It is not ready while its
- * socket is broken, a newer generation of it is live, or its cluster manager is down.
+ * nodes, or when its {@linkplain GossipOptions#setReadyTimeoutMillis ready timeout} expires. It is not ready while one of
+ * its {@linkplain GossipService#problems problems} is down.
  *
  * <p>A node stays ready if it later loses all its peers. Otherwise a network partition would take every member out of
  * service.

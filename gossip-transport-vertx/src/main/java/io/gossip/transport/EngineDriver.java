@@ -19,6 +19,9 @@ import io.gossip.transport.internal.event.ApplicationListenerDispatcher;
 import io.gossip.transport.internal.event.LeaveAcknowledgementTracker;
 import io.gossip.transport.internal.event.LiveOrJoiningPeerTracker;
 import io.gossip.transport.internal.event.NodeActivityLogger;
+import io.gossip.transport.internal.health.AddressWatch;
+import io.gossip.transport.internal.health.LoopWatch;
+import io.gossip.transport.internal.health.NodeHealth;
 import io.gossip.transport.internal.liveness.TcpConnectionCrashDetector;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
@@ -27,11 +30,14 @@ import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.seeds.PeriodicSeedRefresher;
 import io.gossip.transport.internal.timer.CancellableTimerGroup;
 import io.gossip.transport.internal.timer.GossipRoundScheduler;
+import io.gossip.transport.internal.timer.TimerScheduler;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Drives the engine of a running node. It passes datagrams, timer events and commands to the engine one at a time, and
  * carries out the resulting effects. It makes no protocol decisions. Confined to the node's context, except for
- * {@link #options} and {@link #ended}.
+ * {@link #options}, {@link #health} and {@link #ended}.
  */
 final class EngineDriver {
     /** The first round waits at most this long for the seed names, so that a slow name server cannot delay joining. */
@@ -77,6 +83,8 @@ final class EngineDriver {
     private final Logger logger;
     private final RateLimitedLog rateLimitedLog;
     private final NodeActivityLogger log;
+    private final NodeHealth health;
+    private final LoopWatch.Pulse roundPulse;
     private final Promise<Void> ended = Promise.promise();
     private volatile GossipNodeOptions options; // the object is never modified once assigned
     private Phase phase = Phase.RUNNING;
@@ -122,12 +130,32 @@ final class EngineDriver {
                         jitter,
                         new LivenessActions());
         this.logger = logger;
+        this.health = newHealth();
+        this.roundPulse = health.loop().add(FIRST_LOOKUP_MILLIS);
         this.rateLimitedLog = new RateLimitedLog(logger, environment::nanoTime, LOG_PERIOD_NANOS);
         this.listeners = new ApplicationListenerDispatcher(rateLimitedLog);
         this.log = new NodeActivityLogger(
                 VertxAwareLoggerFactory.of(NodeActivityLogger.class),
                 engine.config().self(),
                 environment::nanoTime);
+    }
+
+    /** Watches the address of the socket, or the advertised one if the socket has the wildcard address. */
+    private NodeHealth newHealth() {
+        boolean isBound = !socket.address().isWildcard();
+        InetAddress address = socket.transport().hasTcp()
+                ? AddressSelectionRules.ip(
+                        isBound ? socket.address() : engine.config().self().gossipAddress())
+                : InetAddress.getLoopbackAddress(); // the addresses of other transports are not the machine's
+        TimerScheduler readerTimers =
+                (millis, task) -> TimerHandleFactory.setTimer(context.vertx().getOrCreateContext(), millis, task);
+        return new NodeHealth(
+                new LoopWatch(environment::nanoTime, context::hasEnded, readerTimers, logger),
+                new AddressWatch(environment, address, isBound || options.advertiseAddressAsSet() == null, logger));
+    }
+
+    NodeHealth health() {
+        return health;
     }
 
     void begin() {
@@ -203,8 +231,12 @@ final class EngineDriver {
         long startNanos = environment.nanoTime();
         handle(new Input.RoundDue());
         rounds.next(engine.nextRoundNanos());
+        roundPulse.beat(options.getGossipIntervalMillis() * 5 / 4); // the scheduler adds jitter
         if (persistence != null) {
             persistence.roundDone().forEach(peer -> handle(new Input.GossipRequested(peer)));
+        }
+        if (health.address().state() != AddressWatch.State.PRESENT) {
+            health.address().check();
         }
         listeners.roundDone(environment.nanoTime() - startNanos);
     }
@@ -354,7 +386,10 @@ final class EngineDriver {
         if (phase == Phase.LEAVING) {
             leaveAcks.sent(send);
         }
-        return socket.send(send.datagram(), send.target(), send.purpose());
+        Future<Void> sent = socket.send(send.datagram(), send.target(), send.purpose());
+        return sent.succeeded()
+                ? sent
+                : sent.onFailure(failure -> health.address().check());
     }
 
     private void report(List<Effect> effects) {
@@ -401,6 +436,9 @@ final class EngineDriver {
             rateLimitedLog.log(Level.WARNING, refused.malformed().error(), () -> NodeActivityLogger.text(refused));
         } else if (effect instanceof Effect.Notice notice) {
             logger.log(Level.WARNING, ErrorTextSanitizer.oneLine(notice.text()));
+            if (notice.kind() == Effect.Notice.Kind.SUPERSEDED) {
+                withState(Map.of(), ClusterAccess::stats).onSuccess(stats -> health.setDisplaced(stats.superseded()));
+            }
             listeners.noticed(notice);
         } else {
             throw new AssertionError("unhandled effect: " + effect);
@@ -417,6 +455,7 @@ final class EngineDriver {
     Future<Void> close() {
         if (phase == Phase.RUNNING) {
             phase = Phase.LEAVING;
+            health.close();
             rounds.stop();
             seeds.stop();
             timers.set(LEAVE_TIMEOUT_MILLIS, this::stop);
@@ -437,6 +476,7 @@ final class EngineDriver {
                 liveness.stop(phase == Phase.LEAVING);
             }
             phase = Phase.STOPPED;
+            health.close();
             timers.cancelAll();
             pendingAcks
                     .values()

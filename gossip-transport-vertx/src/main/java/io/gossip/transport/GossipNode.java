@@ -16,6 +16,7 @@ import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.Handover;
 import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.health.NodeHealth;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.DeprecatedPeerChannelAdapter;
@@ -543,6 +544,11 @@ public final class GossipNode {
     }
 
     private final class Internals extends NodeInternals {
+        @Override
+        public NodeHealth health() {
+            return driver.health();
+        }
+
         @Override
         public CallerContextDispatcher callbacks() {
             return context.callbacks();

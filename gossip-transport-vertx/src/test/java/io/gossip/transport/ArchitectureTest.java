@@ -30,6 +30,7 @@ class ArchitectureTest {
             "internal.vertx",
             "internal.environment",
             "internal.logging",
+            "internal.health",
             "internal.settings",
             "internal.hostlookup",
             "internal.seeds",

@@ -82,7 +82,6 @@ final class WebApiRuntime implements LocalNodeViewListener {
     private final EventStreamBroadcaster streams;
     private final ChitchatReadRoutes state;
     private final MemberResources members;
-    private final HealthResources health;
     private final HttpAddressAdvertiser announcement;
     private final @Nullable HttpMeters meters;
     private final ResourceRouter resources =
@@ -124,11 +123,8 @@ final class WebApiRuntime implements LocalNodeViewListener {
         KeyWritePreconditions preconditions = new KeyWritePreconditions(cluster, service);
         state = new ChitchatReadRoutes(vertx, cluster, reads, heartbeats);
         members = new MemberResources(vertx, cluster, reads);
-        health = new HealthResources(
-                statuses,
-                interval,
-                System::nanoTime,
-                security.isHealthNeedsToken() ? AccessLevel.READ : AccessLevel.ANYONE);
+        HealthResources health = new HealthResources(
+                service::problems, statuses, security.isHealthNeedsToken() ? AccessLevel.READ : AccessLevel.ANYONE);
         state.addTo(resources);
         new ChitchatWriteRoutes(preconditions, options.isSetKeyByGet()).addTo(resources);
         members.addTo(resources, new MemberRemovalResource(cluster, service));
@@ -227,7 +223,6 @@ final class WebApiRuntime implements LocalNodeViewListener {
         Duration interval = Duration.ofMillis(wanted.getGossipIntervalMillis());
         cluster.interval(interval);
         heartbeats.setMaxAge(interval);
-        health.interval(interval);
     }
 
     /**

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web;
 
+import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.GossipConfig;
@@ -66,6 +67,7 @@ public final class FakeNode {
     public final Queue<List<Object>> awaited = new ConcurrentLinkedQueue<>();
     public volatile Set<NodeIdentity> unconfirmed = Set.of();
     public volatile BusPicture bus = new BusPicture(List.of(), new TreeMap<>(Utf8::compare));
+    public volatile List<Problem> problems = List.of();
     public volatile boolean silent;
     public final AtomicInteger statuses = new AtomicInteger();
     public final AtomicInteger snapshots = new AtomicInteger();
@@ -167,6 +169,7 @@ public final class FakeNode {
             }
             case "bus" -> later(() -> bus);
             case "group", "clusterManagerStatus" -> later(Optional::empty);
+            case "problems" -> later(() -> problems);
             case "restartGroup" -> later(() -> false);
             case "awaitKnown" -> {
                 awaited.add(List.of(Objects.requireNonNull(arguments)));

@@ -5,24 +5,17 @@ import static io.gossip.web.FakeNode.SELF;
 import static io.gossip.web.FakeNode.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.event.MemberState;
-import io.gossip.eventbus.GossipService;
-import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
-import io.gossip.web.internal.cluster.CachedNodeQuery;
-import io.gossip.web.internal.monitoring.HealthResources;
-import io.gossip.web.internal.routing.AccessLevel;
-import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Router;
 import io.vertx.ext.web.client.HttpResponse;
-import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -101,11 +94,10 @@ class HealthTest {
     }
 
     @Test
-    void anUnresponsiveNodeIsNeitherAliveNorReady() {
+    void anUnresponsiveNodeIsNotReady() {
         startWithANode();
         web.node.silent = true;
 
-        assertHealth(web.get("/health/live"), 503, "has not responded for 2 s");
         assertHealth(web.get("/health/ready"), 503, "has not responded for 2 s");
     }
 
@@ -115,7 +107,7 @@ class HealthTest {
         web.node.silent = true;
         int before = web.node.statuses.get();
 
-        List<Future<HttpResponse<Buffer>>> probes = Stream.of("/health/live", "/health/ready", "/health/live")
+        List<Future<HttpResponse<Buffer>>> probes = Stream.of("/health/ready", "/health/ready", "/health/ready")
                 .map(path -> web.request(HttpMethod.GET, path).send())
                 .toList();
         Future<HttpResponse<Buffer>> unanswered =
@@ -128,34 +120,34 @@ class HealthTest {
     }
 
     @Test
-    void aNodeThatRunsNoRoundsIsNotAlive() {
-        web.node.with(member(SELF, MemberState.LIVE, 1)); // never runs a round
-        WebFixture.await(web.node.serve());
-        AtomicLong nanos = new AtomicLong(-5);
-        ResourceRouter resources = new ResourceRouter((context, needed) -> {});
-        GossipService service = GossipService.create(web.vertx, GossipWebOptions.DEFAULT_ADDRESS_PREFIX);
-        CachedNodeQuery<NodeStatus> statuses =
-                new CachedNodeQuery<>(service::status, Duration.ofMillis(100), nanos::get);
-        new HealthResources(statuses, Duration.ofSeconds(5), nanos::get, AccessLevel.ANYONE).addTo(resources);
-        Router router = Router.router(web.vertx);
-        resources.addTo(router);
-        int port = WebFixture.await(
-                        web.vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
-                .actualPort();
+    void theKindOfAProblemDecidesBothProbesWithoutTheNodesEventLoop() {
+        startWithANode();
 
-        assertHealth(get(port), 200, "");
-        int asked = web.node.statuses.get();
-        nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(99));
-        assertHealth(get(port), 200, "");
-        assertThat(web.node.statuses).as("a recent result is reused").hasValue(asked);
-        nanos.addAndGet(TimeUnit.SECONDS.toNanos(49) - TimeUnit.MILLISECONDS.toNanos(99));
-        assertHealth(get(port), 200, "");
-        nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
-        assertHealth(get(port), 503, "no gossip round for 50 s");
+        for (Kind kind : EnumSet.complementOf(EnumSet.of(Kind.LOOP_BLOCKED))) {
+            web.node.problems = List.of(new Problem(kind, "why"));
+            web.node.silent = kind.isDown();
+
+            assertHealth(web.get("/health/live"), kind.needsRestart() ? 503 : 200, "");
+            if (kind.isDown()) {
+                assertHealth(web.get("/health/ready"), 503, "down (" + kind.label() + "): why");
+            } else {
+                assertHealth(getOnceUp("/health/ready"), 200, "");
+            }
+            assertThat(web.get("/api/v1/problems").bodyAsJsonObject().getJsonArray("problems"))
+                    .containsExactly(JsonObject.of("kind", kind.label(), "down", kind.isDown(), "message", "why"));
+        }
     }
 
-    private HttpResponse<Buffer> get(int port) {
-        return WebFixture.await(
-                web.client.get(port, "127.0.0.1", "/health/live").send());
+    @Test
+    void livenessWaitsForTheEndOfABlock() {
+        startWithANode();
+        web.node.problems = List.of(new Problem(Kind.LOOP_BLOCKED, "late"));
+
+        Future<HttpResponse<Buffer>> live =
+                web.request(HttpMethod.GET, "/health/live").send();
+        assertHealth(web.get("/health/ready"), 503, "loop_blocked");
+        web.node.problems = List.of();
+
+        assertHealth(WebFixture.await(live), 200, "");
     }
 }

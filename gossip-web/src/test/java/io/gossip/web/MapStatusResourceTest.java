@@ -24,6 +24,7 @@ import io.vertx.ext.web.client.WebClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -116,6 +117,25 @@ class MapStatusResourceTest {
         report(new Problem(Kind.MAP_FULL, "the maps are full"));
         WebFixture.await("ready again", () -> get("/health/ready").statusCode() == 200);
         assertThat(get("/health/ready").bodyAsString()).contains("map_full", "the maps are full");
+    }
+
+    @Test
+    void aTimerThatHasStoppedFailsBothProbesAndShowsInTheMeters() {
+        report();
+
+        NodeInternals.of(server.node()).health().loop().add(-60_000); // long overdue, and never beats
+
+        assertThat(get("/health/live").statusCode()).isEqualTo(503);
+        assertThat(get("/health/ready").statusCode()).isEqualTo(503);
+        assertThat(get("/api/v1/problems").bodyAsString()).contains("loop_stopped");
+        assertThat(get(MAPS).bodyAsJsonObject().getBoolean("up")).isFalse();
+        WebFixture.await(
+                "the meters follow",
+                () -> Stream.of(
+                                "gossip_ready{cluster=\"shop\"} 0.0",
+                                "gossip_manager_up{cluster=\"shop\"} 0.0",
+                                "gossip_manager_problem{cluster=\"shop\",kind=\"loop_stopped\"} 1.0")
+                        .allMatch(registry.scrape()::contains));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.gossip.cli.doctor.DiagnosticEvidence;
 import io.gossip.cli.doctor.EvidenceCollector;
 import io.gossip.cli.doctor.Finding;
 import io.gossip.cli.doctor.PortReachabilityChecks;
+import io.gossip.cli.doctor.ReportedProblems;
 import io.gossip.transport.internal.security.SecretFile;
 import io.gossip.transport.internal.security.SharedSecret;
 import java.io.IOException;
@@ -67,10 +68,14 @@ public final class DoctorCommand extends AbstractHttpApiCommand {
 
     @Override
     int run(NodeHttpClient node) {
-        DiagnosticEvidence evidence = new EvidenceCollector(node, tokenForPeers, probeTimeout, secrets()).collect();
-        List<Finding> findings = new ArrayList<>(DiagnosticCheckRunner.of(evidence));
-        findings.addAll(new PortReachabilityChecks(node, probeTimeout).examine(evidence));
-        findings.addAll(groupFindings(node));
+        ReportedProblems reported = ReportedProblems.of(node);
+        List<Finding> findings = new ArrayList<>(reported.findings());
+        if (!reported.isLoopStopped()) {
+            DiagnosticEvidence evidence = new EvidenceCollector(node, tokenForPeers, probeTimeout, secrets()).collect();
+            findings.addAll(DiagnosticCheckRunner.of(evidence));
+            findings.addAll(new PortReachabilityChecks(node, probeTimeout).examine(evidence));
+            findings.addAll(groupFindings(node));
+        }
         boolean healthy = findings.stream().allMatch(finding -> finding.level() == Finding.Level.NOTE);
         if (json) {
             streams.line(json(findings, healthy));

@@ -84,41 +84,69 @@ public record ClusterManagerStatus(
 
     /**
      * The category of a problem. A kind is down only if taking this member out of service helps. A condition that affects
-     * all members at once, such as a full map, must not take all of them out of service.
+     * all members at once, such as a full map, must not take all of them out of service. Later releases may add
+     * kinds.
      */
     public enum Kind {
-        /** This member knows that it lacks map entries or registrations. */
-        MISSING_DATA(true),
+        /** This member is joining, or lacks map writes of a member that has all of its own. */
+        MISSING_DATA(Severity.DOWN),
         /** This member's control keys, such as its event bus registrations, are rejected. */
-        CONTROL_KEYS_REJECTED(true),
+        CONTROL_KEYS_REJECTED(Severity.DOWN),
         /** This member found no other member within the join timeout. */
-        ALONE(false),
+        ALONE(Severity.DEGRADED),
         /** This member joined without having heard from every member that it knows of. */
-        INCOMPLETE_MEMBERSHIP(false),
+        INCOMPLETE_MEMBERSHIP(Severity.DEGRADED),
         /** The maps are at their limit, so writes that add data fail. */
-        MAP_FULL(false),
+        MAP_FULL(Severity.DEGRADED),
         /** Some members did not acknowledge a write in time and have not resynchronized yet. */
-        LAGGING_MEMBERS(false),
+        LAGGING_MEMBERS(Severity.DEGRADED),
         /** Some members have not confirmed this member's event bus registrations. */
-        UNCONFIRMED_REGISTRATIONS(false),
+        UNCONFIRMED_REGISTRATIONS(Severity.DEGRADED),
         /** Some members receive map entries through gossip keys instead of the peer port. */
-        GOSSIP_FALLBACK(false),
+        GOSSIP_FALLBACK(Severity.DEGRADED),
         /** The members' wall clocks differ enough to misorder concurrent writes. */
-        CLOCK_SKEW(false),
+        CLOCK_SKEW(Severity.DEGRADED),
         /** This member started while the Raft group lacked a voter, and the group still lacks it. */
-        MISSING_VOTER(false),
+        MISSING_VOTER(Severity.DEGRADED),
         /** This member could not remember all removals for a member that is out of contact, which may undo some. */
-        REMOVALS_FORGOTTEN(false);
+        REMOVALS_FORGOTTEN(Severity.DEGRADED),
+        /** Members have fallen silent and are not known to have ended, as in a network partition. */
+        UNREACHABLE_MEMBERS(Severity.DEGRADED),
+        /** This member and others are exchanging map writes that both sides have missed. */
+        CATCHING_UP(Severity.DEGRADED),
+        /** Locks, counters and consistent maps fail at this member, for example for lack of a quorum. */
+        GROUP_UNAVAILABLE(Severity.DEGRADED),
+        /** A live member has this member's node id and a greater generation. A restart would displace that one in turn. */
+        DISPLACED(Severity.DOWN),
+        /** The gossip socket is broken or closed, or the machine has lost this member's address and has none in its place. */
+        OFFLINE(Severity.DOWN),
+        /** The machine has replaced this member's IP address with another one. */
+        ADDRESS_LOST(Severity.RESTART),
+        /** The node's event loop is late with its timers while the process runs. */
+        LOOP_BLOCKED(Severity.DOWN),
+        /** The node's event loop has ended, or stays blocked. */
+        LOOP_STOPPED(Severity.RESTART);
 
-        private final boolean down;
+        private enum Severity {
+            DEGRADED,
+            DOWN,
+            RESTART
+        }
 
-        Kind(boolean down) {
-            this.down = down;
+        private final Severity severity;
+
+        Kind(Severity severity) {
+            this.severity = severity;
         }
 
         /** {@return whether a member with such a problem must not receive requests} */
         public boolean isDown() {
-            return down;
+            return severity != Severity.DEGRADED;
+        }
+
+        /** {@return whether the problem is local and a restart ends it, so that it fails liveness} Such a kind is also down. */
+        public boolean needsRestart() {
+            return severity == Severity.RESTART;
         }
 
         /** {@return the name in JSON and in meter tags} */

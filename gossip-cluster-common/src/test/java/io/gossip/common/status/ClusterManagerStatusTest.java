@@ -18,13 +18,20 @@ class ClusterManagerStatusTest {
     }
 
     @Test
-    void isDownOnlyWhenDataIsMissingOrControlKeysAreRejected() {
+    void isDownOnlyForProblemsOfThisMember() {
         Problem harmless = new Problem(Kind.ALONE, "alone");
 
         assertThat(Kind.values())
                 .filteredOn(kind -> !status(List.of(harmless, new Problem(kind, "why")), Map.of())
                         .isUp())
-                .containsExactly(Kind.MISSING_DATA, Kind.CONTROL_KEYS_REJECTED);
+                .containsExactly(
+                        Kind.MISSING_DATA,
+                        Kind.CONTROL_KEYS_REJECTED,
+                        Kind.DISPLACED,
+                        Kind.OFFLINE,
+                        Kind.ADDRESS_LOST,
+                        Kind.LOOP_BLOCKED,
+                        Kind.LOOP_STOPPED);
         assertThat(status(List.of(), Map.of()).isUp()).isTrue();
     }
 

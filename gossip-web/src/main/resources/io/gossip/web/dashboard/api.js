@@ -68,7 +68,9 @@ export const api = {
   /** The Raft group, as this member sees it. */
   group: () => json('group'),
   singletons: () => json('singletons'),
-  /** The cluster manager's problems and its largest maps. */
+  /** The problems of this member. */
+  problems: () => json('problems'),
+  /** The cluster manager's largest maps. */
   maps: () => json('maps'),
   /** The clustered event bus, with the first thousand addresses that begin with a prefix. */
   bus: (prefix) => json(`bus?${new URLSearchParams({ prefix })}`),

@@ -18,6 +18,7 @@ import { followEvents } from './event-stream.js';
 import { parseJson } from './json.js';
 import { KeysPanel } from './keys-panel.js';
 import { MapsPanel } from './maps-panel.js';
+import { ProblemList } from './problem-list.js';
 import { MembersPanel } from './members-panel.js';
 import { OverviewPanel } from './overview-panel.js';
 import { ServicesPanel } from './services-panel.js';
@@ -46,6 +47,7 @@ const log = new EventLog();
 new BusPanel();
 new SingletonsPanel();
 new MapsPanel();
+new ProblemList();
 new ComparePanel();
 const connection = new Connection(() => {
   agreement.forget();

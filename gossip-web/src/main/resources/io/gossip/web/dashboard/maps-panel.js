@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The size of the cluster manager's eventually consistent maps, and its problems. Hidden without a cluster manager. */
+/** The size of the cluster manager's eventually consistent maps. Hidden without a cluster manager. */
 
 import { ApiError, api } from './api.js';
 import { byId, el, setAttribute, setName, setText } from './dom.js';
@@ -17,7 +17,6 @@ export class MapsPanel {
     update: (row, map) => updateRow(row, map, this.#limitBytes),
   });
   #limitBytes = 0;
-  #shownProblems = '';
 
   constructor() {
     this.#follow();
@@ -48,15 +47,6 @@ export class MapsPanel {
     setText(byId('maps-timeouts'), timeouts.map(([operation, times]) => `${operation} ${count(times)}`).join(', ') || 'none');
     byId('maps-empty').hidden = maps.length > 0;
     this.#table.show(maps);
-    this.#drawProblems(status.problems);
-  }
-
-  #drawProblems(problems) {
-    const text = JSON.stringify(problems);
-    if (text === this.#shownProblems) return; // redrawing would clear the user's selection
-    this.#shownProblems = text;
-    const item = ({ down, message }) => el('li', { class: down ? 'down' : 'degraded' }, el('b', {}, down ? 'Down: ' : 'Degraded: '), message);
-    byId('maps-problems').replaceChildren(...problems.map(item));
   }
 }
 

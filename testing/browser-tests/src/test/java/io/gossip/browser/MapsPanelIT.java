@@ -53,8 +53,9 @@ class MapsPanelIT {
             assertThat(browser.text("#maps-usage")).isEqualTo("48.0 MiB of 64.0 MiB (75.0 %)");
             assertThat(browser.text("#maps-lagging")).isEqualTo("<i>shop-3</i>");
             assertThat(browser.text("#maps-facts")).contains("shop-4", "17", "write 2");
-            assertThat(browser.text("#maps-problems")).contains("Down: The transfer", "Degraded: <i>shop-3</i>");
-            assertThat(browser.run("return document.querySelectorAll('#maps :is(img, i)').length"))
+            browser.awaitText("#problems", "Down: ");
+            assertThat(browser.text("#problems")).contains("Down: The transfer", "Degraded: <i>shop-3</i>");
+            assertThat(browser.run("return document.querySelectorAll(':is(#maps, #problems) :is(img, i)').length"))
                     .isEqualTo(0L);
             assertThat(browser.accessibilityViolations()).isEmpty();
             browser.click("#maps-link");
@@ -63,7 +64,8 @@ class MapsPanelIT {
             NodeInternals.of(cluster.member(0).server().node()).attach(ClusterManagerStatusSupplier.class, () -> EMPTY);
 
             browser.awaitNoText("#maps-view", MARKUP);
-            assertThat(browser.text("#maps-problems")).isEmpty();
+            browser.awaitNoText("#problems", "Down: ");
+            assertThat(browser.text("#problems")).isEmpty();
             assertThat(browser.find("#maps-empty").isDisplayed()).isTrue();
             assertThat(browser.consoleErrors()).isEmpty();
         }

@@ -186,7 +186,7 @@ class MapTest {
             Fault partition = logOutDuringAPartition(simulation, remover, members.get(1));
             simulation.await(call(remover, map -> forKeys(10_000, map::remove)));
             simulation.sleep(ofSeconds(1));
-            assertThat(problems(remover)).containsExactly(Kind.REMOVALS_FORGOTTEN);
+            assertThat(problems(remover)).containsExactlyInAnyOrder(Kind.REMOVALS_FORGOTTEN, Kind.UNREACHABLE_MEMBERS);
 
             partition.end();
             simulation.await(() -> problems(remover).isEmpty());

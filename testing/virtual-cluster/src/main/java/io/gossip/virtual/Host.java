@@ -88,6 +88,16 @@ public final class Host {
         return simulation.begin("suspend " + name, machine.suspend());
     }
 
+    /** Takes the IP address away, so that the machine is silent. Unlike in Linux, sending reports no error. */
+    public Fault loseAddress() {
+        return simulation.begin("take the address of " + name, machine.loseAddress());
+    }
+
+    /** Like {@link #loseAddress}, but the machine reports another address, as after a new DHCP lease. No member can use that one. */
+    public Fault replaceAddress() {
+        return simulation.begin("replace the address of " + name, machine.replaceAddress());
+    }
+
     /** Drops the incoming packets for a kind of port, also those of established connections. */
     public Fault block(Port port) {
         return simulation.begin("block the " + port + " port of " + name, machine.block(port.service()));

@@ -5,7 +5,7 @@ import io.gossip.common.status.ClusterManagerStatus;
 
 /**
  * The source of a cluster manager's status. The cluster manager attaches it to its node with
- * {@code NodeInternals.attach}, where the health check, the meters and the HTTP API find it. A node without a cluster
+ * {@code NodeInternals.attach}, where {@link Health} finds it and adds the problems of the node. A node without a cluster
  * manager has none.
  */
 @FunctionalInterface

@@ -46,6 +46,7 @@ public final class ClusterManagerStatusRecorder implements ClusterManagerStatusS
             Map.of());
 
     private final LongSupplier nanoClock;
+    private final Runnable onRefresh;
     private final RateLimitedLog log;
     private final Map<Operation, Long> timeouts = new EnumMap<>(Operation.class);
     private Supplier<ClusterManagerStatus> source = () -> JOINING;
@@ -55,7 +56,8 @@ public final class ClusterManagerStatusRecorder implements ClusterManagerStatusS
     private long rejectedAtNanos;
     private volatile ClusterManagerStatus status = JOINING;
 
-    public ClusterManagerStatusRecorder(LongSupplier nanoClock) {
+    public ClusterManagerStatusRecorder(LongSupplier nanoClock, Runnable onRefresh) {
+        this.onRefresh = onRefresh;
         this.nanoClock = nanoClock;
         this.log = new RateLimitedLog(LOG, nanoClock, LOG_PERIOD_NANOS);
     }
@@ -73,12 +75,16 @@ public final class ClusterManagerStatusRecorder implements ClusterManagerStatusS
 
     public void refresh() {
         status = source.get();
+        onRefresh.run();
     }
 
     private ClusterManagerStatus logged(ClusterManagerStatus current) {
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         for (Problem problem : current.problems()) {
-            if (kinds.add(problem.kind()) && !loggedKinds.contains(problem.kind())) {
+            // The Raft group logs its own state.
+            if (problem.kind() != Kind.GROUP_UNAVAILABLE
+                    && kinds.add(problem.kind())
+                    && !loggedKinds.contains(problem.kind())) {
                 log.log(Level.WARNING, problem.kind(), () -> problem.kind() + ": " + problem.message());
             }
         }

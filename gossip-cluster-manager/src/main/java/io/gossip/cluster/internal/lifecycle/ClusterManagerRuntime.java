@@ -6,11 +6,13 @@ import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.EventBusReconnectTrigger;
 import io.gossip.cluster.internal.eventbus.LocalConsumerIdTable;
 import io.gossip.cluster.internal.health.ClusterManagerStatusRecorder;
+import io.gossip.cluster.internal.health.GroupCheck;
 import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
 import io.gossip.cluster.internal.maps.LocalReplicaMapAccess;
 import io.gossip.cluster.internal.maps.MapByteBudgetCalculator;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.conflict.MapKindConflictDetector;
+import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.propagation.ControlKeyWriter;
 import io.gossip.cluster.internal.propagation.StateVersionAckTracker;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
@@ -27,6 +29,7 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.health.LoopWatch;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.vertx.core.Closeable;
@@ -90,7 +93,10 @@ public final class ClusterManagerRuntime {
         this.vertx = vertx;
         this.node = node;
         this.members = members;
-        statusRecorder = new ClusterManagerStatusRecorder(Environment.of(vertx)::nanoTime);
+        // Every tick of the maps refreshes the status, so the member is down when the ticks stop.
+        LoopWatch.Pulse ticks = NodeInternals.of(node).health().loop().add(MapReplicator.TICK_MILLIS);
+        statusRecorder = new ClusterManagerStatusRecorder(
+                Environment.of(vertx)::nanoTime, () -> ticks.beat(MapReplicator.TICK_MILLIS));
         controlKeys = new ControlKeyWriter(node, context);
         staleConnections = new EventBusReconnectTrigger(
                 node.self(), new EventBusReconnector(vertx)::reconnect, controlKeys::setLater);
@@ -225,7 +231,11 @@ public final class ClusterManagerRuntime {
                     statusRecorder.useSource(new ClusterManagerStatusCollector(
                             maps,
                             statusRecorder,
-                            List.of(joinBarrier::problem, controlKeys::problem, promotion::problem),
+                            List.of(
+                                    joinBarrier::problem,
+                                    controlKeys::problem,
+                                    promotion::problem,
+                                    new GroupCheck(node::group, maps.replica()::runningMillis)::problem),
                             List.of(announcements, registrations),
                             fallbackWrites));
                     return null;

@@ -9,6 +9,7 @@ import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -17,6 +18,11 @@ import java.util.stream.Collectors;
 public final class MapHealthCheck {
     /** Wall clocks order concurrent writes, and clocks that NTP keeps differ by far less. */
     private static final long MAX_CLOCK_SKEW_MILLIS = 5_000;
+
+    /** The time in which the confirmation of a crash follows the verdict that a member is dead. */
+    private static final long CRASH_NOTICE_MILLIS = 1_000;
+
+    private static final long UNREACHABLE_REPORT_MILLIS = 60_000;
 
     private MapHealthCheck() {}
 
@@ -27,10 +33,11 @@ public final class MapHealthCheck {
         List<NodeIdentity> ahead = replicator.status().peersAhead();
         if (!ahead.isEmpty()) {
             problems.add(new Problem(
-                    Kind.MISSING_DATA,
+                    replicator.isBehind() ? Kind.MISSING_DATA : Kind.CATCHING_UP,
                     "This member is catching up with map writes of " + MemberNamesAbbreviator.of(ahead)
                             + ". This is normal after a partition or a pause, and ends by itself"));
         }
+        unreachableMembers(maps).ifPresent(problems::add);
         long bytes = maps.store().bytes();
         long limit = replicator.limitBytes();
         if (bytes + Math.max(rejectedGrowth, limit / 100) > limit || maps.isOverCapacity()) {
@@ -67,6 +74,38 @@ public final class MapHealthCheck {
             }
         });
         return problems;
+    }
+
+    /**
+     * A lost machine looks like a partition until the dead node grace period ends. So that it does not degrade the cluster
+     * for that long, only a side without the majority keeps reporting.
+     */
+    private static Optional<Problem> unreachableMembers(MapReplicationRuntime maps) {
+        long now = maps.nowMillis();
+        List<GossipedReplicationPeerInfo> silent = maps.absentMembers().stream()
+                .map(maps::member)
+                .filter(member -> member != null && member.wasLive() && !member.isLive() && member.intendsToStay())
+                .filter(member -> now - member.changedAtMillis() >= CRASH_NOTICE_MILLIS)
+                .toList();
+        if (silent.isEmpty()) {
+            return Optional.empty();
+        }
+        long live = 1
+                + maps.others().stream()
+                        .filter(GossipedReplicationPeerInfo::isPresent)
+                        .count();
+        long since = now - UNREACHABLE_REPORT_MILLIS;
+        if (live > silent.size() && silent.stream().allMatch(member -> member.changedAtMillis() < since)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Problem(
+                        Kind.UNREACHABLE_MEMBERS,
+                        "This member has lost contact with "
+                                + MemberNamesAbbreviator.of(silent.stream()
+                                        .map(GossipedReplicationPeerInfo::identity)
+                                        .toList())
+                                + ", which may still be running, so its maps may be stale. Check the network and those machines"));
     }
 
     /** {@return which members need the gossip fallback and what ends it, as sentences} */

@@ -1,23 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.lifecycle;
 
-import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.common.internal.status.Health;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.Readiness;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.HostPort;
-import io.gossip.transport.TransportHealth;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether a node is ready to receive traffic.
+ * Decides whether a node is ready to receive traffic: when {@link Health} allows it, and the wait for a first peer is over.
  *
  * <p>A seed that is the node's own IP address does not make it wait for a peer. A host name does, even if it resolves
  * only to this node: a name usually stands for several members, and after a full restart DNS may list only this node
@@ -55,15 +54,18 @@ public final class ReadinessCheck {
         return new ReadinessCheck(others, timeoutMillis, startNanos);
     }
 
-    public Readiness evaluate(EngineStats stats, TransportHealth transport, long nowNanos) {
-        if (stats.superseded()) {
-            return notReady("another live member has the same node id and a greater generation: stop one of them");
+    /** {@return the readiness, whose reason lists the problems} */
+    public Readiness evaluate(EngineStats stats, List<Problem> problems, long nowNanos) {
+        if (!Health.isReady(problems)) {
+            return notReady(Health.describe(problems));
         }
-        if (transport.state() != TransportHealth.State.OPEN) {
-            return notReady("the gossip socket is broken and being reopened: "
-                    + transport.lastError().orElse("unknown cause")
-                    + "; if this persists, check the network interface and that no other process has the gossip port");
-        }
+        Readiness contact = firstContact(stats, nowNanos);
+        return problems.isEmpty()
+                ? contact
+                : new Readiness(contact.ready(), contact.reason() + "; " + Health.describe(problems));
+    }
+
+    private Readiness firstContact(EngineStats stats, long nowNanos) {
         if (stats.answered()) {
             return ready("a peer has answered");
         }
@@ -76,19 +78,6 @@ public final class ReadinessCheck {
         return notReady(
                 "no peer has answered yet, seed nodes: " + String.join(", ", otherSeedNodes)
                         + "; check that one of them is running and reachable over UDP, or set ready-timeout to become ready alone");
-    }
-
-    /** Adds the cluster manager's problems to the reason. The member is ready only if the cluster manager is up, too. */
-    static Readiness combine(Readiness ofNode, ClusterManagerStatus manager) {
-        StringJoiner reason = new StringJoiner("; ").add(ofNode.reason());
-        for (ClusterManagerStatus.Problem problem : manager.problems()) {
-            reason.add("cluster manager %s (%s): %s"
-                    .formatted(
-                            problem.kind().isDown() ? "down" : "degraded",
-                            problem.kind().label(),
-                            problem.message()));
-        }
-        return new Readiness(ofNode.ready() && manager.isUp(), reason.toString());
     }
 
     private static Readiness ready(String reason) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.lifecycle;
 
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Health;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.ReservedKeys;
@@ -14,7 +14,6 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.store.NotStoredException;
 import io.vertx.core.Future;
@@ -77,14 +76,9 @@ public final class ReconfigurableMember {
         return host;
     }
 
-    /** Returns the readiness of the node, combined with that of its cluster manager if it has one. */
     public Readiness readiness(EngineStats stats) {
-        Readiness ofNode = ReadinessCheck.of(node, currentOptions.getReadyTimeoutMillis(), startNanos)
-                .evaluate(stats, node.health(), System.nanoTime());
-        return NodeInternals.of(node)
-                .extension(ClusterManagerStatusSupplier.class)
-                .map(monitor -> ReadinessCheck.combine(ofNode, monitor.status()))
-                .orElse(ofNode);
+        return ReadinessCheck.of(node, currentOptions.getReadyTimeoutMillis(), startNanos)
+                .evaluate(stats, Health.problems(node), System.nanoTime());
     }
 
     public GossipOptions currentOptions() {

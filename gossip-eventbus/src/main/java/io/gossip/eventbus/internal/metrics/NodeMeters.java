@@ -3,7 +3,7 @@ package io.gossip.eventbus.internal.metrics;
 
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.common.internal.status.ClusterManagerMeters;
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Health;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.EngineStats.DatagramType;
@@ -15,7 +15,6 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.Subscription;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.group.GroupStatus;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
@@ -61,6 +60,7 @@ public final class NodeMeters {
     private volatile Sample sample;
     private volatile long refusedOperations;
     private volatile boolean groupAvailable;
+    private volatile boolean isDown;
 
     /**
      * The values behind the meters at one point in time.
@@ -117,10 +117,10 @@ public final class NodeMeters {
             NodeMeters meters = new NodeMeters(registry, node, first);
             meters.register();
             TimerHandle timer = TimerHandleFactory.setPeriodic(vertx, PERIOD_MILLIS, tick -> {
+                meters.sampleHealth(); // first, because the other calls may throw if the node's loop has ended
                 node.withState(sampler).onSuccess(latest -> meters.sample = latest);
                 node.group().ifPresent(part -> part.status().onSuccess(meters::updateGroupStatus));
                 node.withState(SingletonCandidateAnnouncement::readAll).onSuccess(meters.singletonMeters::update);
-                meters.sampleClusterManager();
             });
             return () -> {
                 timer.cancel();
@@ -190,14 +190,14 @@ public final class NodeMeters {
         if (node.options().getExpectedMembers() != null) {
             group();
         }
-        gauge("gossip.ready", "1 if the node is ready, else 0", null, it -> it.sample.ready() ? 1 : 0);
-        sampleClusterManager();
+        // The sample comes from the node's event loop, so it stays ready when that loop stops.
+        gauge("gossip.ready", "1 if the node is ready, else 0", null, it -> it.sample.ready() && !it.isDown ? 1 : 0);
+        sampleHealth();
     }
 
-    private void sampleClusterManager() {
-        NodeInternals.of(node)
-                .extension(ClusterManagerStatusSupplier.class)
-                .ifPresent(monitor -> managerMeters.update(monitor.status()));
+    private void sampleHealth() {
+        isDown = !Health.isReady(Health.problems(node));
+        Health.managerStatus(node).ifPresent(managerMeters::update);
     }
 
     private void updateGroupStatus(GroupStatus status) {

@@ -87,6 +87,11 @@ public final class InProcessGossipServiceClient implements GossipService {
     }
 
     @Override
+    public Future<List<ClusterManagerStatus.Problem>> problems() {
+        return call(GossipService::problems, "problems");
+    }
+
+    @Override
     public Future<Optional<ClusterManagerStatus>> clusterManagerStatus() {
         return call(GossipService::clusterManagerStatus, "clusterManagerStatus");
     }

@@ -5,7 +5,7 @@ import static io.gossip.eventbus.internal.service.ServiceArgumentChecks.requireK
 import static io.gossip.eventbus.internal.service.ServiceArgumentChecks.target;
 import static io.gossip.eventbus.internal.service.ServiceArgumentChecks.text;
 
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
@@ -36,7 +36,6 @@ import io.gossip.transport.TransportHealth;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -46,12 +45,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The implementation of {@link GossipService} on a local node. Each call runs on the node's context between two
  * protocol steps, so each result is consistent with one sequence number, and calls run in the order in which they are
- * made.
+ * made. The exceptions are the problems and the cluster manager's status, which must be available when that context is not.
  *
  * <p><b>Threads:</b> thread-safe.
  */
@@ -123,9 +123,12 @@ public final class LocalGossipService implements GossipService {
 
     @Override
     public Future<Optional<ClusterManagerStatus>> clusterManagerStatus() {
-        return call(access -> NodeInternals.of(node)
-                .extension(ClusterManagerStatusSupplier.class)
-                .map(ClusterManagerStatusSupplier::status));
+        return whileServing(() -> Future.succeededFuture(Health.managerStatus(node)));
+    }
+
+    @Override
+    public Future<List<ClusterManagerStatus.Problem>> problems() {
+        return whileServing(() -> Health.probe(node));
     }
 
     @Override
@@ -331,6 +334,11 @@ public final class LocalGossipService implements GossipService {
     /** Runs a function on the node, and persists configuration for the next start; see {@link GossipNode#configure}. */
     private <T extends @Nullable Object> Future<T> call(
             Map<String, @Nullable String> configured, Function<ClusterAccess, T> function) {
+        return whileServing(
+                () -> configured.isEmpty() ? node.<T>withState(function) : node.<T>configure(configured, function));
+    }
+
+    private <T extends @Nullable Object> Future<T> whileServing(Supplier<Future<T>> task) {
         if (local.hasLeft() || node.health().state() == TransportHealth.State.CLOSED) {
             return failed(leftError());
         }
@@ -338,8 +346,7 @@ public final class LocalGossipService implements GossipService {
             return failed(ReplyExceptionFactory.unavailable(
                     "the node is starting; retry when its GossipVerticle has been deployed"));
         }
-        return (configured.isEmpty() ? node.<T>withState(function) : node.<T>configure(configured, function))
-                .recover(LocalGossipService::failed);
+        return task.get().recover(LocalGossipService::failed);
     }
 
     private static Throwable leftError() {

@@ -5,6 +5,7 @@ import io.gossip.transport.internal.vertx.VertxTransportAccessor;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -87,4 +88,7 @@ public interface Environment {
 
     /** {@return whether a bind to the UDP address fails} May block. */
     boolean isUdpPortInUse(InetSocketAddress address);
+
+    /** {@return whether no interface has the address, whether it is up or down} May block. */
+    boolean lacksAddress(InetAddress address);
 }

@@ -5,7 +5,10 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.security.SecureRandom;
 import java.util.List;
 
@@ -81,6 +84,17 @@ final class SystemEnvironment implements Environment {
             return false;
         } catch (IOException inUse) {
             return true;
+        }
+    }
+
+    /** A bind is much cheaper than listing the interfaces, but it also fails when no port is free. */
+    @Override
+    public boolean lacksAddress(InetAddress address) {
+        try {
+            return isUdpPortInUse(new InetSocketAddress(address, 0))
+                    && NetworkInterface.getByInetAddress(address) == null;
+        } catch (SocketException unknown) {
+            return false;
         }
     }
 }

@@ -5,6 +5,7 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.internal.address.ClusterManagerAddressHints;
+import io.gossip.transport.internal.health.NodeHealth;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.PeerStreamEndpoint;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
@@ -81,6 +82,9 @@ public abstract class NodeInternals {
         }
         return Objects.requireNonNull(provider);
     }
+
+    /** Returns the faults that the node observes in itself. */
+    public abstract NodeHealth health();
 
     /** Returns the source of promises and executors that keep the caller's code off a dedicated event loop. */
     public abstract CallerContextDispatcher callbacks();

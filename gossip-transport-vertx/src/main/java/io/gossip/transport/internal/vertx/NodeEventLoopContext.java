@@ -90,6 +90,11 @@ public final class NodeEventLoopContext implements TimerScheduler, GossipRoundSc
         }
     }
 
+    /** {@return whether the thread of the event loop has ended or is about to} May be called from any thread. */
+    public boolean hasEnded() {
+        return context.nettyEventLoop().isShuttingDown();
+    }
+
     /** Runs the task later on the context, never before this method has returned. */
     public void run(Runnable task) {
         context.runOnContext(ignored -> task.run());

@@ -56,7 +56,7 @@ public final class MapStatusResource {
         status.timeouts().forEach((operation, count) -> timeouts.put(operation.label(), count));
         return JsonObject.of("cluster_manager", true)
                 .put("up", status.isUp())
-                .put("problems", ClusterManagerProblemsJson.problems(status))
+                .put("problems", ClusterManagerProblemsJson.problems(status.problems()))
                 .put(
                         "entries",
                         status.maps().stream().mapToLong(MapUsage::entries).sum())

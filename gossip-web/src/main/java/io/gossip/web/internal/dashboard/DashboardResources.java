@@ -49,6 +49,7 @@ public final class DashboardResources {
             "keys-panel.js",
             "main.js",
             "maps-panel.js",
+            "problem-list.js",
             "members-panel.js",
             "overview-panel.js",
             "services-panel.js",

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.monitoring;
 
+import io.gossip.common.internal.status.ClusterManagerProblemsJson;
+import io.gossip.common.internal.status.Health;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
 import io.gossip.transport.group.GroupStatus;
@@ -8,24 +12,23 @@ import io.gossip.web.internal.cluster.CachedNodeQuery;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.AccessLevel;
 import io.gossip.web.internal.routing.HttpResource;
+import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
-import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
- * Serves the liveness and readiness probes {@code GET /health/live} and {@code GET /health/ready}, and the health of
- * the Raft group.
+ * Serves the liveness and readiness probes {@code GET /health/live} and {@code GET /health/ready}, the problems behind
+ * them, and the health of the Raft group.
  *
- * <p>Liveness fails only for problems that a restart fixes: the node's event loop is unresponsive, or gossip rounds
- * have stopped. A node that is not deployed, has left or is reopening its socket is not ready, but that is no reason to
- * restart its process.
+ * <p>{@link Health} decides which problems fail a probe. A node that is not deployed or has left is not ready, but that is
+ * no reason to restart its process.
  *
  * <p>A {@link CachedNodeQuery} bounds the load that probes put on the node.
  *
@@ -38,35 +41,25 @@ public final class HealthResources {
             false,
             "the event loop of the node has not responded for " + TIMEOUT_SECONDS
                     + " s; take a thread dump to find what blocks it, and restart the node if this persists");
-    private static final long MIN_STALL_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final int STALLED_INTERVALS = 10;
+    private static final long RECHECK_MILLIS = 100;
 
+    private final Supplier<Future<List<Problem>>> problems;
     private final CachedNodeQuery<NodeStatus> statuses;
-    private long stallNanos;
-    private final LongSupplier nanoTime;
     private final AccessLevel requiredAccess;
-    private long rounds = -1;
-    private long roundsNanos;
 
     public HealthResources(
+            Supplier<Future<List<Problem>>> problems,
             CachedNodeQuery<NodeStatus> statuses,
-            Duration interval,
-            LongSupplier nanoTime,
             AccessLevel requiredAccess) {
+        this.problems = problems;
         this.statuses = statuses;
-        interval(interval);
-        this.nanoTime = nanoTime;
         this.requiredAccess = requiredAccess;
-    }
-
-    /** Sets the gossip interval, from which the time that counts as a stall is derived. */
-    public void interval(Duration interval) {
-        stallNanos = Math.max(MIN_STALL_NANOS, STALLED_INTERVALS * interval.toNanos());
     }
 
     public void addTo(ResourceRouter resources) {
         resources.add(HttpResource.at("/health/live").readBy(requiredAccess, this::live));
         resources.add(HttpResource.at("/health/ready").readBy(requiredAccess, this::ready));
+        resources.add(HttpResource.json("/api/v1/problems").read(this::list));
     }
 
     /**
@@ -75,10 +68,7 @@ public final class HealthResources {
      */
     public void addGroupTo(ResourceRouter resources, CachedNodeQuery<Optional<GroupStatus>> groups) {
         resources.add(HttpResource.at("/health/group")
-                .readBy(
-                        requiredAccess,
-                        context -> respond(
-                                context, groups.get().map(HealthResources::health), HealthResources::unavailable)));
+                .readBy(requiredAccess, context -> respond(context, groups.get().map(HealthResources::health))));
     }
 
     private static Readiness health(Optional<GroupStatus> group) {
@@ -99,34 +89,40 @@ public final class HealthResources {
         return new Readiness(false, String.valueOf(failure.getMessage()));
     }
 
+    private void list(RoutingContext context) {
+        RequestParameters.of(context);
+        problems.get()
+                .map(found -> JsonObject.of("problems", ClusterManagerProblemsJson.problems(found)))
+                .onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
+    }
+
+    /** Waits until a blocked loop runs again or counts as stopped. It has no timeout, which a pause could trigger. */
     private void live(RoutingContext context) {
-        respond(context, statuses.get().map(this::liveness), unavailable -> ALIVE);
+        problems.get().otherwise(List.of()).onSuccess(found -> {
+            if (!Health.isAlive(found)) {
+                respond(context, new Readiness(false, Health.describe(found)));
+            } else if (found.stream().noneMatch(problem -> problem.kind() == Kind.LOOP_BLOCKED)) {
+                respond(context, ALIVE);
+            } else {
+                context.vertx().timer(RECHECK_MILLIS).onSuccess(elapsed -> live(context));
+            }
+        });
     }
 
     private void ready(RoutingContext context) {
-        respond(context, statuses.get().map(NodeStatus::readiness), HealthResources::unavailable);
+        respond(
+                context,
+                problems.get()
+                        .otherwise(List.of())
+                        .compose(found -> Health.isReady(found)
+                                ? statuses.get().map(NodeStatus::readiness)
+                                : Future.succeededFuture(new Readiness(false, Health.describe(found)))));
     }
 
-    private static void respond(
-            RoutingContext context, Future<Readiness> result, Function<Throwable, Readiness> unavailable) {
+    private static void respond(RoutingContext context, Future<Readiness> result) {
         result.timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .otherwise(failure -> failure instanceof TimeoutException ? UNRESPONSIVE : unavailable.apply(failure))
+                .otherwise(failure -> failure instanceof TimeoutException ? UNRESPONSIVE : unavailable(failure))
                 .onSuccess(health -> respond(context, health));
-    }
-
-    private Readiness liveness(NodeStatus status) {
-        long now = nanoTime.getAsLong();
-        if (status.stats().rounds() != rounds) {
-            rounds = status.stats().rounds();
-            roundsNanos = now;
-        }
-        long sinceLastRound = now - roundsNanos;
-        return sinceLastRound < stallNanos
-                ? ALIVE
-                : new Readiness(
-                        false,
-                        "no gossip round for " + TimeUnit.NANOSECONDS.toSeconds(sinceLastRound)
-                                + " s; check the log for errors, and restart the node");
     }
 
     private static void respond(RoutingContext context, Readiness health) {

@@ -455,6 +455,21 @@ public final class MapReplicator {
         return status;
     }
 
+    /**
+     * Returns whether this member alone has missed writes: one of the {@linkplain PeerSyncStatusView#peersAhead peers ahead}
+     * has everything that this member has.
+     *
+     * <p>That is never true for all members at once. It would take a cycle of members, each behind the next. Take the
+     * earliest hello in that cycle. Its sender's successor has reported everything in it, and so has each further member,
+     * including the one that supposedly lacks some of it.
+     */
+    public boolean isBehind() {
+        return status.peersAhead().stream()
+                .map(peers::get)
+                .map(PeerAckAndBackoffState::link)
+                .anyMatch(link -> link != null && link.isCoveredByPeer(writeOrigin));
+    }
+
     /** {@return the smallest limit of this member and its ready peers} */
     public long limitBytes() {
         return Math.min(store.limitBytes(), peerLimitBytes());

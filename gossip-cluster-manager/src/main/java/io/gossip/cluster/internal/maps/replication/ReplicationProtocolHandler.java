@@ -2,8 +2,10 @@
 package io.gossip.cluster.internal.maps.replication;
 
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
+import io.gossip.cluster.internal.maps.store.VersionVector;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,7 @@ final class ReplicationProtocolHandler {
     private final long firstSequence;
 
     private ReplicationMessage.@Nullable Hello hello;
+    private long lastSequenceAtHello;
     private boolean isPeerReady;
     private long peerAheadMillis;
     private long peerBehindMillis;
@@ -112,6 +115,7 @@ final class ReplicationProtocolHandler {
             peerAheadMillis = Math.max(0, heartbeat.wallMillis() - wallMillis);
             peerBehindMillis = heartbeat.receiverAheadMillis();
         } else if (message instanceof ReplicationMessage.Hello first) {
+            lastSequenceAtHello = lastSequence;
             helloReceived(first);
         } else if (message instanceof ReplicationMessage.SyncRequest request) {
             connection.send(AntiEntropyPullSession.plan(store, request));
@@ -303,6 +307,19 @@ final class ReplicationProtocolHandler {
                 && !isInSync
                 && !isOverCapacity
                 && !store.seen().includes(hello.seen());
+    }
+
+    /** {@return whether the peer reported all writes that this member has, except its own later ones} */
+    boolean isCoveredByPeer(long writeOrigin) {
+        if (hello == null) {
+            return false;
+        }
+        Map<Long, Long> own = store.seen().toMap();
+        own.remove(writeOrigin);
+        if (lastSequenceAtHello != 0) {
+            own.put(writeOrigin, lastSequenceAtHello);
+        }
+        return VersionVector.includes(hello.seen(), own);
     }
 
     /** {@return whether this member has received the entries of the peer, which was ready and had some} */

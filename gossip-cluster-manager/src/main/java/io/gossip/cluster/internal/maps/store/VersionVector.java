@@ -27,6 +27,11 @@ public final class VersionVector {
 
     /** {@return whether everything that another vector has seen has been seen} */
     public boolean includes(Map<Long, Long> other) {
+        return includes(sequences, other);
+    }
+
+    /** {@return whether the first vector has seen everything that the second has} */
+    public static boolean includes(Map<Long, Long> sequences, Map<Long, Long> other) {
         return other.entrySet().stream()
                 .allMatch(seen -> seen.getValue() <= sequences.getOrDefault(seen.getKey(), Long.MIN_VALUE));
     }

@@ -33,6 +33,7 @@ public final class Machine {
     private final List<Service> blocked = new ArrayList<>();
     private final List<Runnable> afterSuspend = new ArrayList<>();
 
+    private List<InetAddress> addresses;
     private boolean hasPower = true;
     private int powerFailures;
     private int suspensions;
@@ -44,6 +45,7 @@ public final class Machine {
         this.fabric = fabric;
         this.scheduler = fabric.scheduler();
         this.address = address;
+        this.addresses = List.of(address);
         this.random = scheduler.random("machine " + address.getHostAddress());
         // Monotonic clocks of different machines are unrelated.
         this.monotonicOffsetNanos = random.nextLong(1, TimeUnit.DAYS.toNanos(100));
@@ -85,7 +87,27 @@ public final class Machine {
 
     /** {@return whether the machine sends and receives packets} */
     public boolean isUp() {
-        return hasPower && suspensions == 0;
+        return hasPower && suspensions == 0 && addresses.contains(address);
+    }
+
+    /** {@return the addresses that the operating system reports, without the loopback} */
+    public List<InetAddress> addresses() {
+        return addresses;
+    }
+
+    /** Takes the address away, and returns the action that brings it back. */
+    public Runnable loseAddress() {
+        return report(List.of());
+    }
+
+    /** Like {@link #loseAddress}, but reports another address, which carries no packets. */
+    public Runnable replaceAddress() {
+        return report(List.of(Fabric.address(new byte[] {(byte) 203, 0, 113, 1})));
+    }
+
+    private Runnable report(List<InetAddress> others) {
+        addresses = others;
+        return () -> addresses = List.of(address);
     }
 
     /** Suspends the machine, and returns the action that ends this suspension. */

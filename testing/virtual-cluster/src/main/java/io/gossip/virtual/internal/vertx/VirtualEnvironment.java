@@ -109,7 +109,12 @@ final class VirtualEnvironment implements Environment, HostRoutingTable {
 
     @Override
     public Optional<InetAddress> sourceFor(InetAddress target) {
-        return target instanceof Inet4Address ? Optional.of(machine.sourceFor(target)) : Optional.empty();
+        if (!(target instanceof Inet4Address)) {
+            return Optional.empty();
+        }
+        return target.isLoopbackAddress()
+                ? Optional.of(target)
+                : machine.addresses().stream().findFirst();
     }
 
     @Override
@@ -137,5 +142,10 @@ final class VirtualEnvironment implements Environment, HostRoutingTable {
     @Override
     public boolean isUdpPortInUse(InetSocketAddress address) {
         return machine.isUdpPortInUse(address.getPort());
+    }
+
+    @Override
+    public boolean lacksAddress(InetAddress address) {
+        return !machine.addresses().contains(address);
     }
 }

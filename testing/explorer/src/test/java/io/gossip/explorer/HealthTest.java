@@ -1,0 +1,414 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.cluster.ClusterHealthCheck;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.virtual.Fault;
+import io.gossip.virtual.Host;
+import io.gossip.virtual.Member;
+import io.gossip.virtual.Port;
+import io.gossip.virtual.Simulation;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.ext.healthchecks.Status;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Causes each problem in whole members, and compares the answers of the health checks with the table in the manual. */
+class HealthTest {
+    private static final Path MANUAL = Path.of("../../docs/operations/monitoring.md");
+    private static final String KILOBYTE = "x".repeat(1_000);
+
+    /** {@return the four status cells of each row, by the name of its problem} */
+    private static Map<String, List<String>> table() throws IOException {
+        return Files.readAllLines(MANUAL).stream()
+                .dropWhile(
+                        line -> !line.startsWith(
+                                "| problem | `createProcedure` | `/health/ready` | `createLivenessProcedure` | `/health/live` |"))
+                .skip(2)
+                .takeWhile(line -> line.startsWith("|"))
+                .map(line -> List.of(line.substring(2).split(" \\| ", -1)))
+                .collect(Collectors.toMap(cells -> cells.get(0).replace("`", ""), cells -> cells.subList(1, 5)));
+    }
+
+    private static String word(boolean isUp) {
+        return isUp ? "UP" : "DOWN";
+    }
+
+    @Test
+    void theManualListsEveryProblemWithItsStatusInEachCheck() throws IOException {
+        assertThat(table()).isEqualTo(Arrays.stream(Kind.values()).collect(Collectors.toMap(Kind::label, kind -> {
+            String ready = word(!kind.isDown());
+            String live = word(!kind.needsRestart());
+            return List.of(ready, kind == Kind.ALONE ? "DOWN at first" : ready, live, live);
+        })));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theChecksRespondToEachProblemAsTheManualSays(Kind kind) throws IOException {
+        List<String> row = Objects.requireNonNull(table().get(kind.label()));
+        run(1, cluster -> {
+            Member member = cause(kind, cluster);
+
+            Status ready = cluster.awaitProblem(member, kind);
+
+            assertThat(word(ready.isOk())).as("%s", ready.getData()).isEqualTo(row.get(0));
+            assertThat(word(cluster.live(member).isOk())).isEqualTo(row.get(2));
+        });
+    }
+
+    /** {@return the member that will have the problem} */
+    private static Member cause(Kind kind, Cluster cluster) {
+        UnaryOperator<GossipNodeOptions> patient = options -> options.setPhiThreshold(1_000);
+        UnaryOperator<GossipNodeOptions> small = options -> options.setMaxMapBytes(1L << 20);
+        UnaryOperator<GossipNodeOptions> consistent = options -> options.setExpectedMembers(3);
+        return switch (kind) {
+            case LOOP_BLOCKED, LOOP_STOPPED -> cluster.start(1).and(Member::stallNode);
+            case ADDRESS_LOST -> cluster.start(2).and(member -> member.host().replaceAddress());
+            case OFFLINE -> cluster.start(2).and(member -> member.host().loseAddress());
+            case DISPLACED -> cluster.start(2).and(cluster::addTwin);
+            case MISSING_DATA -> cluster.start(2).and(member -> cluster.heal(List.of(cluster.member(1))));
+            case CATCHING_UP -> cluster.start(2).and(member -> cluster.heal(cluster.members));
+            case CONTROL_KEYS_REJECTED ->
+                cluster.start(1, options -> options.setMaxStateBytes(1L << 20)).and(member -> register(member, 2_000));
+            case ALONE -> cluster.start(1).member(0);
+            case UNREACHABLE_MEMBERS -> cluster.start(2).and(cluster::isolate);
+            case GROUP_UNAVAILABLE -> cluster.start(3, consistent).and(cluster::isolate);
+            case MISSING_VOTER -> {
+                Member crashed = cluster.start(3, consistent).member(2);
+                crashed.host().block(Port.PEER);
+                crashed.kill();
+                yield cluster.join(crashed.host(), consistent);
+            }
+            case INCOMPLETE_MEMBERSHIP -> {
+                cluster.start(2, patient).member(1).pause();
+                cluster.simulation.sleep(ofSeconds(2));
+                yield cluster.join(cluster.simulation.addHost("new"), patient);
+            }
+            case MAP_FULL -> cluster.start(1, small).and(member -> write(member, 1_100));
+            case LAGGING_MEMBERS ->
+                cluster.start(2, patient).and(member -> {
+                    cluster.member(1).pause();
+                    write(member, 1);
+                });
+            case UNCONFIRMED_REGISTRATIONS ->
+                cluster.start(2, patient).and(member -> {
+                    cluster.member(1).pause();
+                    register(member, 1);
+                });
+            case GOSSIP_FALLBACK -> {
+                Host blocked = cluster.simulation.addHost("blocked");
+                blocked.block(Port.PEER);
+                cluster.start(1).member(0).host().block(Port.PEER);
+                yield cluster.join(blocked, options -> options);
+            }
+            case CLOCK_SKEW -> cluster.start(2).and(member -> member.host().jumpClock(ofMinutes(1)));
+            case REMOVALS_FORGOTTEN ->
+                cluster.start(2, small).and(member -> {
+                    cluster.isolate(member);
+                    forKeys(member, 10_000, AsyncMap::remove);
+                });
+        };
+    }
+
+    @Test
+    void aLoopThatHasEndedFailsTheFirstProbe() {
+        run(1, cluster -> {
+            Member member = cluster.start(1).member(0);
+
+            Objects.requireNonNull(member.node())
+                    .withState(access -> ((ContextInternal) Vertx.currentContext())
+                            .nettyEventLoop()
+                            .shutdownGracefully());
+            cluster.simulation.sleep(ofMillis(10));
+
+            assertThat(cluster.live(member).isOk()).isFalse();
+            assertThat(problems(cluster.ready(member))).contains(Kind.LOOP_STOPPED);
+        });
+    }
+
+    @Test
+    void rareProbesNoticeABlockedLoopAndItsReturn() {
+        run(1, cluster -> {
+            Member member = cluster.start(2).member(0);
+            Fault stall = member.stallNode();
+            cluster.simulation.sleep(ofSeconds(10));
+
+            assertThat(cluster.ready(member).isOk()).isFalse();
+            cluster.simulation.sleep(ofSeconds(2));
+            assertThat(cluster.live(member).isOk()).isFalse();
+
+            stall.end();
+            cluster.simulation.sleep(ofMillis(10));
+            assertThat(cluster.live(member).isOk()).isTrue();
+            assertThat(cluster.ready(member).isOk()).isTrue();
+        });
+    }
+
+    @Test
+    void probesThatWaitedDuringPausesPassAlthoughTheyRunBeforeTheNode() {
+        run(1, cluster -> {
+            Member member = cluster.start(1).member(0);
+            Fault slowToResume = member.stallNode();
+            List<Future<Status>> probes = new ArrayList<>();
+
+            for (int i = 0; i < 2; i++) {
+                Fault pause = member.pause();
+                probes.add(probe(member, ClusterHealthCheck::createLivenessProcedure));
+                probes.add(probe(member, ClusterHealthCheck::createProcedure));
+                cluster.simulation.sleep(ofMinutes(1));
+                pause.end();
+                cluster.simulation.sleep(ofMillis(50));
+            }
+            slowToResume.end();
+
+            assertThat(probes).allMatch(probe -> cluster.simulation.await(probe).isOk());
+        });
+    }
+
+    @Test
+    void aMemberIsUpAgainWhenItsAddressReturns() {
+        run(1, cluster -> {
+            Member member = cluster.start(2).member(0);
+            Fault loss = member.host().replaceAddress();
+            cluster.awaitProblem(member, Kind.ADDRESS_LOST);
+
+            loss.end();
+            cluster.simulation.sleep(ofSeconds(20));
+
+            assertThat(problems(cluster.ready(member))).isEmpty();
+        });
+    }
+
+    @Test
+    void onlyTheOlderTwinIsDownAndOnlyWhileTheOtherRuns() {
+        run(1, cluster -> {
+            Member older = cluster.start(2).member(0);
+            Member twin = cluster.addTwin(older);
+            cluster.awaitProblem(older, Kind.DISPLACED);
+            assertThat(cluster.ready(twin).isOk()).isTrue();
+
+            cluster.simulation.await(twin.stop());
+            cluster.simulation.sleep(ofSeconds(20));
+
+            assertThat(problems(cluster.ready(older))).doesNotContain(Kind.DISPLACED);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aMemberIsAlwaysUpAfterAPartitionInWhichAllHaveWritten(int size) {
+        run(size, cluster -> {
+            cluster.start(size).heal(cluster.members);
+            List<Kind> seen = new ArrayList<>();
+
+            for (int i = 0; i < 300; i++) {
+                List<Status> statuses =
+                        cluster.members.stream().map(cluster::ready).toList();
+                assertThat(statuses).anyMatch(Status::isOk);
+                statuses.forEach(status -> seen.addAll(problems(status)));
+                cluster.simulation.sleep(ofMillis(50));
+            }
+
+            assertThat(seen).contains(Kind.CATCHING_UP);
+        });
+    }
+
+    @Test
+    void aMemberThatAloneHasMissedWritesIsDownUntilItHasThemEvenIfItWritesMeanwhile() {
+        run(1, cluster -> {
+            Member behind = cluster.start(3).member(0);
+            cluster.simulation.await(write(behind, 1));
+            cluster.heal(List.of(cluster.member(1)));
+            cluster.awaitProblem(behind, Kind.MISSING_DATA);
+
+            write(behind, 2);
+            while (!cluster.ready(behind).isOk()) {
+                assertThat(cluster.ready(cluster.member(1)).isOk()).isTrue();
+                cluster.simulation.sleep(ofMillis(50));
+            }
+
+            int size = cluster.simulation.await(behind.call(vertx -> map(vertx).compose(AsyncMap::size)));
+            assertThat(size).isEqualTo(Cluster.MISSED_WRITES + 2);
+        });
+    }
+
+    @Test
+    void onlyASideWithoutTheMajorityKeepsReportingAPartition() {
+        run(1, cluster -> {
+            cluster.start(3).isolate(cluster.member(0));
+            assertThat(problems(cluster.ready(cluster.member(1)))).containsExactly(Kind.UNREACHABLE_MEMBERS);
+
+            cluster.simulation.sleep(ofMinutes(1));
+
+            assertThat(problems(cluster.ready(cluster.member(0)))).containsExactly(Kind.UNREACHABLE_MEMBERS);
+            assertThat(problems(cluster.ready(cluster.member(1)))).isEmpty();
+        });
+    }
+
+    @Test
+    void membersThatLeaveOrCrashAreNotUnreachable() {
+        run(1, cluster -> {
+            cluster.simulation.await(cluster.start(3).member(1).stop());
+            cluster.simulation.sleep(ofSeconds(20));
+            cluster.member(2).kill();
+            cluster.simulation.sleep(ofSeconds(20));
+
+            assertThat(cluster.simulation.timeline().toString()).doesNotContain(Kind.UNREACHABLE_MEMBERS.name());
+        });
+    }
+
+    private static void run(long randomSeed, Consumer<Cluster> body) {
+        Simulation.run(randomSeed, simulation -> body.accept(new Cluster(simulation)));
+    }
+
+    private static Future<Status> probe(Member member, Function<Vertx, ClusterHealthCheck> check) {
+        return member.call(vertx -> Future.future(check.apply(vertx)));
+    }
+
+    private static List<Kind> problems(Status status) {
+        return status.getData().getJsonArray("problems").stream()
+                .map(problem -> ((JsonObject) problem).getString("kind"))
+                .map(label -> Kind.valueOf(label.toUpperCase(Locale.ROOT)))
+                .toList();
+    }
+
+    private static Future<AsyncMap<String, String>> map(Vertx vertx) {
+        return vertx.sharedData().getAsyncMap("sessions");
+    }
+
+    private static Future<?> forKeys(
+            Member member, int count, BiFunction<AsyncMap<String, String>, String, Future<?>> operation) {
+        return member.call(vertx -> map(vertx)
+                .compose(map -> Future.all(IntStream.range(0, count)
+                        .mapToObj(i -> operation.apply(map, member + " " + i))
+                        .toList())));
+    }
+
+    private static Future<?> write(Member member, int count) {
+        return forKeys(member, count, (map, key) -> map.put(key, KILOBYTE));
+    }
+
+    private static void register(Member member, int count) {
+        member.call(vertx -> {
+            IntStream.range(0, count).forEach(i -> vertx.eventBus().consumer(KILOBYTE + i, message -> {}));
+            return Future.succeededFuture();
+        });
+    }
+
+    private static final class Cluster {
+        static final int MISSED_WRITES = 300;
+
+        final Simulation simulation;
+        final List<Member> members = new ArrayList<>();
+
+        Cluster(Simulation simulation) {
+            this.simulation = simulation;
+        }
+
+        Cluster start(int size) {
+            return start(size, options -> options);
+        }
+
+        Cluster start(int size, UnaryOperator<GossipNodeOptions> settings) {
+            List<Host> hosts = IntStream.range(0, size)
+                    .mapToObj(i -> simulation.addHost("m" + i))
+                    .toList();
+            simulation.nameServer().put("members.test", () -> hosts);
+            hosts.forEach(host -> members.add(launch(host, settings)));
+            members.forEach(member -> simulation.await(member.ready()));
+            simulation.sleep(ofSeconds(10));
+            for (Member member : members) {
+                assertThat(problems(ready(member))).isSubsetOf(size == 1 ? List.of(Kind.ALONE) : List.of());
+            }
+            return this;
+        }
+
+        private static Member launch(Host host, UnaryOperator<GossipNodeOptions> settings) {
+            return host.start(settings.apply(new GossipNodeOptions().addSeedNode("members.test:7280")));
+        }
+
+        Member join(Host host, UnaryOperator<GossipNodeOptions> settings) {
+            Member member = launch(host, settings);
+            simulation.await(member.ready());
+            return member;
+        }
+
+        Member member(int index) {
+            return members.get(index);
+        }
+
+        /** Applies a fault to the first member, and returns that member. */
+        Member and(Consumer<Member> fault) {
+            fault.accept(member(0));
+            return member(0);
+        }
+
+        Member addTwin(Member member) {
+            String nodeId = Objects.requireNonNull(member.node()).self().nodeId();
+            return join(simulation.addHost("twin"), options -> options.setNodeId(nodeId));
+        }
+
+        Fault isolate(Member member) {
+            Fault partition = simulation.network().partition(List.of(member.host()));
+            simulation.sleep(ofSeconds(30));
+            return partition;
+        }
+
+        /** Lets some members write while the first one is cut off, and reconnects it through a slow link. */
+        void heal(List<Member> writers) {
+            Fault partition = isolate(member(0));
+            writers.forEach(writer -> simulation.await(write(writer, MISSED_WRITES)));
+            simulation.network().throttle(member(0).host(), 200_000);
+            partition.end();
+        }
+
+        Status ready(Member member) {
+            return simulation.await(probe(member, ClusterHealthCheck::createProcedure));
+        }
+
+        Status live(Member member) {
+            return simulation.await(probe(member, ClusterHealthCheck::createLivenessProcedure));
+        }
+
+        Status awaitProblem(Member member, Kind kind) {
+            Duration step = ofMillis(100);
+            for (long i = 0; i < ofMinutes(2).dividedBy(step); i++) {
+                Status status = ready(member);
+                if (problems(status).contains(kind)) {
+                    return status;
+                }
+                simulation.sleep(step);
+            }
+            throw new AssertionError(member + " has not reported " + kind + ":\n" + simulation.timeline());
+        }
+    }
+}
