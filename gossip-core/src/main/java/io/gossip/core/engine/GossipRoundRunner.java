@@ -48,6 +48,9 @@ final class GossipRoundRunner {
      */
     private static final double MAX_CHECKS_PER_ROUND = 10;
 
+    /** How many members contact a lost seed node in a round, on average. That none does has a probability below 0.04 %. */
+    private static final double SYNS_PER_LOST_SEED = 8;
+
     /** Faster rounds would only add traffic. */
     private static final long SHORTEST_QUICK_NANOS = 100_000_000;
 
@@ -72,6 +75,9 @@ final class GossipRoundRunner {
 
     private Set<GossipAddress> seedNodes = Set.of();
     private @Nullable Peers peers;
+    /** The seed addresses of dead members, if no seed node is live. Rebuilt with the peers. */
+    private List<GossipAddress> lostSeeds = List.of();
+
     private long peersVersion;
     private boolean isVerdictAwaited;
     private long verdictAtNanos;
@@ -133,6 +139,7 @@ final class GossipRoundRunner {
         GossipAddress v1ProbeTarget = versions.roundBegins();
         syns.clear();
         sendSyns(targets, nowNanos);
+        contactLostSeeds(peers, targets, nowNanos);
         announceJoin(targets.live(), nowNanos);
         if (v1ProbeTarget != null) {
             send(syn(ProtocolVersion.V1, v1ProbeTarget), v1ProbeTarget, Effect.Purpose.LIVE, nowNanos);
@@ -270,6 +277,21 @@ final class GossipRoundRunner {
         }
     }
 
+    /**
+     * While no seed node is live, one that restarts cannot find the cluster, and the cluster must find it. The random choice
+     * of one dead member takes the longer for that, the more members have left.
+     */
+    private void contactLostSeeds(Peers peers, PeerSelection targets, long nowNanos) {
+        int count = Math.min(lostSeeds.size(), members.config().fanout());
+        for (int i = 0; i < count; i++) {
+            GossipAddress seed = lostSeeds.get((int) ((counters.rounds * count + i) % lostSeeds.size()));
+            boolean isContacted = seed.equals(targets.seed()) || seed.equals(targets.dead()) || targets.live().contains(seed);
+            if (!isContacted && random.nextDouble() * (peers.live().size() + 1) < SYNS_PER_LOST_SEED) {
+                sendRoundSyn(seed, Effect.Purpose.SEED, nowNanos);
+            }
+        }
+    }
+
     private void announceJoin(List<GossipAddress> written, long nowNanos) {
         List<GossipAddress> due = joinAnnouncer.due(isQuick(), written);
         if (due.size() > usualMessages()) {
@@ -318,6 +340,9 @@ final class GossipRoundRunner {
             }
         }
         dead.removeAll(live); // a predecessor at a live member's address needs no SYN of its own
+        lostSeeds = members.config().quickStart() && seedNodes.stream().noneMatch(live::contains)
+                ? seedNodes.stream().filter(dead::contains).toList()
+                : List.of();
         return new Peers(
                 new ArrayList<>(known), new ArrayList<>(live), new ArrayList<>(dead), new ArrayList<>(seedNodes));
     }

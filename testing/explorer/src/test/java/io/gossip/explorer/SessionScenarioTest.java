@@ -73,6 +73,18 @@ class SessionScenarioTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
+    void aRestartedSeedIsFoundAtOnceHoweverManyMembersHaveLeftBefore(long randomSeed) {
+        Scenario scenario = cluster(randomSeed, 3, Seeds.FIRST).fill(1, 100);
+        for (int i = 0; i < 20; i++) {
+            scenario = scenario.stop(2).awaitEnd(2).startElsewhere(2).awaitReady(2);
+        }
+        scenario = scenario.sleep(10_000).restart(1).sleep(2_000).stop(1).awaitEnd(1);
+
+        assertNothingIsLost(passes(scenario, Checker.DURABILITY));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
     void aLeavingMemberWaitsForOneThatWasRecentlyDeclaredDead(long randomSeed) {
         assertNothingIsLost(passes(
                 cluster(randomSeed, 2, Seeds.ALL)
