@@ -49,7 +49,8 @@ class ArchitectureTest {
             "internal.receipts",
             "internal.catchup",
             "internal.statelimit",
-            "engine");
+            "engine",
+            "internal.table");
 
     /** The parts of the engine. They may also use its public value types, such as the configuration and the effects. */
     private static final List<String> ENGINE_PARTS =

@@ -31,7 +31,7 @@ public final class ReservedKeys {
     /** The TCP peer port of a member that has one but no {@link #LIFE_LINE}. */
     public static final String PEER_PORT = PREFIX + "peer-port";
 
-    /** The members whose processes a member has recently seen end, as a JSON list of {@code generation/node-id}. */
+    /** The members whose processes a member has recently seen end, one identity per line. */
     public static final String GONE = PREFIX + "gone";
 
     /** The comma-separated capabilities that a member has beyond chitchat's. See {@link GossipConfig#abilities()}. */

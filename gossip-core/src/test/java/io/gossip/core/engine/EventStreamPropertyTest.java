@@ -3,12 +3,17 @@ package io.gossip.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.event.MemberSnapshot;
+import io.gossip.core.event.MemberState;
+import io.gossip.core.internal.table.Member;
+import io.gossip.core.internal.table.MemberTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,6 +56,38 @@ class EventStreamPropertyTest {
     @MethodSource("randomSeeds")
     void theSameInputsGiveTheSameOutputsBitForBit(long randomSeed) {
         assertThat(allEffects(randomSeed)).isEqualTo(allEffects(randomSeed));
+    }
+
+    /** While a member's keys arrive again after a reset, the table may have a value that the snapshot lacks. */
+    @ParameterizedTest(name = "random seed {0}")
+    @MethodSource("randomSeeds")
+    void theMemberTableFollowsTheEngine(long randomSeed) {
+        VirtualCluster cluster = new VirtualCluster(randomSeed);
+        List<VirtualCluster.Node> nodes = startNodes(cluster);
+        VirtualCluster.Node observer = nodes.get(0);
+        MemberTable table = new MemberTable(observer.identity(), id -> false, 0);
+        Random random = new Random(randomSeed);
+        for (int step = 0; step < 400; step++) {
+            Optional<String> zone = Optional.of("z" + step).filter(value -> random.nextBoolean());
+            if (random.nextInt(5) == 0) {
+                nodes.get(random.nextInt(nodes.size())).with(a -> a.setReserved(ReservedKeys.ZONE, zone));
+            }
+            act(cluster, nodes, random, step);
+            table.apply(observer.events, 0);
+            observer.events.clear();
+            List<MemberSnapshot> members = observer.snapshot().members();
+            assertThat(table.members()).hasSameSizeAs(members);
+            for (MemberSnapshot listed : members) {
+                Member member = Objects.requireNonNull(table.find(listed.identity()));
+                assertThat(member.isLive()).isEqualTo(listed.state() == MemberState.LIVE);
+                if (listed.zone().isPresent()
+                        || listed.node().maxVersion() >= listed.node().lastGcVersion()) {
+                    assertThat(Optional.ofNullable(member.announced(ReservedKeys.ZONE)))
+                            .as("random seed %d, step %d", randomSeed, step)
+                            .isEqualTo(listed.zone());
+                }
+            }
+        }
     }
 
     private static List<String> allEffects(long randomSeed) {

@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.table;
+
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.state.KeyChange;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reserved keys in which one member describes itself. Families of keys, whose names contain a slash, are not kept.
+ *
+ * <p>After a reset, the keys arrive again in parts, and those of an evicted member do not arrive until it is live. The
+ * member must not seem to have withdrawn them meanwhile. So a value is only marked as outdated, and is dropped once the
+ * new copy of the state is far enough that the value would be in it.
+ */
+final class Announcements {
+    /** Several times as many as any release writes. */
+    private static final int MAX_KEYS = 64;
+
+    /** The engine's state limit does not cover the values that it has dropped, so only short ones are kept for long. */
+    private static final int MAX_RETAINED_CHARS = 1_024;
+
+    static final class Entry {
+        final KeyChange change;
+        boolean isOutdated;
+        Member.@Nullable Key<?> parsedBy;
+
+        @Nullable
+        Object parsed;
+
+        Entry(KeyChange change) {
+            this.change = change;
+        }
+    }
+
+    private final List<Entry> entries = new ArrayList<>(0);
+
+    @Nullable
+    Entry find(String key) {
+        for (Entry entry : entries) {
+            if (entry.change.key().equals(key)) {
+                return entry;
+            }
+        }
+        return null;
+    }
+
+    /** {@return the keys that were set or dropped} */
+    List<String> apply(ClusterEvent.KeysChanged keys) {
+        List<String> changed = new ArrayList<>();
+        if (keys.reset()) {
+            outdate();
+        }
+        for (KeyChange change : keys.changes()) {
+            if (ReservedKeys.isReserved(change.key()) && change.key().indexOf('/') < 0) {
+                entries.remove(find(change.key()));
+                if (Member.valueOf(change) != null && entries.size() < MAX_KEYS) {
+                    entries.add(new Entry(change));
+                }
+                changed.add(change.key());
+            }
+        }
+        if (Long.compareUnsigned(keys.maxVersion(), keys.lastGcVersion()) >= 0) {
+            entries.removeIf(entry -> entry.isOutdated
+                    && Long.compareUnsigned(entry.change.version(), keys.maxVersion()) <= 0
+                    && changed.add(entry.change.key()));
+        }
+        return changed;
+    }
+
+    void outdate() {
+        entries.forEach(entry -> entry.isOutdated = true);
+    }
+
+    void dropLongOutdatedValues() {
+        entries.removeIf(entry -> entry.isOutdated
+                && entry.change.key().length() + entry.change.value().length() > MAX_RETAINED_CHARS);
+    }
+
+    void clear() {
+        entries.clear();
+    }
+}

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.table;
+
+import static io.gossip.core.engine.ReservedKeys.GROUP;
+import static io.gossip.core.engine.ReservedKeys.ZONE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.state.KeyChange;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class MemberTableTest {
+    private static final NodeIdentity OTHER = identity(2);
+
+    private final MemberTable table = new MemberTable(identity(5), id -> false, 0);
+    private final Member other = apply(new ClusterEvent.MemberJoined(OTHER)).member();
+
+    private static NodeIdentity identity(int number) {
+        return new NodeIdentity("n" + number, 1, GossipAddress.parse("127.0.0.1:" + number));
+    }
+
+    private MemberEvent apply(ClusterEvent event) {
+        return table.apply(List.of(event), 0).get(0);
+    }
+
+    private MemberEvent keys(boolean reset, long maxVersion, long lastGcVersion, KeyChange... changes) {
+        return apply(new ClusterEvent.KeysChanged(OTHER, reset, maxVersion, lastGcVersion, List.of(changes)));
+    }
+
+    private static KeyChange set(String key, String value, long version) {
+        return new KeyChange(key, value, version, KeyChange.Kind.SET);
+    }
+
+    @Test
+    void anAnnouncementOutlastsAResetUntilItShouldHaveArrivedAgain() {
+        keys(false, 5, 0, set(GROUP, "g", 5));
+
+        keys(true, 7, 9, set("colour", "green", 7));
+        assertThat(other.announced(GROUP)).isEqualTo("g");
+
+        assertThat(keys(false, 9, 9)).isEqualTo(new MemberEvent.KeysChanged(other, false, List.of(), List.of(GROUP)));
+        assertThat(other.announced(GROUP)).isNull();
+    }
+
+    @Test
+    void onlyShortAnnouncementsOutlastAnEviction() {
+        keys(false, 2, 0, set(GROUP, "g", 1), set(ZONE, "z".repeat(2_000), 2));
+
+        keys(true, 0, 0);
+
+        assertThat(other.announces(GROUP)).isTrue();
+        assertThat(other.announces(ZONE)).isFalse();
+    }
+
+    @Test
+    void aRevokedSignerHasAnEventOfItsOwn() {
+        keys(false, 1, 0, set(GROUP, "g", 1));
+
+        assertThat(keys(true, 1, 0)).isEqualTo(new MemberEvent.SignerRevoked(other));
+        assertThat(other.announces(GROUP)).isFalse();
+    }
+
+    @Test
+    void aChangedValueIsParsedAgain() {
+        Member.Key<Integer> length = new Member.Key<>(ZONE, value -> value == null ? -1 : value.length());
+        assertThat(other.announced(length)).isEqualTo(-1);
+        keys(false, 1, 0, set(ZONE, "a", 1));
+        assertThat(other.announced(length)).isEqualTo(1);
+        keys(false, 2, 0, set(ZONE, "ab", 2));
+        assertThat(other.announced(length)).isEqualTo(2);
+    }
+
+    @Test
+    void keepsALimitedNumberOfAnnouncementsAndNoOtherKeys() {
+        keys(false, 2, 0, set("colour", "", 1), set("gossip:map/key", "", 2));
+        IntStream.range(3, 200).forEach(i -> keys(false, i, 0, set("gossip:" + i, "", i)));
+
+        assertThat(other.announces("colour") || other.announces("gossip:map/key"))
+                .isFalse();
+        assertThat(IntStream.range(3, 200).filter(i -> other.announces("gossip:" + i)))
+                .hasSize(64);
+    }
+
+    @Test
+    void remembersOnlyTheMembersThatWereRemovedLast() {
+        for (int i = 10; i <= 10 + MemberTable.MAX_REMOVED; i++) {
+            apply(new ClusterEvent.MemberJoined(identity(i)));
+            apply(new ClusterEvent.MemberRemoved(identity(i)));
+        }
+
+        assertThat(table.named(identity(10).toString())).isNull();
+        assertThat(table.named(identity(11).toString())).isNotNull();
+        assertThat(table.remembered()).hasSize(2 + MemberTable.MAX_REMOVED);
+    }
+
+    @Test
+    void listsTheOthersFromThisNodeInBothDirections() {
+        apply(new ClusterEvent.MemberJoined(identity(6)));
+        apply(new ClusterEvent.MemberJoined(identity(7)));
+
+        assertThat(table.others(true).map(Member::identity)).containsExactly(identity(6), identity(7), OTHER);
+        assertThat(table.others(false).map(Member::identity)).containsExactly(OTHER, identity(7), identity(6));
+    }
+}
