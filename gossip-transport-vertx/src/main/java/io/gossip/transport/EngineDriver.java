@@ -12,12 +12,13 @@ import io.gossip.core.engine.Step;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberEvent;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.internal.address.LocalPorts;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.event.ApplicationListenerDispatcher;
 import io.gossip.transport.internal.event.LeaveAcknowledgementTracker;
-import io.gossip.transport.internal.event.LiveOrJoiningPeerTracker;
 import io.gossip.transport.internal.event.NodeActivityLogger;
 import io.gossip.transport.internal.health.AddressWatch;
 import io.gossip.transport.internal.health.LoopWatch;
@@ -45,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +78,7 @@ final class EngineDriver {
     private final PeriodicSeedRefresher seeds;
     private final Promise<Void> firstSeedLookup = Promise.promise();
     private final GossipRoundScheduler rounds;
-    private final LiveOrJoiningPeerTracker peers;
+    private final MemberTable members;
     private final ApplicationListenerDispatcher listeners;
     private final @Nullable NodeStateRecorder persistence;
     private final @Nullable TcpConnectionCrashDetector liveness;
@@ -102,6 +104,7 @@ final class EngineDriver {
             NodeEventLoopContext context,
             GossipNodeOptions options,
             Gossiper engine,
+            MemberTable members,
             SocketReopenSupervisor socket,
             PeriodicSeedRefresher seeds,
             RandomGenerator jitter,
@@ -116,19 +119,14 @@ final class EngineDriver {
         this.seeds = seeds;
         this.rounds = new GossipRoundScheduler(
                 context, environment::nanoTime, jitter, this::round, options.getGossipIntervalMillis());
-        this.peers = new LiveOrJoiningPeerTracker(engine.config().self());
-        this.leaveAcks = new LeaveAcknowledgementTracker(engine.config().self(), peers);
+        this.members = members;
+        this.leaveAcks = new LeaveAcknowledgementTracker(members);
         this.timers = new CancellableTimerGroup(context);
         this.persistence = persistence;
         this.liveness = livenessPort == null
                 ? null
                 : new TcpConnectionCrashDetector(
-                        engine.config().self(),
-                        livenessPort,
-                        context,
-                        environment::nanoTime,
-                        jitter,
-                        new LivenessActions());
+                        members, livenessPort, context, environment::nanoTime, jitter, new LivenessActions());
         this.logger = logger;
         this.health = newHealth();
         this.roundPulse = health.loop().add(FIRST_LOOKUP_MILLIS);
@@ -196,7 +194,7 @@ final class EngineDriver {
         if (options.getSeedSource() != null) {
             asked.add("those of the seed source");
         }
-        if (phase == Phase.RUNNING && peers.noneIsLive() && !asked.isEmpty()) {
+        if (phase == Phase.RUNNING && members.isAlone() && !asked.isEmpty()) {
             logger.log(
                     Level.WARNING,
                     "no seed node has responded within " + ALONE_WARNING_MILLIS / 1_000 + " s ("
@@ -406,14 +404,15 @@ final class EngineDriver {
     }
 
     private void changed(List<ClusterEvent> changes) {
-        peers.changed(changes);
-        seeds.alone(peers.noneIsLive());
+        List<MemberEvent> events = members.apply(changes, environment.nanoTime());
+        seeds.alone(members.isAlone());
         if (persistence != null) {
-            persistence.changed(changes);
+            persistence.changed(events);
         }
         if (liveness != null) {
-            liveness.changed(changes);
+            liveness.changed(events);
         }
+        listeners.membersChanged(events);
         listeners.changed(changes);
     }
 
@@ -531,6 +530,18 @@ final class EngineDriver {
     /** {@return the dead node grace period as a number of rounds} */
     static long gracePeriodRounds(GossipNodeOptions options) {
         return options.getDeadNodeGraceMillis() / options.getGossipIntervalMillis();
+    }
+
+    MemberTable members() {
+        return members;
+    }
+
+    Future<Void> observeMembers(Consumer<List<MemberEvent>> reader) {
+        return withState(Map.of(), ClusterAccess::snapshot).map(snapshot -> {
+            reader.accept(members.apply(snapshot, environment.nanoTime()));
+            listeners.observeMembers(reader::accept);
+            return null;
+        });
     }
 
     ApplicationListenerDispatcher listeners() {

@@ -11,6 +11,8 @@ import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.PrefixListeners;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberEvent;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.Handover;
@@ -44,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -552,6 +555,16 @@ public final class GossipNode {
         @Override
         public CallerContextDispatcher callbacks() {
             return context.callbacks();
+        }
+
+        @Override
+        public MemberTable members() {
+            return driver.members();
+        }
+
+        @Override
+        public Future<Void> observeMembers(Consumer<List<MemberEvent>> reader) {
+            return context.call(() -> driver.observeMembers(reader));
         }
 
         @Override

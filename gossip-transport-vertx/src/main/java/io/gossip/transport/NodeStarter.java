@@ -7,6 +7,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.engine.Step;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.wire.ZstdAvailability;
 import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.address.NodeIdGenerator;
@@ -211,17 +212,18 @@ final class NodeStarter {
                 random.split(),
                 environment.nanoTime());
         List<MemberMemory.Key> rejected = restore(mergePlan.restored(), engine);
+        MemberTable members = new MemberTable(self, NodeIdGenerator::isGenerated, environment.nanoTime());
         if (writer == null) {
-            return begin(socket, engine, random, null);
+            return begin(socket, engine, members, random, null);
         }
         mergePlan.records().forEach(writer::add);
         RejoinPeerTracker peers = new RejoinPeerTracker(
-                self, options.getFanout(), EngineDriver.gracePeriodRounds(options), persisted.peers());
+                members, options.getFanout(), EngineDriver.gracePeriodRounds(options), persisted.peers());
         NodeStateRecorder memory = new NodeStateRecorder(
                 engine.config(), clock, writer, peers, persisted.configured(), configured, rejected);
         writer.keys(() -> memory.keys(engine, environment.nanoTime()));
         // The generation must be durable before it is announced, or a later run could use it again.
-        return writer.begin().compose(stored -> begin(socket, engine, random, memory));
+        return writer.begin().compose(stored -> begin(socket, engine, members, random, memory));
     }
 
     /**
@@ -247,10 +249,14 @@ final class NodeStarter {
     }
 
     private Future<GossipNode> begin(
-            GossipSocket opened, Gossiper engine, SplittableRandom random, @Nullable NodeStateRecorder memory) {
+            GossipSocket opened,
+            Gossiper engine,
+            MemberTable members,
+            SplittableRandom random,
+            @Nullable NodeStateRecorder memory) {
         return openPeerPort(engine.config().self(), opened.localAddress())
                 .compose(port -> Future.succeededFuture()
-                        .map(ready -> begin(opened, engine, random, memory, port))
+                        .map(ready -> begin(opened, engine, members, random, memory, port))
                         .onFailure(failure -> {
                             if (port != null) {
                                 port.close();
@@ -298,6 +304,7 @@ final class NodeStarter {
     private GossipNode begin(
             GossipSocket opened,
             Gossiper engine,
+            MemberTable members,
             SplittableRandom random,
             @Nullable NodeStateRecorder memory,
             @Nullable PeerPortConnectionManager port) {
@@ -315,8 +322,8 @@ final class NodeStarter {
         seeds.watch(found -> addresses.recheck(
                 engine.config().self().gossipAddress(), found, warning -> logger.log(Level.WARNING, warning)));
         PeerPortConnectionManager livenessPort = options.isLifeLine() ? port : null;
-        EngineDriver driver =
-                new EngineDriver(context, options, engine, socket, seeds, random.split(), memory, livenessPort, logger);
+        EngineDriver driver = new EngineDriver(
+                context, options, engine, members, socket, seeds, random.split(), memory, livenessPort, logger);
         if (port != null) {
             driver.ended().onComplete(ended -> port.close());
         }

@@ -4,6 +4,7 @@ package io.gossip.transport.internal.event;
 import io.gossip.core.engine.Effect;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.PrefixListeners;
+import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.vertx.core.Handler;
@@ -30,6 +31,7 @@ public final class ApplicationListenerDispatcher {
     private final RateLimitedLog log;
     private final PrefixListeners prefixes;
     private final List<Observer> observers = new CopyOnWriteArrayList<>();
+    private final List<Handler<List<MemberEvent>>> tableReaders = new CopyOnWriteArrayList<>();
     private final List<Handler<Duration>> roundObservers = new CopyOnWriteArrayList<>();
     private volatile @Nullable Handler<List<ClusterEvent>> changeHandler;
     private volatile @Nullable Runnable catchUpHandler;
@@ -73,6 +75,14 @@ public final class ApplicationListenerDispatcher {
         Observer observer = new Observer(handler);
         observers.add(observer);
         return () -> observers.remove(observer);
+    }
+
+    public void observeMembers(Handler<List<MemberEvent>> reader) {
+        tableReaders.add(reader);
+    }
+
+    public void membersChanged(List<MemberEvent> events) {
+        tableReaders.forEach(reader -> invoke("observer", reader, events));
     }
 
     public PrefixListeners.Registration subscribe(String prefix, PrefixListeners.KeyListener listener) {

@@ -3,7 +3,8 @@ package io.gossip.transport.internal.event;
 
 import io.gossip.core.engine.Effect;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Member;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.message.Message;
 import io.gossip.core.wire.Envelope;
 import io.gossip.core.wire.IdentityTable;
@@ -18,13 +19,11 @@ import java.util.stream.IntStream;
 public final class LeaveAcknowledgementTracker {
     private static final int MAX_STREAM_BYTES = 1 << 20;
 
-    private final NodeIdentity self;
-    private final LiveOrJoiningPeerTracker peers;
+    private final MemberTable members;
     private final Set<GossipAddress> pending = new HashSet<>();
 
-    public LeaveAcknowledgementTracker(NodeIdentity self, LiveOrJoiningPeerTracker peers) {
-        this.self = self;
-        this.peers = peers;
+    public LeaveAcknowledgementTracker(MemberTable members) {
+        this.members = members;
     }
 
     public void sent(Effect.Send send) {
@@ -52,12 +51,12 @@ public final class LeaveAcknowledgementTracker {
                 && envelope.message() instanceof Message.SynAck synAck
                 && IntStream.range(0, synAck.digest().size())
                         .mapToObj(synAck.digest()::identity)
-                        .anyMatch(self::equals);
+                        .anyMatch(members.self().identity()::equals);
     }
 
     /** Returns whether all members have acknowledged, ignoring those that have left or are dead. */
     public boolean isComplete() {
-        pending.retainAll(peers.addresses());
+        pending.removeIf(address -> members.at(address).noneMatch(Member::isLiveOrJoining));
         return pending.isEmpty();
     }
 }

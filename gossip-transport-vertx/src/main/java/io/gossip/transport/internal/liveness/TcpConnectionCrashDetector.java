@@ -2,9 +2,10 @@
 package io.gossip.transport.internal.liveness;
 
 import io.gossip.core.engine.ReservedKeys;
-import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberEvent;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.transport.internal.peer.PeerIdentityFrame;
 import io.gossip.transport.internal.peer.PeerPortConnectionHandle;
 import io.gossip.transport.internal.timer.ExponentialBackoff;
@@ -62,14 +63,12 @@ public final class TcpConnectionCrashDetector {
         void write(String key, String value);
     }
 
-    private final NodeIdentity self;
     private final PeerPortConnectionHandle.Network network;
     private final TimerScheduler timers;
     private final LongSupplier nanoTime;
     private final RandomGenerator random;
     private final Node node;
     private final LivenessRing ring;
-    private final CrashReportTracker receivedReports;
     private final CrashVerifier verifier;
     private final Deque<String> reportedCrashes = new ArrayDeque<>();
     private final Set<Incoming> incoming = new LinkedHashSet<>();
@@ -79,20 +78,18 @@ public final class TcpConnectionCrashDetector {
 
     /** Creates a detector. {@code network} is already listening, and is closed when the detector stops. */
     public TcpConnectionCrashDetector(
-            NodeIdentity self,
+            MemberTable members,
             PeerPortConnectionHandle.Network network,
             TimerScheduler timers,
             LongSupplier nanoTime,
             RandomGenerator random,
             Node node) {
-        this.self = self;
         this.network = network;
         this.timers = timers;
         this.nanoTime = nanoTime;
         this.random = random;
         this.node = node;
-        this.ring = new LivenessRing(self);
-        this.receivedReports = new CrashReportTracker(ring);
+        this.ring = new LivenessRing(members);
         this.verifier =
                 new CrashVerifier(network, timers, nanoTime, ring, node::sendSyn, this::isConnected, this::gone);
     }
@@ -103,13 +100,16 @@ public final class TcpConnectionCrashDetector {
     }
 
     /** Checks reported crashes, and updates the connections to the neighbours. */
-    public void changed(List<ClusterEvent> events) {
-        if (isStopped) {
+    public void changed(List<MemberEvent> events) {
+        if (isStopped
+                || events.stream().noneMatch(event -> event.concerns(ReservedKeys.LIFE_LINE, ReservedKeys.GONE))) {
             return;
         }
-        for (NodeIdentity reported : apply(events)) {
-            timers.setTimer(1 + random.nextInt(MAX_JITTER_MILLIS), () -> verify(reported, false));
-        }
+        events.stream()
+                .flatMap(ring::reportedCrashes)
+                .distinct()
+                .forEach(reported ->
+                        timers.setTimer(1 + random.nextInt(MAX_JITTER_MILLIS), () -> verify(reported, false)));
         Set<NodeIdentity> neighbours = ring.neighbours();
         outgoing.values().removeIf(link -> {
             boolean isObsolete = !neighbours.contains(link.neighbour);
@@ -121,28 +121,6 @@ public final class TcpConnectionCrashDetector {
         for (NodeIdentity neighbour : neighbours) {
             outgoing.computeIfAbsent(neighbour, added -> new Outgoing(added, neighbourJustCrashed));
         }
-    }
-
-    /** Applies cluster events, and returns the members on the ring that a live member has reported as crashed. */
-    private Set<NodeIdentity> apply(List<ClusterEvent> events) {
-        Set<NodeIdentity> reported = new LinkedHashSet<>();
-        for (ClusterEvent event : events) {
-            NodeIdentity member = event.identity();
-            if (member.equals(self) || changesOnlyApplicationKeys(event)) {
-                continue;
-            }
-            boolean hasEnteredRing = ring.apply(event);
-            List<NodeIdentity> reportedByMember = receivedReports.apply(event);
-            if (hasEnteredRing && receivedReports.isReportedCrashed(member)) {
-                reported.add(member);
-            }
-            reported.addAll(reportedByMember);
-        }
-        return reported;
-    }
-
-    private static boolean changesOnlyApplicationKeys(ClusterEvent event) {
-        return event instanceof ClusterEvent.KeysChanged keys && !keys.reset() && !ReservedKeys.anyIn(keys.changes());
     }
 
     /** Records that a datagram has arrived from an address. */
@@ -181,7 +159,7 @@ public final class TcpConnectionCrashDetector {
         neighbourJustCrashed = false;
         if (witnessed) {
             reportedCrashes.addFirst(member.toString());
-            if (reportedCrashes.size() > CrashReportTracker.MAX_REPORTED) {
+            if (reportedCrashes.size() > MemberTable.MAX_REPORTED) {
                 reportedCrashes.removeLast();
             }
             node.write(ReservedKeys.GONE, String.join("\n", reportedCrashes));

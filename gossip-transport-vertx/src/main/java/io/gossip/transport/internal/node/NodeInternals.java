@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.node;
 
+import io.gossip.core.internal.table.MemberEvent;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupPart;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +91,15 @@ public abstract class NodeInternals {
 
     /** Returns the source of promises and executors that keep the caller's code off a dedicated event loop. */
     public abstract CallerContextDispatcher callbacks();
+
+    /** Returns the node's member table, which may be read only on the node's context. */
+    public abstract MemberTable members();
+
+    /**
+     * Calls a reader on the node's context, first with events that describe the current state, and then with those of
+     * each step, before the application's handlers.
+     */
+    public abstract Future<Void> observeMembers(Consumer<List<MemberEvent>> reader);
 
     /**
      * Opens the message channel of the peer port, which is used on the node's context. Fails if the node has no peer

@@ -4,9 +4,9 @@ package io.gossip.transport.internal.persistence;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.engine.Gossiper;
 import io.gossip.core.engine.ReservedKeys;
-import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
@@ -112,11 +112,11 @@ public final class NodeStateRecorder {
         }
     }
 
-    public void changed(List<ClusterEvent> events) {
+    public void changed(List<MemberEvent> events) {
         peers.changed(events, clock.instant());
-        for (ClusterEvent event : events) {
-            if (event instanceof ClusterEvent.KeysChanged keys
-                    && keys.identity().equals(self)) {
+        for (MemberEvent event : events) {
+            if (event instanceof MemberEvent.KeysChanged keys
+                    && keys.member().identity().equals(self)) {
                 keys.changes().forEach(this::record);
             }
         }

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.persistence;
 
-import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Member;
+import io.gossip.core.internal.table.MemberEvent;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.transport.store.MemberMemory.Peer;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -13,6 +14,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The peers that this node has seen in this run or an earlier one, and which of them to contact in order to rejoin the
@@ -26,11 +28,10 @@ public final class RejoinPeerTracker {
     /** While other members are live, missing peers are contacted only once in this many rounds. */
     private static final int ROUNDS_BETWEEN_CONTACTS = 10;
 
-    private final NodeIdentity self;
+    private final MemberTable members;
     private int fanout;
     private long retentionRounds;
     private final Map<GossipAddress, Peer> known = new LinkedHashMap<>();
-    private final Map<GossipAddress, NodeIdentity> live = new LinkedHashMap<>();
     private final Deque<GossipAddress> missing = new ArrayDeque<>();
     private boolean wasAlone = true;
     private long rounds;
@@ -39,12 +40,12 @@ public final class RejoinPeerTracker {
     /**
      * Creates the list. While other members are live, a peer that stays missing for {@code retentionRounds} is dropped.
      */
-    public RejoinPeerTracker(NodeIdentity self, int fanout, long retentionRounds, List<Peer> persisted) {
-        this.self = self;
+    public RejoinPeerTracker(MemberTable members, int fanout, long retentionRounds, List<Peer> persisted) {
+        this.members = members;
         this.fanout = fanout;
         this.retentionRounds = retentionRounds;
         for (Peer peer : persisted) {
-            if (!peer.address().equals(self.gossipAddress()) && known.size() < MAX_PEERS) {
+            if (!peer.address().equals(members.self().identity().gossipAddress()) && known.size() < MAX_PEERS) {
                 known.put(peer.address(), peer);
                 missing.add(peer.address());
             }
@@ -57,37 +58,41 @@ public final class RejoinPeerTracker {
         retentionRounds = newRetentionRounds;
     }
 
-    public void changed(List<ClusterEvent> events, Instant now) {
-        for (ClusterEvent event : events) {
-            NodeIdentity member = event.identity();
-            if (member.nodeId().equals(self.nodeId())) {
-                continue; // an earlier run of this node
-            }
-            if (event instanceof ClusterEvent.MemberAlive) {
-                peerAlive(member);
-            } else if (!(event instanceof ClusterEvent.MemberJoined || event instanceof ClusterEvent.KeysChanged)) {
-                peerLost(member, now);
+    public void changed(List<MemberEvent> events, Instant now) {
+        for (MemberEvent event : events) {
+            if (event instanceof MemberEvent.StateChanged state && isPeer(state.member())) {
+                GossipAddress address = state.member().identity().gossipAddress();
+                if (state.becameLive()) {
+                    missing.remove(address);
+                    changed |= !known.containsKey(address) && known.size() < MAX_PEERS;
+                } else if (state.ceasedToBeLive() && liveAt(address).findAny().isEmpty()) {
+                    known.put(address, peer(state.member(), now));
+                    changed = true;
+                }
             }
         }
     }
 
-    private void peerAlive(NodeIdentity member) {
-        live.put(member.gossipAddress(), member);
-        missing.remove(member.gossipAddress());
-        changed |= !known.containsKey(member.gossipAddress()) && known.size() < MAX_PEERS;
+    /** Another run of this node is no peer. */
+    private boolean isPeer(Member member) {
+        return !member.identity().nodeId().equals(members.self().identity().nodeId());
     }
 
-    private void peerLost(NodeIdentity member, Instant now) {
-        // The address may now belong to a later generation, which is still live.
-        if (live.remove(member.gossipAddress(), member)) {
-            known.put(member.gossipAddress(), new Peer(member.nodeId(), member.gossipAddress(), now));
-            changed = true;
-        }
+    private Stream<Member> live() {
+        return members.others(true).filter(Member::isLive).filter(this::isPeer);
+    }
+
+    private Stream<Member> liveAt(GossipAddress address) {
+        return members.at(address).filter(Member::isLive).filter(this::isPeer);
+    }
+
+    private static Peer peer(Member member, Instant now) {
+        return new Peer(member.identity().nodeId(), member.identity().gossipAddress(), now);
     }
 
     /** Returns the addresses to send a SYN to in this round, in addition to those that the engine chose. */
     public List<GossipAddress> toContact() {
-        boolean alone = live.isEmpty();
+        boolean alone = live().findAny().isEmpty();
         if (alone && !wasAlone) {
             missing.clear();
             missing.addAll(known.keySet()); // alone again, so start over
@@ -130,18 +135,11 @@ public final class RejoinPeerTracker {
      */
     public List<Peer> toPersist(Instant now) {
         Map<GossipAddress, Peer> chosen = new LinkedHashMap<>();
-        for (GossipAddress address : known.keySet()) {
-            NodeIdentity member = live.get(address);
-            if (member != null) {
-                chosen.put(address, new Peer(member.nodeId(), address, now));
-            }
-        }
-        live.values().stream()
-                .limit(2L * MAX_PEERS)
-                .forEach(member -> chosen.putIfAbsent(
-                        member.gossipAddress(), new Peer(member.nodeId(), member.gossipAddress(), now)));
+        Stream.concat(known.keySet().stream().flatMap(this::liveAt), live().limit(2L * MAX_PEERS))
+                .map(member -> peer(member, now))
+                .forEach(peer -> chosen.putIfAbsent(peer.address(), peer));
         known.values().stream()
-                .filter(peer -> !live.containsKey(peer.address()))
+                .filter(peer -> !chosen.containsKey(peer.address()))
                 .sorted(Comparator.comparing(Peer::lastSeen).reversed())
                 .forEach(peer -> chosen.put(peer.address(), peer));
         List<Peer> peers = chosen.values().stream().limit(MAX_PEERS).toList();

@@ -8,6 +8,7 @@ import io.gossip.core.engine.EngineStats;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.Buckets;
 import io.gossip.core.reconcile.Delta;
@@ -26,9 +27,9 @@ class LeaveAcknowledgementTrackerTest {
 
     @Test
     void ignoresResponseToSynFromBeforeTheLeave() {
-        LiveOrJoiningPeerTracker others = new LiveOrJoiningPeerTracker(SELF);
-        others.changed(List.of(new ClusterEvent.MemberJoined(PEER), new ClusterEvent.MemberAlive(PEER)));
-        LeaveAcknowledgementTracker acks = new LeaveAcknowledgementTracker(SELF, others);
+        MemberTable members = new MemberTable(SELF, id -> false, 0);
+        members.apply(List.of(new ClusterEvent.MemberJoined(PEER), new ClusterEvent.MemberAlive(PEER)), 0);
+        LeaveAcknowledgementTracker acks = new LeaveAcknowledgementTracker(members);
         acks.sent(new Effect.Send(
                 new byte[0], PEER.gossipAddress(), Effect.Purpose.FAREWELL, EngineStats.DatagramType.SYN));
 

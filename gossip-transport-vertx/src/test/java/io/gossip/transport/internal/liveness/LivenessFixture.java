@@ -5,6 +5,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.state.KeyChange;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.peer.PeerIdentityFrame;
@@ -63,8 +64,9 @@ final class LivenessFixture
     int openProbes;
     private long lastTimer;
     private long nowMillis;
+    private final MemberTable members = new MemberTable(self, id -> false, 0);
     final TcpConnectionCrashDetector monitor = new TcpConnectionCrashDetector(
-            self, this, this, () -> TimeUnit.MILLISECONDS.toNanos(nowMillis), new Random(5), this);
+            members, this, this, () -> TimeUnit.MILLISECONDS.toNanos(nowMillis), new Random(5), this);
 
     /** Returns a member whose address is derived from its node id. */
     static NodeIdentity member(String nodeId, long generation) {
@@ -75,9 +77,13 @@ final class LivenessFixture
         return GossipAddress.parse("127.0.0.1:" + (member.gossipAddress().port() + 1_000));
     }
 
+    void changed(List<ClusterEvent> events) {
+        monitor.changed(members.apply(events, 0));
+    }
+
     NodeIdentity joins(String nodeId) {
         NodeIdentity member = member(nodeId, 1);
-        monitor.changed(List.of(
+        changed(List.of(
                 new ClusterEvent.MemberJoined(member),
                 key(
                         member,
@@ -163,7 +169,7 @@ final class LivenessFixture
     @Override
     public void gone(NodeIdentity member) {
         gone.add(member);
-        monitor.changed(List.of(new ClusterEvent.MemberDead(member)));
+        changed(List.of(new ClusterEvent.MemberDead(member)));
     }
 
     @Override

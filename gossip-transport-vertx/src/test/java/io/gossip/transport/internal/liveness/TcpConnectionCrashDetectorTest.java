@@ -90,7 +90,7 @@ class TcpConnectionCrashDetectorTest {
         NodeIdentity p = fixture.joins("p");
         fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
-        fixture.monitor.changed(List.of(new ClusterEvent.MemberLeft(p)));
+        fixture.changed(List.of(new ClusterEvent.MemberLeft(p)));
         fixture.advance(60_000);
 
         assertThat(fixture.gone).isEmpty();
@@ -197,7 +197,7 @@ class TcpConnectionCrashDetectorTest {
         NodeIdentity p = fixture.joins("p");
         NodeIdentity q = fixture.joins("q");
 
-        fixture.monitor.changed(List.of(LivenessFixture.key(p, ReservedKeys.GONE, "nobody\n" + q)));
+        fixture.changed(List.of(LivenessFixture.key(p, ReservedKeys.GONE, "nobody\n" + q)));
         fixture.advance(20);
         assertThat(fixture.gone).isEmpty();
         fixture.failsToConnect(q);
@@ -211,7 +211,7 @@ class TcpConnectionCrashDetectorTest {
     void verifiesEarlyReportOnceTheMemberIsLive() {
         NodeIdentity p = fixture.joins("p");
         NodeIdentity q = LivenessFixture.member("q", 1);
-        fixture.monitor.changed(List.of(LivenessFixture.key(p, ReservedKeys.GONE, q.toString())));
+        fixture.changed(List.of(LivenessFixture.key(p, ReservedKeys.GONE, q.toString())));
         fixture.joins("q");
 
         fixture.advance(20);
@@ -223,8 +223,7 @@ class TcpConnectionCrashDetectorTest {
     @Test
     void ignoresReportOfMemberThatIsNotLive() {
         NodeIdentity p = fixture.joins("p");
-        fixture.monitor.changed(
-                List.of(LivenessFixture.key(LivenessFixture.member("x", 1), ReservedKeys.GONE, p.toString())));
+        fixture.changed(List.of(LivenessFixture.key(LivenessFixture.member("x", 1), ReservedKeys.GONE, p.toString())));
         fixture.advance(20);
 
         assertThat(fixture.attempts)
@@ -247,7 +246,7 @@ class TcpConnectionCrashDetectorTest {
         fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
         fixture.monitor.datagramReceived(p.gossipAddress());
-        fixture.monitor.changed(List.of(new ClusterEvent.MemberJoined(LivenessFixture.member("p", 2))));
+        fixture.changed(List.of(new ClusterEvent.MemberJoined(LivenessFixture.member("p", 2))));
         fixture.advance(50);
 
         assertThat(fixture.gone).containsExactly(p);
@@ -256,7 +255,7 @@ class TcpConnectionCrashDetectorTest {
     @Test
     void deadMemberWithHigherGenerationIsNoSuccessor() {
         NodeIdentity former = LivenessFixture.member("p", 2);
-        fixture.monitor.changed(List.of(
+        fixture.changed(List.of(
                 new ClusterEvent.MemberJoined(former),
                 new ClusterEvent.MemberAlive(former),
                 new ClusterEvent.MemberDead(former)));
@@ -308,9 +307,9 @@ class TcpConnectionCrashDetectorTest {
     @Test
     void ignoresMembersWithoutValidLivenessPort() {
         NodeIdentity rust = LivenessFixture.member("p", 1);
-        fixture.monitor.changed(List.of(new ClusterEvent.MemberJoined(rust), new ClusterEvent.MemberAlive(rust)));
+        fixture.changed(List.of(new ClusterEvent.MemberJoined(rust), new ClusterEvent.MemberAlive(rust)));
         for (String port : List.of("", "0", "65536", "-1", "80 ", "x")) {
-            fixture.monitor.changed(List.of(LivenessFixture.key(rust, ReservedKeys.LIFE_LINE, port)));
+            fixture.changed(List.of(LivenessFixture.key(rust, ReservedKeys.LIFE_LINE, port)));
         }
 
         assertThat(fixture.attempts).isEmpty();

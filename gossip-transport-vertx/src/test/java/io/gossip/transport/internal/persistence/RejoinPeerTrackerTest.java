@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.transport.store.MemberMemory.Peer;
 import java.time.Instant;
 import java.util.HashSet;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.Test;
 class RejoinPeerTrackerTest {
     private static final Instant NOW = Instant.parse("2026-01-02T00:00:00Z");
     private static final NodeIdentity SELF = member(0);
+
+    private final MemberTable members = new MemberTable(SELF, id -> false, 0);
 
     @Test
     void contactsAllPeersWhileAlone() {
@@ -33,7 +36,7 @@ class RejoinPeerTrackerTest {
     @Test
     void contactsMissingPeersOccasionally() {
         RejoinPeerTracker peers = withPersistedPeers(100, 3);
-        peers.changed(List.of(new ClusterEvent.MemberAlive(member(1))), NOW);
+        peers.changed(members.apply(List.of(new ClusterEvent.MemberAlive(member(1))), 0), NOW);
 
         List<GossipAddress> asked = rounds(peers, 40);
 
@@ -45,7 +48,7 @@ class RejoinPeerTrackerTest {
     @Test
     void dropsPeersThatDoNotReturn() {
         RejoinPeerTracker peers = withPersistedPeers(50, 3);
-        peers.changed(List.of(new ClusterEvent.MemberAlive(member(1))), NOW);
+        peers.changed(members.apply(List.of(new ClusterEvent.MemberAlive(member(1))), 0), NOW);
 
         rounds(peers, 51);
 
@@ -59,7 +62,7 @@ class RejoinPeerTrackerTest {
         RejoinPeerTracker peers = withPersistedPeers(5, 3);
         peers.configure(1, 50);
         assertThat(peers.toContact()).hasSize(1);
-        peers.changed(List.of(new ClusterEvent.MemberAlive(member(1))), NOW);
+        peers.changed(members.apply(List.of(new ClusterEvent.MemberAlive(member(1))), 0), NOW);
 
         assertThat(rounds(peers, 49)).isNotEmpty();
         rounds(peers, 1);
@@ -70,11 +73,17 @@ class RejoinPeerTrackerTest {
     @Test
     void contactsAllPeersAgainWhenTheLastIsLost() {
         RejoinPeerTracker peers = withPersistedPeers(5, 0);
-        peers.changed(List.of(new ClusterEvent.MemberAlive(member(1)), new ClusterEvent.MemberAlive(member(2))), NOW);
+        peers.changed(
+                members.apply(
+                        List.of(new ClusterEvent.MemberAlive(member(1)), new ClusterEvent.MemberAlive(member(2))), 0),
+                NOW);
         peers.toPersist(NOW);
         assertThat(rounds(peers, 20)).isEmpty();
 
-        peers.changed(List.of(new ClusterEvent.MemberDead(member(1)), new ClusterEvent.MemberLeft(member(2))), NOW);
+        peers.changed(
+                members.apply(
+                        List.of(new ClusterEvent.MemberDead(member(1)), new ClusterEvent.MemberLeft(member(2))), 0),
+                NOW);
 
         assertThat(peers.toContact()).containsExactlyInAnyOrderElementsOf(addresses(1, 2));
         assertThat(rounds(peers, 20)).hasSize(40);
@@ -84,8 +93,9 @@ class RejoinPeerTrackerTest {
     void persistsLivePeersBeforeRecentlySeenOnes() {
         RejoinPeerTracker peers = withPersistedPeers(100, RejoinPeerTracker.MAX_PEERS);
         IntStream.rangeClosed(100, 109)
-                .forEach(i -> peers.changed(List.of(new ClusterEvent.MemberAlive(member(i))), NOW));
-        peers.changed(List.of(new ClusterEvent.MemberAlive(member(RejoinPeerTracker.MAX_PEERS))), NOW);
+                .forEach(i -> peers.changed(members.apply(List.of(new ClusterEvent.MemberAlive(member(i))), 0), NOW));
+        peers.changed(
+                members.apply(List.of(new ClusterEvent.MemberAlive(member(RejoinPeerTracker.MAX_PEERS))), 0), NOW);
 
         List<Peer> persisted = peers.toPersist(NOW);
 
@@ -100,8 +110,8 @@ class RejoinPeerTrackerTest {
         RejoinPeerTracker peers = withPersistedPeers(100, 0);
         peers.toPersist(NOW);
 
-        peers.changed(List.of(new ClusterEvent.MemberAlive(member(1))), NOW);
-        peers.changed(List.of(new ClusterEvent.MemberLeft(member(1))), NOW);
+        peers.changed(members.apply(List.of(new ClusterEvent.MemberAlive(member(1))), 0), NOW);
+        peers.changed(members.apply(List.of(new ClusterEvent.MemberLeft(member(1))), 0), NOW);
 
         assertThat(peers.toPersist(NOW)).extracting(Peer::nodeId).containsExactly("n1");
     }
@@ -111,17 +121,19 @@ class RejoinPeerTrackerTest {
         RejoinPeerTracker peers = withPersistedPeers(100, 0);
 
         peers.changed(
-                List.of(new ClusterEvent.MemberAlive(
-                        new NodeIdentity("n0", 0, member(9).gossipAddress()))),
+                members.apply(
+                        List.of(new ClusterEvent.MemberAlive(
+                                new NodeIdentity("n0", 0, member(9).gossipAddress()))),
+                        0),
                 NOW);
 
         assertThat(peers.toPersist(NOW)).isEmpty();
     }
 
     /** Creates persisted peers, of which the one with the lowest number was seen last. */
-    private static RejoinPeerTracker withPersistedPeers(long retentionRounds, int count) {
+    private RejoinPeerTracker withPersistedPeers(long retentionRounds, int count) {
         return new RejoinPeerTracker(
-                SELF,
+                members,
                 3,
                 retentionRounds,
                 IntStream.rangeClosed(1, count)
