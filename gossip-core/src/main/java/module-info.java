@@ -19,8 +19,6 @@ module io.gossip.core {
     exports io.gossip.core.engine;
 
     exports io.gossip.core.internal.membership to
-            io.gossip.cluster,
-            io.gossip.consistent,
             io.gossip.transport;
     exports io.gossip.core.internal.table to
             io.gossip.cluster,

@@ -3,14 +3,10 @@ package io.gossip.cluster.internal.eventbus;
 
 import io.gossip.cluster.internal.keyed.KeyedBusRoutingRegistry;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
-import io.gossip.core.event.ClusterEvent;
-import io.gossip.core.event.ClusterSnapshot;
-import io.gossip.core.event.MemberSnapshot;
-import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.state.EntryStatus;
-import io.gossip.core.state.KeyChange;
-import io.gossip.core.state.KeyMutation;
+import io.gossip.core.internal.table.Member;
+import io.gossip.core.internal.table.MemberEvent;
+import io.gossip.core.internal.table.MemberTable;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.NodeListener;
 import io.vertx.core.spi.cluster.RegistrationInfo;
@@ -31,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The registry of the clustered event bus's members and their consumers, built from the members' gossip keys.
+ * The registry of the clustered event bus's consumers. It also tells Vert.x which members of the member table are on the bus.
  *
  * <p>A member is <em>present</em> while it is live and has joined the bus. Only the consumers of present members are
  * returned. The address of a member stays available for longer, so that a reply in flight can still be delivered.
@@ -42,34 +38,23 @@ public final class EventBusMemberAndConsumerRegistry {
     /** A member that has not joined the bus this long after it was listed is assumed to have no cluster manager. */
     private static final long NEW_MEMBER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private static final class Member {
-        private final NodeIdentity identity;
-        private final String nodeId;
-        private final long listedNanos;
-        /** The encoded sequence numbers of the member's consumers, by address. */
-        private final Map<String, String> consumers = new HashMap<>();
+    private static final Member.Key<JoinAcknowledgement> ACKNOWLEDGEMENT = new Member.Key<>(
+            EventBusReservedKeys.JOIN_ACKNOWLEDGEMENT,
+            value -> value == null ? JoinAcknowledgement.NONE : JoinAcknowledgement.read(value));
 
-        private JoinAcknowledgement acknowledgement = JoinAcknowledgement.NONE;
-        private boolean closing;
-        private boolean alive;
-        private boolean joined;
-        private @Nullable NodeInfo info;
-
-        Member(NodeIdentity identity, long listedNanos) {
-            this.identity = identity;
-            this.nodeId = EventBusReservedKeys.nodeId(identity);
-            this.listedNanos = listedNanos;
-        }
-
-        boolean isPresent() {
-            return alive && joined;
-        }
-    }
-
-    private final NodeIdentity self;
+    private final MemberTable members;
     private final String ownNodeId;
     private final LongSupplier nanoClock;
-    private final Map<NodeIdentity, Member> members = new TreeMap<>();
+
+    /** The Vert.x node ids of the members that the listeners know as present. */
+    private final Map<NodeIdentity, String> notified = new TreeMap<>();
+
+    /** The last event bus address of each listed member, by Vert.x node id. */
+    private final Map<String, NodeInfo> infos = new HashMap<>();
+
+    /** The encoded sequence numbers of each member's consumers, by address. */
+    private final Map<Member, Map<String, String>> consumers = new HashMap<>();
+
     private final Map<String, Set<Member>> byAddress = new HashMap<>();
     private final LocalConsumerIdTable localOnly = new LocalConsumerIdTable();
     private final Set<String> changedAddresses = new LinkedHashSet<>();
@@ -81,11 +66,22 @@ public final class EventBusMemberAndConsumerRegistry {
     private volatile @Nullable RegistrationListener keyedRoutes;
     private volatile @Nullable NodeListener nodeListener;
 
-    public EventBusMemberAndConsumerRegistry(NodeIdentity self, LongSupplier nanoClock) {
-        this.self = self;
+    public EventBusMemberAndConsumerRegistry(MemberTable members, LongSupplier nanoClock) {
+        this.members = members;
         this.nanoClock = nanoClock;
-        this.ownNodeId = EventBusReservedKeys.nodeId(self);
-        member(self).alive = true;
+        this.ownNodeId = nodeId(members.self());
+    }
+
+    private static String nodeId(Member member) {
+        return EventBusReservedKeys.nodeId(member.identity());
+    }
+
+    private static boolean isPresent(Member member) {
+        return member.isLive() && member.announces(EventBusReservedKeys.NODE);
+    }
+
+    private boolean isOther(Member member) {
+        return !member.equals(members.self());
     }
 
     public void registrationListener(@Nullable RegistrationListener listener) {
@@ -110,21 +106,16 @@ public final class EventBusMemberAndConsumerRegistry {
         return present;
     }
 
-    public void begin(ClusterSnapshot snapshot) {
-        for (MemberSnapshot listed : snapshot.members()) {
-            Member member = member(listed.identity());
-            for (KeyMutation entry : listed.node().entries()) {
-                if (entry.status() != EntryStatus.TOMBSTONE) {
-                    keyChanged(member, entry.key(), entry.value());
-                }
-            }
-            alive(member, listed.state() == MemberState.LIVE || member.identity.equals(self));
+    public void changed(List<MemberEvent> events) {
+        boolean hasPresenceChanged = false;
+        for (MemberEvent event : events) {
+            apply(event, event.member());
+            hasPresenceChanged |= event.concerns(EventBusReservedKeys.NODE) && updatePresence(event.member());
         }
-        notifyListeners();
-    }
-
-    public void changed(List<ClusterEvent> events) {
-        events.forEach(this::changed);
+        if (hasPresenceChanged) {
+            present = List.copyOf(notified.values());
+            isAcknowledgementDue = true;
+        }
         notifyListeners();
     }
 
@@ -133,19 +124,19 @@ public final class EventBusMemberAndConsumerRegistry {
     }
 
     private Stream<Member> others() {
-        return members.values().stream().filter(member -> member.isPresent() && !member.identity.equals(self));
+        return members.members().stream().filter(member -> isPresent(member) && isOther(member));
     }
 
     /** {@return the present members that have not acknowledged this member's join} */
     public List<NodeIdentity> missingAcknowledgements() {
-        return others().filter(member -> !member.acknowledgement.includes(ownNodeId))
-                .map(member -> member.identity)
+        return others().filter(member -> !member.announced(ACKNOWLEDGEMENT).includes(ownNodeId))
+                .map(Member::identity)
                 .toList();
     }
 
     /** {@return the largest number of members that another member reported in its join acknowledgement} */
     public int largestReportedSize() {
-        return others().mapToInt(member -> member.acknowledgement.members())
+        return others().mapToInt(member -> member.announced(ACKNOWLEDGEMENT).members())
                 .max()
                 .orElse(0);
     }
@@ -154,9 +145,7 @@ public final class EventBusMemberAndConsumerRegistry {
     public Set<NodeIdentity> onBus(Set<NodeIdentity> candidates) {
         return candidates.isEmpty()
                 ? candidates
-                : others().map(member -> member.identity)
-                        .filter(candidates::contains)
-                        .collect(Collectors.toSet());
+                : others().map(Member::identity).filter(candidates::contains).collect(Collectors.toSet());
     }
 
     /**
@@ -177,8 +166,8 @@ public final class EventBusMemberAndConsumerRegistry {
             return Optional.empty();
         }
         isAcknowledgementDue = false;
-        List<String> joining = others().filter(member -> member.info == null)
-                .map(member -> member.nodeId)
+        List<String> joining = others().map(EventBusMemberAndConsumerRegistry::nodeId)
+                .filter(nodeId -> !infos.containsKey(nodeId))
                 .toList();
         return joining.isEmpty() ? Optional.empty() : Optional.of(JoinAcknowledgement.of(present.size(), joining));
     }
@@ -189,116 +178,84 @@ public final class EventBusMemberAndConsumerRegistry {
      */
     public Set<NodeIdentity> readers() {
         long nowNanos = nanoClock.getAsLong();
-        return members.values().stream()
-                .filter(member -> member.joined || nowNanos - member.listedNanos < NEW_MEMBER_NANOS)
-                .map(member -> member.identity)
+        return members.members().stream()
+                .filter(member -> member.announces(EventBusReservedKeys.NODE)
+                        || nowNanos - member.listedAtNanos() < NEW_MEMBER_NANOS)
+                .map(Member::identity)
                 .collect(Collectors.toSet());
     }
 
-    private void changed(ClusterEvent event) {
-        if (event instanceof ClusterEvent.MemberRemoved removed) {
-            Member removedMember = members.remove(removed.identity());
-            if (removedMember != null) {
-                alive(removedMember, false);
-                forgetConsumers(removedMember);
-            }
-            return;
-        }
-        Member member = member(event.identity());
-        if (event instanceof ClusterEvent.MemberAlive) {
-            alive(member, true);
-        } else if (event instanceof ClusterEvent.MemberDead || event instanceof ClusterEvent.MemberLeft) {
-            alive(member, member.identity.equals(self));
-        } else if (event instanceof ClusterEvent.KeysChanged keys) {
+    private void apply(MemberEvent event, Member member) {
+        if (event instanceof MemberEvent.KeysChanged keys) {
             if (keys.reset()) {
                 forgetConsumers(member);
-                // A reset without keys means that the member's signer is no longer trusted. After any other reset, the
-                // keys arrive again, possibly in parts, and the member must not appear to have left meanwhile.
-                if (keys.changes().isEmpty() && keys.maxVersion() != 0) {
-                    keyChanged(member, EventBusReservedKeys.NODE, null);
-                }
             }
-            for (KeyChange change : keys.changes()) {
-                boolean visible =
-                        change.kind() == KeyChange.Kind.SET || change.kind() == KeyChange.Kind.DELETE_AFTER_TTL;
-                keyChanged(member, change.key(), visible ? change.value() : null);
+            keys.changes().forEach(change -> keyChanged(member, change.key(), Member.valueOf(change)));
+            if (keys.concerns(EventBusReservedKeys.CLOSING)) {
+                changedAddresses.addAll(consumersOf(member).keySet());
             }
-            hasProgress |=
-                    member.joined && !member.identity.equals(self) && !member.acknowledgement.includes(ownNodeId);
+            hasProgress |= member.announces(EventBusReservedKeys.NODE)
+                    && isOther(member)
+                    && !member.announced(ACKNOWLEDGEMENT).includes(ownNodeId);
+        } else if (event instanceof MemberEvent.SignerRevoked) {
+            forgetConsumers(member);
+        } else if (event instanceof MemberEvent.Removed) {
+            forgetConsumers(member);
+            infos.remove(nodeId(member));
         }
     }
 
-    private Member member(NodeIdentity identity) {
-        return members.computeIfAbsent(identity, listed -> new Member(listed, nanoClock.getAsLong()));
+    private Map<String, String> consumersOf(Member member) {
+        return consumers.getOrDefault(member, Map.of());
     }
 
     private void forgetConsumers(Member member) {
-        List.copyOf(member.consumers.keySet()).forEach(address -> consumers(member, address, null));
+        List.copyOf(consumersOf(member).keySet()).forEach(address -> setConsumers(member, address, null));
+        consumers.remove(member);
     }
 
     private void keyChanged(Member member, String key, @Nullable String value) {
         if (key.startsWith(EventBusReservedKeys.CONSUMERS)) {
-            String address = key.substring(EventBusReservedKeys.CONSUMERS.length());
-            consumers(member, address, value);
-        } else if (key.equals(EventBusReservedKeys.JOIN_ACKNOWLEDGEMENT)) {
-            member.acknowledgement = value == null ? JoinAcknowledgement.NONE : JoinAcknowledgement.read(value);
-        } else if (key.equals(EventBusReservedKeys.CLOSING)) {
-            member.closing = value != null && !member.identity.equals(self);
-            changedAddresses.addAll(member.consumers.keySet());
-        } else if (key.equals(EventBusReservedKeys.NODE)) {
-            boolean before = member.isPresent();
-            member.joined = value != null;
+            setConsumers(member, key.substring(EventBusReservedKeys.CONSUMERS.length()), value);
+        } else if (key.equals(EventBusReservedKeys.NODE) && value != null) {
             // The address is kept when the key is deleted, so a member that leaves still gets the replies in flight.
-            member.info = value == null
-                    ? member.info
-                    : EventBusReservedKeys.readNode(value).orElse(null);
-            presenceMayHaveChanged(member, before);
+            infos.compute(
+                    nodeId(member),
+                    (same, former) -> EventBusReservedKeys.readNode(value).orElse(null));
         }
     }
 
-    private void consumers(Member member, String address, @Nullable String numbers) {
+    private void setConsumers(Member member, String address, @Nullable String numbers) {
+        Map<String, String> own = consumers.computeIfAbsent(member, same -> new HashMap<>());
         if (numbers == null) {
-            member.consumers.remove(address);
+            own.remove(address);
             byAddress.computeIfPresent(address, (same, owners) -> {
                 owners.remove(member);
                 return owners.isEmpty() ? null : owners;
             });
         } else {
-            member.consumers.put(address, numbers);
+            own.put(address, numbers);
             byAddress.computeIfAbsent(address, same -> new LinkedHashSet<>()).add(member);
         }
-        if (member.isPresent()) {
+        if (notified.containsKey(member.identity())) {
             changedAddresses.add(address);
         }
     }
 
-    private void alive(Member member, boolean alive) {
-        boolean before = member.isPresent();
-        member.alive = alive;
-        presenceMayHaveChanged(member, before);
-    }
-
-    private void presenceMayHaveChanged(Member member, boolean before) {
-        boolean now = member.isPresent();
-        if (now == before) {
-            return;
+    /** {@return whether the member's presence differed from what the listeners knew} */
+    private boolean updatePresence(Member member) {
+        boolean isPresent = isPresent(member);
+        String nodeId = nodeId(member);
+        if (isPresent == notified.containsKey(member.identity())) {
+            return false;
         }
-        changedAddresses.addAll(member.consumers.keySet());
-        isAcknowledgementDue = true;
-        present = members.values().stream()
-                .filter(Member::isPresent)
-                .map(listed -> listed.nodeId)
-                .toList();
+        notified.compute(member.identity(), (same, former) -> isPresent ? nodeId : null);
+        changedAddresses.addAll(consumersOf(member).keySet());
         NodeListener listener = nodeListener;
-        if (listener != null && !member.identity.equals(self)) {
-            membershipNotifications.add(() -> {
-                if (now) {
-                    listener.nodeAdded(member.nodeId);
-                } else {
-                    listener.nodeLeft(member.nodeId);
-                }
-            });
+        if (listener != null && isOther(member)) {
+            membershipNotifications.add(isPresent ? () -> listener.nodeAdded(nodeId) : () -> listener.nodeLeft(nodeId));
         }
+        return true;
     }
 
     // Runs once per step. An update has all consumers of an address, because the bus replaces its list with it.
@@ -330,9 +287,12 @@ public final class EventBusMemberAndConsumerRegistry {
         List<RegistrationInfo> staying = new ArrayList<>();
         List<RegistrationInfo> closing = new ArrayList<>();
         for (Member member : byAddress.getOrDefault(address, Set.of())) {
-            if (member.isPresent()) {
-                for (long number : EventBusReservedKeys.readNumbers(member.consumers.getOrDefault(address, ""))) {
-                    (member.closing ? closing : staying).add(new RegistrationInfo(member.nodeId, number, false));
+            String nodeId = notified.get(member.identity());
+            if (nodeId != null) {
+                boolean isClosing = member.announces(EventBusReservedKeys.CLOSING) && isOther(member);
+                for (long number :
+                        EventBusReservedKeys.readNumbers(consumersOf(member).getOrDefault(address, ""))) {
+                    (isClosing ? closing : staying).add(new RegistrationInfo(nodeId, number, false));
                 }
             }
         }
@@ -349,9 +309,6 @@ public final class EventBusMemberAndConsumerRegistry {
 
     /** {@return the event bus address of a member, even one that has just left; empty if it never announced one} */
     public Optional<NodeInfo> info(String nodeId) {
-        return members.values().stream()
-                .filter(member -> member.nodeId.equals(nodeId))
-                .findFirst()
-                .map(member -> member.info);
+        return Optional.ofNullable(infos.get(nodeId));
     }
 }

@@ -2,8 +2,8 @@
 package io.gossip.cluster.internal.eventbus;
 
 import io.gossip.common.internal.keys.EventBusReservedKeys;
-import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberEvent;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -44,18 +44,22 @@ public final class EventBusReconnectTrigger {
         return EventBusReservedKeys.RECONNECT_PREFIX + EventBusReservedKeys.nodeId(member);
     }
 
-    public void changed(ClusterEvent event) {
-        NodeIdentity member = event.identity();
-        if (event instanceof ClusterEvent.MemberDead) {
+    public void changed(MemberEvent event) {
+        NodeIdentity member = event.member().identity();
+        if (event instanceof MemberEvent.StateChanged state
+                && state.ceasedToBeLive()
+                && !state.member().hasLeft()) {
             failureCounts.merge(member, 1, Integer::sum);
             reconnect.accept(
                     EventBusReservedKeys.nodeId(member)); // its requests may arrive again before its heartbeats do
-        } else if (event instanceof ClusterEvent.MemberAlive && failureCounts.containsKey(member)) {
+        } else if (event instanceof MemberEvent.StateChanged state
+                && state.becameLive()
+                && failureCounts.containsKey(member)) {
             reconnect.accept(EventBusReservedKeys.nodeId(member));
             write.accept(key(member), Optional.of(String.valueOf(failureCounts.get(member))));
-        } else if (event instanceof ClusterEvent.MemberRemoved && failureCounts.remove(member) != null) {
+        } else if (event instanceof MemberEvent.Removed && failureCounts.remove(member) != null) {
             write.accept(key(member), Optional.empty());
-        } else if (event instanceof ClusterEvent.KeysChanged keys
+        } else if (event instanceof MemberEvent.KeysChanged keys
                 && keys.changes().stream().anyMatch(change -> change.key().equals(ownKey))) {
             reconnect.accept(EventBusReservedKeys.nodeId(member));
         }

@@ -22,9 +22,9 @@ import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
-import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.address.ClusterManagerAddressHints;
@@ -106,7 +106,7 @@ public final class ClusterManagerRuntime {
         closing = tracker(Operation.LEAVE, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
         fallbackWrites = tracker(Operation.WRITE, ACKNOWLEDGEMENT_TIMEOUT, maps.fallback()::awaitedReaders);
         mapOperations = new LocalReplicaMapAccess(node, context, maps, fallbackWrites, statusRecorder);
-        mapConflicts = new MapKindConflictDetector(node.self());
+        mapConflicts = new MapKindConflictDetector(NodeInternals.of(node).members());
         joinBarrier = new JoinSyncBarrier(context, node, members, maps, statusRecorder);
     }
 
@@ -148,27 +148,20 @@ public final class ClusterManagerRuntime {
         return loop.start(() -> NodeInternals.startEmbedded(vertx, withPeerPort, addressHints)
                 .compose(node -> Future.succeededFuture()
                         .compose(started -> {
-                            EventBusMemberAndConsumerRegistry members =
-                                    new EventBusMemberAndConsumerRegistry(node.self(), environment::nanoTime);
+                            EventBusMemberAndConsumerRegistry members = new EventBusMemberAndConsumerRegistry(
+                                    NodeInternals.of(node).members(), environment::nanoTime);
                             onCreated.accept(members);
                             return new ClusterManagerRuntime(vertx, loop, node, members).observeCluster();
                         })
                         .recover(failure -> node.close().transform(closed -> Future.failedFuture(failure)))));
     }
 
-    // Called on the loop, so the observer is called within each step of the node.
     private Future<ClusterManagerRuntime> observeCluster() {
         ClusterManagerVertxInternals.addCloseHook(vertx, closeHook);
         NodeInternals.of(node).attach(ClusterManagerStatusSupplier.class, statusRecorder);
         node.termination().onComplete(ended -> maps.close());
         return maps.start()
-                .compose(started -> node.observe(
-                        first -> {
-                            mapConflicts.begin(first);
-                            members.begin(first);
-                            maps.begin(first);
-                        },
-                        this::changed))
+                .compose(started -> NodeInternals.of(node).observeMembers(this::changed))
                 .map(this);
     }
 
@@ -184,7 +177,7 @@ public final class ClusterManagerRuntime {
         return mapConflicts;
     }
 
-    private void changed(List<ClusterEvent> events) {
+    private void changed(List<MemberEvent> events) {
         mapConflicts.changed(events);
         events.forEach(staleConnections::changed);
         maps.changed(events);

@@ -4,14 +4,12 @@ package io.gossip.cluster.internal.lifecycle;
 import io.gossip.cluster.internal.health.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.logging.ClusterManagerLoggerHolder;
 import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
-import io.gossip.cluster.internal.maps.AbsentMembers;
 import io.gossip.cluster.internal.maps.MapHealthCheck;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
-import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
@@ -106,7 +104,7 @@ final class LeaveMapHandoverBarrier {
             return;
         }
         MapReplicator replica = maps.replica();
-        List<GossipedReplicationPeerInfo> staying = staying(access);
+        List<GossipedReplicationPeerInfo> staying = staying();
         boolean hasNothingToLose = maps.store().seen().isEmpty();
         boolean mayHoldWrites = !maps.isUpToDate();
         if (!mayHoldWrites && (hasNothingToLose || isTaken(replica.handOver()))) {
@@ -149,18 +147,11 @@ final class LeaveMapHandoverBarrier {
         return (seeds.poll(access) && now - lastLookupMillis < SEED_TIMEOUT_MILLIS) || isLookingUp;
     }
 
-    /** {@return the other members with a cluster manager that are not leaving and have not ended} */
-    private List<GossipedReplicationPeerInfo> staying(ClusterAccess access) {
+    /** {@return the other members with a cluster manager that are neither leaving nor gone} */
+    private List<GossipedReplicationPeerInfo> staying() {
         List<NodeIdentity> leaving = maps.replica().status().leavingPeers();
-        List<GossipedReplicationPeerInfo> candidates = maps.others().stream()
+        return maps.others().stream()
                 .filter(member -> member.intendsToStay() && !leaving.contains(member.identity()))
-                .toList();
-        if (candidates.stream().allMatch(GossipedReplicationPeerInfo::isLive)) {
-            return candidates;
-        }
-        List<MemberSnapshot> members = access.snapshot().members(); // copies the gossip state
-        return candidates.stream()
-                .filter(member -> member.isLive() || !AbsentMembers.hasEnded(member.identity(), members, access))
                 .toList();
     }
 

@@ -12,9 +12,10 @@ import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.propagation.ControlKeyWriter;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.RefusedWriteException;
-import io.gossip.core.event.ClusterEvent;
-import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Member;
+import io.gossip.core.internal.table.MemberEvent;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.environment.Environment;
@@ -25,13 +26,14 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.lang.System.Logger.Level;
 import java.security.KeyPair;
+import java.util.AbstractCollection;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,12 +54,12 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private final long startNanos;
     private final boolean hasSeeds;
     private final long deadNodeGraceMillis;
-    private final Map<NodeIdentity, GossipedReplicationPeerInfo> others = new HashMap<>();
-    private final AbsentMembers absent = new AbsentMembers(others.values());
+    private final MemberTable members;
+    private final Collection<GossipedReplicationPeerInfo> others = new Others();
+    private final AbsentMembers absent = new AbsentMembers(others);
     private final LocalMapEntryStore store;
     private final MapReplicator replica;
     private final MapToGossipFallbackCoordinator fallback;
-    private final MapClusterEventForwarder eventForwarder;
     private final PeerPortReplicationConnector connections;
 
     private TimerHandle ticker = TimerHandle.NONE;
@@ -79,6 +81,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
             Runnable onTick) {
         this.node = node;
         this.context = context;
+        this.members = NodeInternals.of(node).members();
         this.environment = Environment.of(context.owner());
         this.controlKeys = controlKeys;
         this.statusRecorder = statusRecorder;
@@ -94,10 +97,9 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         store = new LocalMapEntryStore(MapByteBudgetCalculator.mapBytes(options, environment.maxHeapBytes()));
         replica = new MapReplicator(node.self(), store, this, new SplittableRandom(environment.newRandomSeed()));
         fallback = new MapToGossipFallbackCoordinator(
-                node.self(), others.values(), store, replica, this, this::fallbackBudgetBytes);
-        eventForwarder = new MapClusterEventForwarder(node.self(), others, replica, fallback);
+                peer(members.self()), others, store, replica, this, this::fallbackBudgetBytes);
         connections = new PeerPortReplicationConnector(
-                context, replica, others::get, keys, this::nowMillis, statusRecorder.log());
+                context, replica, this::member, keys, this::nowMillis, statusRecorder.log());
     }
 
     /** Accepts connections and announces them. This must precede the key with which the member joins the bus. */
@@ -110,16 +112,48 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
                 .mapEmpty();
     }
 
-    public void begin(ClusterSnapshot snapshot) {
-        eventForwarder.begin(snapshot, nowMillis());
+    public void changed(List<MemberEvent> events) {
+        if (isClosed) {
+            return;
+        }
+        boolean havePeersChanged = false;
+        for (MemberEvent event : events) {
+            if (!event.member().equals(members.self())) {
+                forward(event, peer(event.member()));
+                havePeersChanged |= GossipedReplicationPeerInfo.isChangedBy(event);
+            }
+        }
+        if (havePeersChanged) {
+            updatePeers();
+        }
         scheduleStep();
     }
 
-    public void changed(List<ClusterEvent> events) {
-        if (!isClosed) {
-            eventForwarder.changed(events, nowMillis());
-            scheduleStep();
+    private void forward(MemberEvent event, GossipedReplicationPeerInfo member) {
+        if (event instanceof MemberEvent.KeysChanged keys) {
+            if (keys.reset()) {
+                fallback.forget(member);
+            }
+            keys.changes().forEach(change -> fallback.keyChanged(member, change.key(), Member.valueOf(change)));
+        } else if (event instanceof MemberEvent.StateChanged state) {
+            if (!state.wasEverLive() && member.wasLive()) {
+                fallback.importAll(member);
+            }
+        } else { // removed, or no longer trusted
+            fallback.forget(member);
+            replica.disconnect(member.identity());
         }
+    }
+
+    private void updatePeers() {
+        replica.setLivePeers(others.stream()
+                .filter(member -> member.isPresent() && member.replicates())
+                .map(GossipedReplicationPeerInfo::identity)
+                .collect(Collectors.toSet()));
+        others.stream()
+                .filter(GossipedReplicationPeerInfo::isReady)
+                .forEach(member -> replica.peerIsReady(member.identity()));
+        fallback.review();
     }
 
     private void tick() {
@@ -149,12 +183,6 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private void reviewAbsentMembers() {
         absent.update(replica.status().unsynchronizedPeers(), fallback.readers(), nowMillis());
         store.setMemberAbsent(!absent.isEmpty() || mayHaveStartedInPartition(), nowMillis());
-        if (absent.beginSearch(nowMillis())) {
-            node.withState(access -> {
-                absent.searchEnded(access);
-                return null;
-            });
-        }
     }
 
     /** The members behind the seed nodes are then unknown, and count as absent for as long as a dead member would. */
@@ -242,9 +270,9 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
 
     /** Ends the join. */
     public void markReady() {
-        if (!replica.hasFullCopy() && others.values().stream().anyMatch(MapReplicationRuntime::isOldRelease)) {
+        if (!replica.hasFullCopy() && others.stream().anyMatch(MapReplicationRuntime::isOldRelease)) {
             // The members of release 0.2 may count on this one to take over from members that it never saw live.
-            others.values().stream().filter(member -> !member.wasLive()).forEach(fallback::importAll);
+            others.stream().filter(member -> !member.wasLive()).forEach(fallback::importAll);
         }
         isReady = true;
         replica.markReady();
@@ -300,12 +328,30 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     }
 
     public Collection<GossipedReplicationPeerInfo> others() {
-        return others.values();
+        return others;
     }
 
     @Nullable
     public GossipedReplicationPeerInfo member(NodeIdentity identity) {
-        return others.get(identity);
+        Member member = members.find(identity);
+        return member == null || member.equals(members.self()) ? null : peer(member);
+    }
+
+    private GossipedReplicationPeerInfo peer(Member member) {
+        return new GossipedReplicationPeerInfo(member, startNanos);
+    }
+
+    /** A view of the other listed members. */
+    private final class Others extends AbstractCollection<GossipedReplicationPeerInfo> {
+        @Override
+        public Iterator<GossipedReplicationPeerInfo> iterator() {
+            return members.others(true).map(MapReplicationRuntime.this::peer).iterator();
+        }
+
+        @Override
+        public int size() {
+            return members.members().size() - 1;
+        }
     }
 
     @Override

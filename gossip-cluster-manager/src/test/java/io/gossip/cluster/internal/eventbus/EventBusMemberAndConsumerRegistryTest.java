@@ -7,6 +7,7 @@ import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.state.KeyChange;
 import io.vertx.core.spi.cluster.NodeListener;
 import java.util.ArrayList;
@@ -16,8 +17,9 @@ import org.junit.jupiter.api.Test;
 
 class EventBusMemberAndConsumerRegistryTest implements NodeListener {
     private final NodeIdentity other = new NodeIdentity("b", 1, GossipAddress.parse("127.0.0.1:2"));
-    private final EventBusMemberAndConsumerRegistry members = new EventBusMemberAndConsumerRegistry(
-            new NodeIdentity("a", 1, GossipAddress.parse("127.0.0.1:1")), () -> 0);
+    private final MemberTable table =
+            new MemberTable(new NodeIdentity("a", 1, GossipAddress.parse("127.0.0.1:1")), id -> false, 0);
+    private final EventBusMemberAndConsumerRegistry members = new EventBusMemberAndConsumerRegistry(table, () -> 0);
     private final KeyChange joining = new KeyChange(EventBusReservedKeys.NODE, "{}", 2, KeyChange.Kind.SET);
     private final List<String> notifications = new ArrayList<>();
 
@@ -34,13 +36,13 @@ class EventBusMemberAndConsumerRegistryTest implements NodeListener {
     @BeforeEach
     void addOtherMember() {
         members.nodeListener(this);
-        members.changed(List.of(new ClusterEvent.MemberAlive(other)));
+        members.changed(table.apply(List.of(new ClusterEvent.MemberAlive(other)), 0));
         keys(false, 2, 0, joining);
     }
 
     private void keys(boolean reset, long maxVersion, long lastGcVersion, KeyChange... changes) {
-        members.changed(
-                List.of(new ClusterEvent.KeysChanged(other, reset, maxVersion, lastGcVersion, List.of(changes))));
+        members.changed(table.apply(
+                List.of(new ClusterEvent.KeysChanged(other, reset, maxVersion, lastGcVersion, List.of(changes))), 0));
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberEvent;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.state.KeyChange;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,10 +23,16 @@ class EventBusReconnectTriggerTest {
     private final Map<String, Optional<String>> written = new HashMap<>();
     private final EventBusReconnectTrigger atOne = new EventBusReconnectTrigger(one, reconnected::add, written::put);
 
+    private final MemberTable members = new MemberTable(one, id -> false, 0);
+
+    private void changeAtOne(ClusterEvent event) {
+        members.apply(List.of(event), 0).forEach(atOne::changed);
+    }
+
     @Test
     void keepsTheConnectionWhenAMemberJoinsAndLeavesGracefully() {
-        atOne.changed(new ClusterEvent.MemberAlive(two));
-        atOne.changed(new ClusterEvent.MemberLeft(two));
+        changeAtOne(new ClusterEvent.MemberAlive(two));
+        changeAtOne(new ClusterEvent.MemberLeft(two));
 
         assertThat(reconnected).isEmpty();
         assertThat(written).isEmpty();
@@ -32,23 +40,25 @@ class EventBusReconnectTriggerTest {
 
     @Test
     void bothMembersReconnectAlthoughOnlyOneNoticedThePartition() {
-        atOne.changed(new ClusterEvent.MemberDead(two));
+        changeAtOne(new ClusterEvent.MemberAlive(two));
+        changeAtOne(new ClusterEvent.MemberDead(two));
         reconnected.clear();
-        atOne.changed(new ClusterEvent.MemberAlive(two));
+        changeAtOne(new ClusterEvent.MemberAlive(two));
 
         List<KeyChange> changes = new ArrayList<>();
         written.forEach((key, value) -> changes.add(new KeyChange(key, value.orElseThrow(), 1, KeyChange.Kind.SET)));
         new EventBusReconnectTrigger(two, reconnected::add, written::put)
-                .changed(new ClusterEvent.KeysChanged(one, false, 1, 0, changes));
+                .changed(new MemberEvent.KeysChanged(members.self(), false, changes, List.of()));
 
         assertThat(reconnected).containsExactly("b@1", "a@1");
     }
 
     @Test
     void deletesItsKeyWhenTheMemberIsRemoved() {
-        atOne.changed(new ClusterEvent.MemberDead(two));
-        atOne.changed(new ClusterEvent.MemberAlive(two));
-        atOne.changed(new ClusterEvent.MemberRemoved(two));
+        changeAtOne(new ClusterEvent.MemberAlive(two));
+        changeAtOne(new ClusterEvent.MemberDead(two));
+        changeAtOne(new ClusterEvent.MemberAlive(two));
+        changeAtOne(new ClusterEvent.MemberRemoved(two));
 
         assertThat(written.values()).containsExactly(Optional.empty());
     }

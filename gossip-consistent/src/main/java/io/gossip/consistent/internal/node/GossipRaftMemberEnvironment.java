@@ -13,6 +13,7 @@ import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.internal.environment.Environment;
@@ -27,6 +28,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -66,7 +68,7 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
         this.availability = new RaftAvailabilityLogger(LOG, machine.nanoTime());
         this.rateLimitedLog = new RateLimitedLog(LOG, machine::nanoTime, TimeUnit.MINUTES.toNanos(1));
         this.requiresSignatures = !node.options().getTrustedSigners().isEmpty();
-        this.membership = new GossipRaftMemberTracker(node.self());
+        this.membership = new GossipRaftMemberTracker(NodeInternals.of(node).members());
         this.seedless = settings.expectedMembers() == 1 ? new SeedlessDuplicateBootstrapGuard(node, membership) : null;
         this.seeds = new BootstrapSeedReachabilityCheck(node, context, membership);
         this.member = new RaftGroupMember(node.self().toString(), settings, this);
@@ -84,16 +86,7 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
                             environment.publish(""); // before the member can find a group, and announce that
                             return channel;
                         }))
-                        .compose(channel -> node.observe(
-                                first -> {
-                                    environment.membership.initialize(first);
-                                    environment.updateMembership();
-                                },
-                                changes -> {
-                                    if (environment.membership.update(changes)) {
-                                        environment.updateMembership();
-                                    }
-                                }))
+                        .compose(channel -> NodeInternals.of(node).observeMembers(environment::membersChanged))
                         .compose(observed -> node.withState(access -> {
                             environment.checkSeeds();
                             environment.member.start();
@@ -235,8 +228,10 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
         return seedless != null && seedless.mustWait();
     }
 
-    private void updateMembership() {
-        member.updateMembership(membership.live(), membership.gone());
+    private void membersChanged(List<MemberEvent> events) {
+        if (events.stream().anyMatch(GossipRaftMemberTracker::affectsGroup)) {
+            member.updateMembership(membership.live(), membership.gone());
+        }
     }
 
     public void received(NodeIdentity sender, byte[] message) {

@@ -226,7 +226,7 @@ public final class RaftReplicaServer {
         requests.serve(from, request);
     }
 
-    /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}, with the live members and those that are certainly gone. */
+    /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}, with the live members and those that are probably gone. */
     public void tick(Set<String> live, Set<String> departed) {
         observe(live, departed);
         requests.tick(serves());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberTable;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -15,17 +16,18 @@ class OnlySeedContactTest {
     void aSeedAddressIsMissingOnlyWhileGossipRemembersADeadMemberThere() {
         GossipAddress address = GossipAddress.parse("127.0.0.1:2");
         NodeIdentity seed = new NodeIdentity("seed", 1, address);
-        GossipRaftMemberTracker tracker =
-                new GossipRaftMemberTracker(new NodeIdentity("self", 1, GossipAddress.parse("127.0.0.1:1")));
+        MemberTable members =
+                new MemberTable(new NodeIdentity("self", 1, GossipAddress.parse("127.0.0.1:1")), id -> false, 0);
+        GossipRaftMemberTracker tracker = new GossipRaftMemberTracker(members);
         assertThat(tracker.isMissingAt(address)).isFalse();
 
-        tracker.update(List.of(new ClusterEvent.MemberAlive(seed)));
+        members.apply(List.of(new ClusterEvent.MemberAlive(seed)), 0);
         assertThat(tracker.isMissingAt(address)).isFalse();
 
-        tracker.update(List.of(new ClusterEvent.MemberDead(seed)));
+        members.apply(List.of(new ClusterEvent.MemberDead(seed)), 0);
         assertThat(tracker.isMissingAt(address)).isTrue();
 
-        tracker.update(List.of(new ClusterEvent.MemberRemoved(seed)));
+        members.apply(List.of(new ClusterEvent.MemberRemoved(seed)), 0);
         assertThat(tracker.isMissingAt(address)).isFalse();
     }
 

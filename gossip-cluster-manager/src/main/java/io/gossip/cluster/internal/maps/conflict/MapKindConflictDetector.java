@@ -3,11 +3,9 @@ package io.gossip.cluster.internal.maps.conflict;
 
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.engine.ReservedKeys;
-import io.gossip.core.event.ClusterEvent;
-import io.gossip.core.event.ClusterSnapshot;
-import io.gossip.core.event.MemberSnapshot;
-import io.gossip.core.event.MemberState;
-import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Member;
+import io.gossip.core.internal.table.MemberEvent;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.state.KeyChange;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Tracks which kind of map the other members serve under each name, and finds conflicts with this member.
@@ -46,20 +43,12 @@ public final class MapKindConflictDetector {
     /** The key of a member that serves all other names as consistent maps. */
     public static final String CONSISTENT_KEY = EventBusReservedKeys.NODE + "-consistent";
 
-    /** A member's configuration never changes, so it is kept when its keys are deleted, evicted or sent again. */
-    private static final class Member {
-        private final Set<String> eventualMaps = new HashSet<>();
-        private boolean isOnBus;
-        private boolean announcesConsistentMaps;
-        private boolean isInGroup;
-        private boolean isLive;
-        private boolean mayBeRunning;
-    }
-
     private record ConsistentMember(String nodeId, boolean isLive, Set<String> eventualMaps) {}
 
-    private final NodeIdentity self;
-    private final Map<NodeIdentity, Member> others = new TreeMap<>();
+    private final MemberTable members;
+
+    /** A member's list never changes, so it is kept when its keys are evicted or sent again. */
+    private final Map<Member, Set<String>> eventualMaps = new HashMap<>();
 
     /** For each name that a live member lists as eventually consistent, the node id of one such member. */
     private volatile Map<String, String> listedBy = Map.of();
@@ -67,8 +56,8 @@ public final class MapKindConflictDetector {
     /** The live ones come first. */
     private volatile List<ConsistentMember> consistentMembers = List.of();
 
-    public MapKindConflictDetector(NodeIdentity self) {
-        this.self = self;
+    public MapKindConflictDetector(MemberTable members) {
+        this.members = members;
     }
 
     /** {@return why this member must not serve a name as a consistent map now; empty if it may} */
@@ -96,108 +85,50 @@ public final class MapKindConflictDetector {
         return Optional.empty();
     }
 
-    public void begin(ClusterSnapshot snapshot) {
-        List<ClusterEvent> events = new ArrayList<>();
-        for (MemberSnapshot member : snapshot.members()) {
-            List<KeyChange> keys =
-                    member.node().entries().stream().map(KeyChange::of).toList();
-            events.add(new ClusterEvent.KeysChanged(member.identity(), false, 0, 0, keys));
-            if (member.state() == MemberState.LIVE) {
-                events.add(new ClusterEvent.MemberAlive(member.identity()));
-            }
-        }
-        changed(events);
-    }
-
-    public void changed(List<ClusterEvent> events) {
+    public void changed(List<MemberEvent> events) {
         boolean isRelevant = false;
-        for (ClusterEvent event : events) {
-            isRelevant |= apply(event);
+        for (MemberEvent event : events) {
+            isRelevant |=
+                    event.concerns(EventBusReservedKeys.NODE, CONSISTENT_KEY, ReservedKeys.GROUP, ReservedKeys.GONE);
+            if (event instanceof MemberEvent.Removed) {
+                eventualMaps.remove(event.member());
+            } else if (event instanceof MemberEvent.KeysChanged keys) {
+                for (KeyChange change : keys.changes()) {
+                    if (change.kind() == KeyChange.Kind.SET && change.key().startsWith(EVENTUAL_KEY_PREFIX)) {
+                        isRelevant |= eventualMaps
+                                .computeIfAbsent(keys.member(), same -> new HashSet<>())
+                                .add(change.key().substring(EVENTUAL_KEY_PREFIX.length()));
+                    }
+                }
+            }
         }
         if (isRelevant) {
             publish();
         }
     }
 
-    /** {@return whether the event may have changed a conflict} */
-    private boolean apply(ClusterEvent event) {
-        NodeIdentity identity = event.identity();
-        if (event instanceof ClusterEvent.MemberRemoved) {
-            return others.remove(identity) != null;
-        }
-        // This member's own keys matter only for the processes that it has found gone.
-        Member member = identity.equals(self) ? new Member() : others.computeIfAbsent(identity, absent -> new Member());
-        if (event instanceof ClusterEvent.KeysChanged keys) {
-            return keysChanged(member, keys);
-        }
-        member.isLive = event instanceof ClusterEvent.MemberAlive;
-        if (!(event instanceof ClusterEvent.MemberDead)) {
-            member.mayBeRunning = member.isLive;
-        }
-        if (member.isLive) {
-            retirePredecessorsOf(identity);
-        }
-        return true;
-    }
-
-    private void retirePredecessorsOf(NodeIdentity successor) {
-        others.forEach((identity, member) -> {
-            boolean isSamePlace = identity.nodeId().equals(successor.nodeId())
-                    || identity.gossipAddress().equals(successor.gossipAddress());
-            if (isSamePlace && Long.compareUnsigned(identity.generation(), successor.generation()) < 0) {
-                member.mayBeRunning = false;
-            }
-        });
-    }
-
-    private boolean keysChanged(Member member, ClusterEvent.KeysChanged keys) {
-        // A reset without keys means that the member's signer is no longer trusted.
-        boolean isRelevant = keys.reset() && keys.changes().isEmpty() && keys.maxVersion() != 0;
-        member.isOnBus &= !isRelevant;
-        for (KeyChange change : keys.changes()) {
-            isRelevant |= change.kind() == KeyChange.Kind.SET && keySet(member, change.key(), change.value());
-        }
-        return isRelevant;
-    }
-
-    private boolean keySet(Member member, String key, String value) {
-        if (key.startsWith(EVENTUAL_KEY_PREFIX)) {
-            return member.eventualMaps.add(key.substring(EVENTUAL_KEY_PREFIX.length()));
-        }
-        switch (key) {
-            case EventBusReservedKeys.NODE -> member.isOnBus = true;
-            case CONSISTENT_KEY -> member.announcesConsistentMaps = true;
-            case ReservedKeys.GROUP -> member.isInGroup = true;
-            case ReservedKeys.GONE -> {
-                List<String> gone = value.lines().toList();
-                others.forEach((identity, other) -> other.mayBeRunning &= !gone.contains(identity.toString()));
-            }
-            default -> {
-                return false;
-            }
-        }
-        return true;
-    }
-
     private void publish() {
         Map<String, String> listed = new HashMap<>();
         List<ConsistentMember> consistent = new ArrayList<>();
-        others.forEach((identity, member) -> {
-            if (!member.isOnBus || !(member.isLive || member.mayBeRunning)) {
-                return;
+        for (Member member : members.members()) {
+            boolean mayServe =
+                    member.announces(EventBusReservedKeys.NODE) && member.wasEverLive() && !member.isProbablyGone();
+            if (!mayServe || member.equals(members.self())) {
+                continue;
             }
-            if (member.isLive) {
-                member.eventualMaps.forEach(name -> listed.putIfAbsent(name, identity.nodeId()));
+            String nodeId = member.identity().nodeId();
+            Set<String> eventual = eventualMaps.getOrDefault(member, Set.of());
+            if (member.isLive()) {
+                eventual.forEach(name -> listed.putIfAbsent(name, nodeId));
             }
-            if (member.announcesConsistentMaps || member.isInGroup) {
+            if (member.announces(CONSISTENT_KEY) || member.announces(ReservedKeys.GROUP)) {
                 // Release 0.2 announces only its part in the group, so assume the default list for it.
-                boolean isListKnown = member.announcesConsistentMaps || !member.eventualMaps.isEmpty();
-                Set<String> names = isListKnown ? Set.copyOf(member.eventualMaps) : Set.of(WEB_SESSIONS);
+                boolean isListKnown = member.announces(CONSISTENT_KEY) || !eventual.isEmpty();
+                Set<String> names = isListKnown ? Set.copyOf(eventual) : Set.of(WEB_SESSIONS);
                 consistent.add(
-                        member.isLive ? 0 : consistent.size(),
-                        new ConsistentMember(identity.nodeId(), member.isLive, names));
+                        member.isLive() ? 0 : consistent.size(), new ConsistentMember(nodeId, member.isLive(), names));
             }
-        });
+        }
         listedBy = listed;
         consistentMembers = consistent;
     }

@@ -70,21 +70,20 @@ public final class MapToGossipFallbackCoordinator {
      * @param budgetBytes the maximum size of the map entries that all live members publish together
      */
     public MapToGossipFallbackCoordinator(
-            NodeIdentity identity,
+            GossipedReplicationPeerInfo self,
             Collection<GossipedReplicationPeerInfo> others,
             LocalMapEntryStore store,
             MapReplicator replicator,
             MapReplicatorEnvironment clock,
             LongSupplier budgetBytes) {
-        this.self = new GossipedReplicationPeerInfo(identity, clock.nowMillis());
-        this.self.setLive(true, clock.nowMillis());
+        this.self = self;
         this.others = others;
         this.store = store;
         this.replicator = replicator;
         this.clock = clock;
         this.entries = new MapStoreGossipSynchronizer(self, store, replicator, clock, budgetBytes);
         // Members that cannot coordinate start at different buckets, and so mostly publish different entries.
-        this.cursor = new QualifiedMapKey(identity.nodeId(), "").bucket();
+        this.cursor = new QualifiedMapKey(self.identity().nodeId(), "").bucket();
     }
 
     /** Applies a change of any gossip key of another member. */

@@ -46,7 +46,10 @@ final class PeerAckAndBackoffState {
         isLive = live;
     }
 
-    /** {@return whether the peer is known to have completed its join, so that it may serve reads and make writes} */
+    /**
+     * {@return whether the peer is known to have completed its join, so that it may serve reads and make writes} The news
+     * comes over a connection or by gossip, whichever is first.
+     */
     boolean isReady() {
         return isReady;
     }

@@ -11,6 +11,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.state.KeyChange;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,14 +23,15 @@ class MapKindConflictDetectorTest {
     private static final NodeIdentity SELF = identity("self", 1, 1);
     private static final NodeIdentity OTHER = identity("other", 1, 2);
 
-    private final MapKindConflictDetector conflicts = new MapKindConflictDetector(SELF);
+    private final MemberTable members = new MemberTable(SELF, id -> false, 0);
+    private final MapKindConflictDetector conflicts = new MapKindConflictDetector(members);
 
     private static NodeIdentity identity(String nodeId, long generation, int port) {
         return new NodeIdentity(nodeId, generation, GossipAddress.parse("127.0.0.1:" + port));
     }
 
     private void apply(ClusterEvent... events) {
-        conflicts.changed(List.of(events));
+        conflicts.changed(members.apply(List.of(events), 0));
     }
 
     private static ClusterEvent keysOfOther(String... keys) {

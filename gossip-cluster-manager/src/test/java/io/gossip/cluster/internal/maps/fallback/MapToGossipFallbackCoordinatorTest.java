@@ -14,8 +14,11 @@ import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
+import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.state.KeyChange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -39,28 +43,46 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     private static final String READY = "{\"host\":\"a\",\"port\":1}";
 
     private final Map<String, String> published = new HashMap<>();
+    private final MemberTable members = new MemberTable(SELF, id -> false, 0);
     private final List<GossipedReplicationPeerInfo> others = new ArrayList<>();
     private final LocalMapEntryStore store = new LocalMapEntryStore(1 << 20);
     private long now;
     private long clockErrorMillis;
     private final MapReplicator replica = new MapReplicator(SELF, store, this, new SplittableRandom(1));
-    private final MapToGossipFallbackCoordinator fallback =
-            new MapToGossipFallbackCoordinator(SELF, others, store, replica, this, () -> 100_000);
+    private final MapToGossipFallbackCoordinator fallback = new MapToGossipFallbackCoordinator(
+            new GossipedReplicationPeerInfo(members.self(), 0), others, store, replica, this, () -> 100_000);
 
     private static NodeIdentity identity(String nodeId, long generation, int port) {
         return new NodeIdentity(nodeId, generation, GossipAddress.of(new byte[] {127, 0, 0, 1}, port));
     }
 
+    private GossipedReplicationPeerInfo apply(ClusterEvent event) {
+        return new GossipedReplicationPeerInfo(
+                members.apply(List.of(event), TimeUnit.MILLISECONDS.toNanos(now))
+                        .get(0)
+                        .member(),
+                0);
+    }
+
+    private void setLive(GossipedReplicationPeerInfo member, boolean live) {
+        apply(live ? new ClusterEvent.MemberAlive(member.identity()) : new ClusterEvent.MemberDead(member.identity()));
+    }
+
+    private void announce(GossipedReplicationPeerInfo member, String key, String value) {
+        KeyChange change = new KeyChange(key, value, 1, KeyChange.Kind.SET);
+        apply(new ClusterEvent.KeysChanged(member.identity(), false, 1, 0, List.of(change)));
+    }
+
     private GossipedReplicationPeerInfo listed(NodeIdentity identity) {
-        GossipedReplicationPeerInfo member = new GossipedReplicationPeerInfo(identity, now);
-        member.keyChanged(EventBusReservedKeys.NODE, READY);
+        GossipedReplicationPeerInfo member = apply(new ClusterEvent.MemberJoined(identity));
+        announce(member, EventBusReservedKeys.NODE, READY);
         others.add(member);
         return member;
     }
 
     private GossipedReplicationPeerInfo old(String nodeId) {
         GossipedReplicationPeerInfo member = listed(identity(nodeId, 1, nodeId.charAt(0)));
-        member.setLive(true, now);
+        setLive(member, true);
         return member;
     }
 
@@ -107,7 +129,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
         String text = "1 " + Long.toString(wallMillis() + 5_000, 36) + " =svalue";
         fallback.keyChanged(a, GOSSIP_KEY, text);
         old("A");
-        a.setLive(false, now);
+        setLive(a, false);
 
         run(4_900);
         assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, text));
@@ -139,12 +161,12 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
             fallback.keyChanged(frozen, GOSSIP_KEY, null);
         }
         run(100);
-        frozen.setLive(false, now);
+        setLive(frozen, false);
         run(25_000);
         assertThat(published).isEmpty();
 
         clockErrorMillis = -100;
-        frozen.setLive(true, now);
+        setLive(frozen, true);
         run(100);
 
         assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, text));
@@ -214,7 +236,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
         assertThat(published)
                 .containsExactly(Map.entry(GOSSIP_KEY, Long.toString(entry.timestamp(), 36) + "  =svalue"));
 
-        a.setLive(false, now);
+        setLive(a, false);
         run(11_000);
         assertThat(published).isEmpty();
         assertThat(value()).isEqualTo("value");
@@ -224,12 +246,12 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     void servesAnUnreachableMemberOnlyAfterItHasReportedTheSame() {
         write(KEY, "value");
         GossipedReplicationPeerInfo a = old("a");
-        a.keyChanged(ReplicationGossipKeys.ENDPOINT_KEY, ReplicationGossipKeys.endpointValue(7_280, null));
+        announce(a, ReplicationGossipKeys.ENDPOINT_KEY, ReplicationGossipKeys.endpointValue(7_280, null));
         replica.setLivePeers(Set.of(a.identity()));
         run(2 * PeerSyncStatusView.UNREACHABLE_MILLIS);
         assertThat(published).isEmpty();
 
-        a.keyChanged(ReplicationGossipKeys.UNREACHABLE_KEY, ReplicationGossipKeys.unreachableValue(List.of(SELF)));
+        announce(a, ReplicationGossipKeys.UNREACHABLE_KEY, ReplicationGossipKeys.unreachableValue(List.of(SELF)));
         run(100);
 
         assertThat(published).containsOnlyKeys(GOSSIP_KEY);
@@ -238,13 +260,14 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
                 .contains(ReplicationGossipKeys.publishedValue(0, view, List.of(a.identity())));
 
         List<NodeIdentity> withDeadMember = List.of(SELF, a.identity(), identity("dead", 1, 1));
-        a.keyChanged(
+        announce(
+                a,
                 ReplicationGossipKeys.PUBLISHED_KEY,
                 ReplicationGossipKeys.publishedValue(0, withDeadMember, List.of(SELF)));
         assertThat(fallback.isServedBy(a))
                 .as("it left a share to a member that is gone")
                 .isFalse();
-        a.keyChanged(ReplicationGossipKeys.PUBLISHED_KEY, ReplicationGossipKeys.publishedValue(0, view, List.of(SELF)));
+        announce(a, ReplicationGossipKeys.PUBLISHED_KEY, ReplicationGossipKeys.publishedValue(0, view, List.of(SELF)));
         assertThat(fallback.isServedBy(a)).isTrue();
     }
 
@@ -268,7 +291,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     @Test
     void leavesOutAWriteThatDoesNotFitUntilAReaderHasJoined() {
         GossipedReplicationPeerInfo a = old("a");
-        a.keyChanged(EventBusReservedKeys.NODE, "{}");
+        announce(a, EventBusReservedKeys.NODE, "{}");
         run(100);
         write(KEY, "small");
 
@@ -277,7 +300,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
         assertThat(published).isEmpty();
         assertThat(fallback.omitted()).isOne();
         assertThat(fallback.awaitedReaders()).isEmpty();
-        a.keyChanged(EventBusReservedKeys.NODE, READY);
+        announce(a, EventBusReservedKeys.NODE, READY);
         run(100);
         assertThat(fallback.awaitedReaders()).containsExactly(a.identity());
         assertThatExceptionOfType(FallbackBudgetExceededException.class)
@@ -293,7 +316,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
         run(1_000);
         assertThat(published).isEmpty();
 
-        writer.setLive(false, now);
+        setLive(writer, false);
         run(1_000);
 
         assertThat(published).isEqualTo(takesOver ? Map.of(GOSSIP_KEY, "1  =svalue") : Map.of());
@@ -301,9 +324,9 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
 
     @Test
     void aWriteThatIsLeftOutHidesTheEarlierValueThatAnotherMemberPublishes() {
-        old("a").keyChanged(EventBusReservedKeys.NODE, "{}");
+        announce(old("a"), EventBusReservedKeys.NODE, "{}");
         GossipedReplicationPeerInfo peer = old("c");
-        peer.keyChanged(ReplicationGossipKeys.ENDPOINT_KEY, ReplicationGossipKeys.endpointValue(7_280, null));
+        announce(peer, ReplicationGossipKeys.ENDPOINT_KEY, ReplicationGossipKeys.endpointValue(7_280, null));
         fallback.keyChanged(peer, GOSSIP_KEY, "1  =searlier");
         run(100);
 
@@ -319,9 +342,9 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     @Test
     void doesNotChooseTheRestartedWriterAsItsSuccessor() {
         GossipedReplicationPeerInfo writer = old("a");
-        listed(identity("a", 2, 9)).setLive(true, now);
+        setLive(listed(identity("a", 2, 9)), true);
         fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
-        writer.setLive(false, now);
+        setLive(writer, false);
 
         run(100);
 
@@ -333,7 +356,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
         GossipedReplicationPeerInfo writer = old("c");
         old("d");
         fallback.keyChanged(writer, GOSSIP_KEY, "1  =svalue");
-        writer.setLive(false, now);
+        setLive(writer, false);
 
         run(21_000);
 
@@ -358,7 +381,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     void hidesADeadMembersValueThatWasRemovedLongAgoFromARolledBackMember() {
         GossipedReplicationPeerInfo a = old("a");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =ssession");
-        a.setLive(false, now);
+        setLive(a, false);
         run(100);
         write(KEY, null);
         run(2 * LocalMapEntryStore.TOMBSTONE_MILLIS);
@@ -380,11 +403,11 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     void aLogoutDuringAPartitionSupersedesTheWritesOnTheOtherSide() {
         GossipedReplicationPeerInfo a = old("a");
         fallback.keyChanged(a, GOSSIP_KEY, "1  =ssession");
-        a.setLive(false, now);
+        setLive(a, false);
         run(20_000);
         VersionedMapEntry logout = write(KEY, null);
 
-        a.setLive(true, now);
+        setLive(a, true);
         run(100);
 
         assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, removal(logout)));
@@ -408,11 +431,11 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
         GossipedReplicationPeerInfo frozen = old("a");
         run(100);
         write(KEY, "session");
-        frozen.setLive(false, now);
+        setLive(frozen, false);
         run(20_000);
         VersionedMapEntry logout = write(KEY, null);
 
-        frozen.setLive(true, now);
+        setLive(frozen, true);
         run(100);
 
         assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, removal(logout)));
@@ -422,11 +445,11 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     void theRemovalsForAReturnedMemberLeaveCapacityForWritesAndDoNotCountAsLeftOut() {
         GossipedReplicationPeerInfo frozen = old("a");
         run(100);
-        frozen.setLive(false, now);
+        setLive(frozen, false);
         run(20_000);
         IntStream.range(0, 1_000).forEach(i -> write(new QualifiedMapKey("m", "s" + i), null));
 
-        frozen.setLive(true, now);
+        setLive(frozen, true);
         run(100);
 
         assertThat(published).isNotEmpty();
