@@ -277,9 +277,11 @@ class HealthTest {
     @Test
     void membersThatLeaveOrCrashAreNotUnreachable() {
         run(1, cluster -> {
-            cluster.simulation.await(cluster.start(3).member(1).stop());
-            cluster.simulation.sleep(ofSeconds(20));
+            cluster.simulation.await(cluster.start(4).member(1).stop());
+            cluster.simulation.sleep(ofSeconds(2));
             cluster.member(2).kill();
+            cluster.simulation.sleep(ofSeconds(2));
+            cluster.member(3).kill();
             cluster.simulation.sleep(ofSeconds(20));
 
             assertThat(cluster.simulation.timeline().toString()).doesNotContain(Kind.UNREACHABLE_MEMBERS.name());
