@@ -95,7 +95,7 @@ final class GossipRaftMemberTracker {
     /** {@return the members that are probably gone, including reported ones that this node has never listed} */
     Set<String> gone() {
         Set<String> gone = new HashSet<>();
-        members.members().forEach(member -> gone.addAll(member.reportedCrashes()));
+        members.members().stream().filter(Member::isLive).forEach(member -> gone.addAll(member.reportedCrashes()));
         members.remembered().forEach(member -> {
             if (member.isProbablyGone()) {
                 gone.add(member.name());

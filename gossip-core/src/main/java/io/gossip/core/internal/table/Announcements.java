@@ -22,6 +22,9 @@ final class Announcements {
     /** The engine's state limit does not cover the values that it has dropped, so only short ones are kept for long. */
     private static final int MAX_RETAINED_CHARS = 1_024;
 
+    /** These last as long as their member, but are rewritten, so they may be in a later part than their old version was. */
+    private static final List<String> PERMANENT = List.of(ReservedKeys.BUS, ReservedKeys.CAN);
+
     static final class Entry {
         final KeyChange change;
         boolean isOutdated;
@@ -64,6 +67,7 @@ final class Announcements {
         }
         if (Long.compareUnsigned(keys.maxVersion(), keys.lastGcVersion()) >= 0) {
             entries.removeIf(entry -> entry.isOutdated
+                    && !PERMANENT.contains(entry.change.key())
                     && Long.compareUnsigned(entry.change.version(), keys.maxVersion()) <= 0
                     && changed.add(entry.change.key()));
         }
@@ -79,7 +83,8 @@ final class Announcements {
                 && entry.change.key().length() + entry.change.value().length() > MAX_RETAINED_CHARS);
     }
 
-    void clear() {
-        entries.clear();
+    /** The capabilities stay, because the eviction of signed keys looks the same, and a recovery of Raft needs them. */
+    void revoke() {
+        entries.removeIf(entry -> !entry.change.key().equals(ReservedKeys.CAN));
     }
 }

@@ -177,7 +177,7 @@ public final class MemberTable {
     private MemberEvent keysChanged(Member member, ClusterEvent.KeysChanged keys) {
         // Any other reset has keys or starts again at version 0, unless the member has no keys left at all.
         if (keys.reset() && keys.changes().isEmpty() && keys.maxVersion() != 0) {
-            member.announcements.clear();
+            member.announcements.revoke();
             setReport(member, null);
             return new MemberEvent.SignerRevoked(member);
         }
@@ -196,6 +196,12 @@ public final class MemberTable {
                 report == null ? List.of() : report.lines().limit(MAX_REPORTED).toList();
         for (String name : author.reportedCrashes) {
             reporters.computeIfAbsent(name, same -> new LinkedHashSet<>()).add(author);
+        }
+        touchReported(author);
+    }
+
+    private void touchReported(Member author) {
+        for (String name : author.reportedCrashes) {
             Member reported = named(name);
             if (reported != null) {
                 touch(reported);
@@ -213,6 +219,7 @@ public final class MemberTable {
             member.wasEverLive = true;
             member.wasReplaced = false;
             member.wasFoundGone = false;
+            touchReported(member);
         }
         member.state = state;
         touch(member);
@@ -257,7 +264,7 @@ public final class MemberTable {
                 member.wasReplaced |= hasTakenNodeId(other.identity(), former) || isGeneratedId.test(former.nodeId());
             }
         }
-        member.wasFoundGone |= reportersOf(member).findAny().isPresent()
+        member.wasFoundGone |= reportersOf(member).anyMatch(Member::isLive)
                 || liveWithId.stream().anyMatch(other -> hasTakenNodeId(other.identity(), former));
         member.seemsDisplaced = !liveWithId.isEmpty()
                 || !liveAtAddress.isEmpty()

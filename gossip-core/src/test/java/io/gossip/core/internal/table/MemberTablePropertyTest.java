@@ -177,7 +177,7 @@ class MemberTablePropertyTest {
                 }
                 isDisplaced |= !row.wasLive && other.isListed && isLater && sameAddress;
             }
-            row.wasGone |= row.state != LIVE && !reporters.isEmpty();
+            row.wasGone |= row.state != LIVE && reporters.stream().anyMatch(author -> model.get(author).state == LIVE);
             boolean hasEnded = row.state == LEFT || row.wasReplaced;
             boolean isGone = hasEnded || !row.isListed || row.wasGone || isDisplaced;
             answers.put(

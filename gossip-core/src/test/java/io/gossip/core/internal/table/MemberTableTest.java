@@ -5,6 +5,7 @@ import static io.gossip.core.engine.ReservedKeys.GROUP;
 import static io.gossip.core.engine.ReservedKeys.ZONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
@@ -62,6 +63,24 @@ class MemberTableTest {
 
         assertThat(keys(true, 1, 0)).isEqualTo(new MemberEvent.SignerRevoked(other));
         assertThat(other.announces(GROUP)).isFalse();
+    }
+
+    @Test
+    void capabilitiesOutlastTheEvictionOfSignedKeys() {
+        keys(false, 1, 0, set(ReservedKeys.CAN, "raft-v2", 1));
+
+        keys(true, 1, 0);
+
+        assertThat(other.announced(ReservedKeys.CAN)).isEqualTo("raft-v2");
+    }
+
+    @Test
+    void aMemberStaysOnTheBusWhileItsRewrittenKeyIsInALaterPartOfAReset() {
+        keys(false, 5, 0, set(ReservedKeys.BUS, "{}", 5));
+
+        keys(true, 600, 500, set("colour", "green", 600));
+
+        assertThat(other.announces(ReservedKeys.BUS)).isTrue();
     }
 
     @Test

@@ -105,6 +105,7 @@ public final class TcpConnectionCrashDetector {
                 || events.stream().noneMatch(event -> event.concerns(ReservedKeys.LIFE_LINE, ReservedKeys.GONE))) {
             return;
         }
+        withdrawRefutedReports(events);
         events.stream()
                 .flatMap(ring::reportedCrashes)
                 .distinct()
@@ -120,6 +121,17 @@ public final class TcpConnectionCrashDetector {
         });
         for (NodeIdentity neighbour : neighbours) {
             outgoing.computeIfAbsent(neighbour, added -> new Outgoing(added, neighbourJustCrashed));
+        }
+    }
+
+    /** A false report would otherwise make the next partition of that member look like its end. */
+    private void withdrawRefutedReports(List<MemberEvent> events) {
+        for (MemberEvent event : events) {
+            if (event instanceof MemberEvent.StateChanged
+                    && event.member().isLive()
+                    && reportedCrashes.removeIf(name -> name.equals(event.member().name()))) {
+                node.write(ReservedKeys.GONE, String.join("\n", reportedCrashes));
+            }
         }
     }
 

@@ -232,6 +232,18 @@ class TcpConnectionCrashDetectorTest {
     }
 
     @Test
+    void withdrawsItsReportWhenTheMemberIsLiveAgain() {
+        NodeIdentity p = fixture.joins("p");
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
+        fixture.last().listener().identified(LivenessFixture.member("p", 2));
+        assertThat(fixture.written).containsEntry(ReservedKeys.GONE, p.toString());
+
+        fixture.changed(List.of(new ClusterEvent.MemberAlive(p)));
+
+        assertThat(fixture.written).containsEntry(ReservedKeys.GONE, "");
+    }
+
+    @Test
     void successorOnThePeerPortProvesCrash() {
         NodeIdentity p = fixture.joins("p");
         fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
