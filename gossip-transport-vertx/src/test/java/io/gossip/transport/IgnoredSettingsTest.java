@@ -47,7 +47,8 @@ class IgnoredSettingsTest {
         assertThat(warnings(ofProcess().setExpectedMembers(3).addSeedNode("b:1")))
                 .singleElement()
                 .asString()
-                .startsWith("Ignoring GOSSIP_EXPECTED_MEMBERS, because");
+                .startsWith("This member ignores GOSSIP_EXPECTED_MEMBERS, because")
+                .endsWith("if no other member of this process uses them");
     }
 
     @Test
@@ -116,8 +117,18 @@ class IgnoredSettingsTest {
         properties.setProperty("gossip.secret:" + secret, "x");
 
         assertThat(String.join("\n", warnings(new GossipNodeOptions())))
-                .contains("GOSSIP_SECRET", "GOSSIP_SEED", "GOSSIP_CONFIG", "gossip.secret:")
+                .contains("GOSSIP_SECRET", "GOSSIP_SEED", "GOSSIP_CONFIG", "gossip.secret")
                 .doesNotContain("hunter2", secret);
+    }
+
+    @Test
+    void cutsAnUnknownNameWhereAValueMayBegin() {
+        properties.setProperty("gossip.token:abc123def456ghi7", "=");
+        properties.setProperty("gossip.pass_word-2 hunter2", "x");
+
+        assertThat(String.join("\n", warnings(new GossipNodeOptions())))
+                .contains("gossip.token", "gossip.pass_word-2")
+                .doesNotContain("abc123", "hunter2");
     }
 
     @Test

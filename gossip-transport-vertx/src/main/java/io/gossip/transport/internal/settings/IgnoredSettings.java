@@ -69,18 +69,18 @@ public final class IgnoredSettings {
 
         List<String> warnings = new ArrayList<>();
         if (!overridden.isEmpty()) {
-            warnings.add("Ignoring " + list(overridden) + ", because this member has other options from code or JSON."
+            warnings.add("This member ignores " + list(overridden) + ", because it has other options from code or JSON."
                     + " To use the settings of the process, start from GossipNodeOptions.ofProcess(), and do not"
-                    + " override them. Otherwise, remove the unused ones");
+                    + " override them. Otherwise, remove them if no other member of this process uses them");
         }
         if (!outOfScope.isEmpty()) {
-            warnings.add("Ignoring " + list(outOfScope) + ", because this member is not a cluster manager."
-                    + " Remove such settings, or use GossipClusterManager");
+            warnings.add("This member ignores " + list(outOfScope) + ", because it is not a cluster manager."
+                    + " Use GossipClusterManager, or remove them if no other member of this process uses them");
         }
         Set<String> texts = usedTexts();
         for (EmbeddedNodeConfigReader.Unknown unknown : found.unknown()) {
             if (process.settle(unknown.name()) && !texts.containsAll(items(unknown.value()))) {
-                warnings.add("Ignoring unknown " + unknown.kind() + " " + list(List.of(unknown.name()))
+                warnings.add("Ignoring unknown " + unknown.kind() + " " + list(List.of(withoutValue(unknown.name())))
                         + unknown.suggestion()
                                 .map(name -> ", did you mean " + name + "?")
                                 .orElse(". An embedded member has no such setting, so unless the application reads"
@@ -119,7 +119,12 @@ public final class IgnoredSettings {
                 .toList();
     }
 
-    /** Even a name can contain a secret, as in {@code -Dgossip.secret:VALUE}. */
+    /** A mistyped separator makes the value part of the name, as in {@code -Dgossip.token:VALUE}. */
+    private static String withoutValue(String name) {
+        return name.split("[^A-Za-z0-9._-]", 2)[0];
+    }
+
+    /** Even a name can contain a secret, as in {@code -Dgossip.secret.VALUE}. */
     private static String list(List<String> names) {
         return names.stream()
                 .map(name -> ErrorTextSanitizer.oneLine(ErrorMessageSecretRedactor.of(name)))
