@@ -21,9 +21,12 @@ import org.jspecify.annotations.Nullable;
  * datagram for the other version opens a second socket on a free port, and the node appears to that peer like one behind
  * NAT. That socket accepts datagrams only from addresses to which it has sent, so it opens the node to no other network,
  * as listening on the wildcard would.
+ *
+ * <p>With a secret, a peer keeps one verified source address for each session. It answers each switch between the two
+ * sockets with a challenge, and holds the message for that round trip.
  */
 final class DualStackTransport implements Transport {
-    /** The number of most recent targets whose responses are accepted. */
+    /** The number of most recent targets whose datagrams are accepted. */
     private static final int MAX_TARGETS = 4_096;
 
     private final Transport delegate;
