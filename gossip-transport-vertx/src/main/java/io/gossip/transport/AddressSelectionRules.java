@@ -8,12 +8,9 @@ import java.net.InetAddress;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -194,16 +191,16 @@ final class AddressSelectionRules {
     }
 
     /**
-     * Prefers the source that reaches the most seeds, so that one outdated seed cannot decide. The first seed still
-     * decides the IP version, because running members of earlier releases have chosen theirs that way.
+     * Takes the route to the first seed, as running members of earlier releases have done. The default route also leads
+     * to outdated addresses, so it yields to a specific route of the same IP version.
      */
-    private static Optional<Route> bestRoute(List<Route> all) {
-        Map<InetAddress, Long> seedsBySource =
-                all.stream().collect(Collectors.groupingBy(Route::source, Collectors.counting()));
-        Comparator<Route> bySeeds = Comparator.comparing(route -> seedsBySource.getOrDefault(route.source(), 0L));
+    private Optional<Route> bestRoute(List<Route> all) {
+        List<InetAddress> defaults = routes.defaultSources();
         return all.stream()
                 .filter(route -> route.target().isIpv6() == all.get(0).target().isIpv6())
-                .reduce(BinaryOperator.maxBy(bySeeds)); // the first of equals
+                .filter(route -> !defaults.contains(route.source()) || routes.isOnLink(ip(route.target())))
+                .findFirst()
+                .or(() -> all.stream().findFirst());
     }
 
     /** {@return a warning if the seeds of its IP version are all reached from other addresses than the chosen one} */

@@ -42,6 +42,11 @@ final class FakeNetworkRoutes implements HostRoutingTable {
     }
 
     @Override
+    public boolean isOnLink(InetAddress target) {
+        return byPrefix.keySet().stream().anyMatch(target.getHostAddress()::startsWith);
+    }
+
+    @Override
     public List<InetAddress> defaultSources() {
         return defaults;
     }

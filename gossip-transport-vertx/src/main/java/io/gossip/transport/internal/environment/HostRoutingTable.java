@@ -20,4 +20,9 @@ public interface HostRoutingTable {
 
     /** {@return the addresses of all interfaces that are up} */
     List<InetAddress> localAddresses();
+
+    /** {@return whether the target is in the subnet of one of this machine's interfaces; false if that is unknown} */
+    default boolean isOnLink(InetAddress target) {
+        return false;
+    }
 }

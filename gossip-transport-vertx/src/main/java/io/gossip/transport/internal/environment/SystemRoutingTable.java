@@ -4,6 +4,7 @@ package io.gossip.transport.internal.environment;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigInteger;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -60,6 +61,25 @@ final class SystemRoutingTable implements HostRoutingTable {
         } catch (IOException notLinux) {
             return local;
         }
+    }
+
+    @Override
+    public boolean isOnLink(InetAddress target) {
+        try {
+            return NetworkInterface.networkInterfaces()
+                    .filter(SystemRoutingTable::isUp)
+                    .flatMap(device -> device.getInterfaceAddresses().stream())
+                    .anyMatch(own -> isInSubnet(target, own.getAddress(), own.getNetworkPrefixLength()));
+        } catch (SocketException unknown) {
+            return false;
+        }
+    }
+
+    static boolean isInSubnet(InetAddress target, InetAddress own, int prefixBits) {
+        byte[] one = target.getAddress();
+        byte[] other = own.getAddress();
+        BigInteger difference = new BigInteger(1, one).xor(new BigInteger(1, other));
+        return one.length == other.length && difference.bitLength() <= one.length * Byte.SIZE - prefixBits;
     }
 
     @Override
