@@ -76,6 +76,7 @@ final class EngineDriver {
     private final Gossiper engine;
     private final SocketReopenSupervisor socket;
     private final PeriodicSeedRefresher seeds;
+    private final List<GossipAddress> localRange;
     private final Promise<Void> firstSeedLookup = Promise.promise();
     private final GossipRoundScheduler rounds;
     private final MemberTable members;
@@ -107,6 +108,7 @@ final class EngineDriver {
             MemberTable members,
             SocketReopenSupervisor socket,
             PeriodicSeedRefresher seeds,
+            List<GossipAddress> localRange,
             RandomGenerator jitter,
             @Nullable NodeStateRecorder persistence,
             @Nullable PeerPortConnectionManager livenessPort,
@@ -117,6 +119,7 @@ final class EngineDriver {
         this.engine = engine;
         this.socket = socket;
         this.seeds = seeds;
+        this.localRange = localRange;
         this.rounds = new GossipRoundScheduler(
                 context, environment::nanoTime, jitter, this::round, options.getGossipIntervalMillis());
         this.members = members;
@@ -312,9 +315,8 @@ final class EngineDriver {
 
     /** Local discovery contacts every cluster on the machine, so another cluster id is no fault unless a seed has it. */
     private List<Effect> withoutNeighbourNotice(List<Effect> effects, GossipAddress source) {
-        if (!LocalPorts.areNeighbours(socket.address(), source)
-                || effects.stream().noneMatch(EngineDriver::isOtherCluster)
-                || options.getSeedNodes().stream().anyMatch(seed -> seed.endsWith(":" + source.port()))) {
+        if (effects.stream().noneMatch(EngineDriver::isOtherCluster)
+                || !LocalPorts.isNeighbour(source, localRange, options.getSeedNodes())) {
             return effects;
         }
         logger.log(

@@ -103,6 +103,11 @@ final class NodeAddressSelector {
         return localRange;
     }
 
+    /** {@return whether the node knows an address only from local discovery} */
+    boolean isNeighbour(GossipAddress other) {
+        return LocalPorts.isNeighbour(other, localRange, options.getSeedNodes());
+    }
+
     /** {@return problems that were found while the address was chosen} */
     List<String> warnings() {
         return warnings;

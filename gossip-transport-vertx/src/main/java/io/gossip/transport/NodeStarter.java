@@ -157,6 +157,7 @@ final class NodeStarter {
                                 SharedSecretManager.POLL_MILLIS)
                         .compose(opened -> {
                             keyring = opened;
+                            opened.transport().setNeighbours(addresses::isNeighbour);
                             transport = opened.transport();
                             return openStore();
                         });
@@ -323,7 +324,17 @@ final class NodeStarter {
                 engine.config().self().gossipAddress(), found, warning -> logger.log(Level.WARNING, warning)));
         PeerPortConnectionManager livenessPort = options.isLifeLine() ? port : null;
         EngineDriver driver = new EngineDriver(
-                context, options, engine, members, socket, seeds, random.split(), memory, livenessPort, logger);
+                context,
+                options,
+                engine,
+                members,
+                socket,
+                seeds,
+                addresses.localRange(),
+                random.split(),
+                memory,
+                livenessPort,
+                logger);
         if (port != null) {
             driver.ended().onComplete(ended -> port.close());
         }

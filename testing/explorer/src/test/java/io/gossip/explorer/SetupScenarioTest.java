@@ -83,10 +83,26 @@ class SetupScenarioTest {
 
     @Test
     void localClustersWithOneSecretStayApartWithoutWarnings(@TempDir Path directory) throws IOException {
-        Path secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef".repeat(4));
+        assertThat(logOfNeighbours(withSecret(directory), withSecret(directory)))
+                .filteredOn(entry -> entry.text().contains("compare the cluster ids"))
+                .isNotEmpty()
+                .allMatch(entry -> entry.level().equals(Level.INFO));
+    }
 
-        assertThat(warningsOfNeighbours(new GossipNodeOptions().setSecretFile(secret.toString())))
-                .noneMatch(warning -> warning.contains("rejected"));
+    @Test
+    void aDatagramFromALocalSeedWithAnotherIdCausesAWarning(@TempDir Path directory) throws IOException {
+        GossipNodeOptions receiver = withSecret(directory).addSeedNode("127.0.0.1:10001");
+
+        assertThat(warnings(logOfNeighbours(receiver, withSecret(directory))))
+                .anyMatch(warning -> warning.contains("compare the cluster ids"));
+    }
+
+    @Test
+    void withoutLocalDiscoveryAnotherIdCausesAWarning(@TempDir Path directory) throws IOException {
+        assertThat(warnings(logOfNeighbours(withSecret(directory).setLocalDiscovery(false), withSecret(directory))))
+                .anyMatch(warning -> warning.contains("compare the cluster ids"));
+        assertThat(warnings(logOfNeighbours(new GossipNodeOptions().setLocalDiscovery(false), new GossipNodeOptions())))
+                .anyMatch(warning -> warning.contains("'blog'"));
     }
 
     @Test
@@ -95,24 +111,41 @@ class SetupScenarioTest {
                 .anyMatch(warning -> warning.contains("rejected this node's cluster id 'blog'"));
     }
 
+    private static GossipNodeOptions withSecret(Path directory) throws IOException {
+        Path secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef".repeat(4));
+        return new GossipNodeOptions().setSecretFile(secret.toString());
+    }
+
     private static List<String> warningsOfNeighbours(GossipNodeOptions options) {
+        return warnings(logOfNeighbours(options, options));
+    }
+
+    private static List<Timeline.Entry> logOfNeighbours(GossipNodeOptions first, GossipNodeOptions second) {
         return Simulation.call(1, simulation -> {
             Host laptop = simulation.addHost("laptop");
-            Member shop = laptop.start(new GossipNodeOptions(options).setClusterId("shop"));
+            Member shop = laptop.start(new GossipNodeOptions(first).setClusterId("shop"));
             simulation.await(shop.ready());
-            Member blog = laptop.start(new GossipNodeOptions(options).setClusterId("blog"));
-            List<String> warnings = warningsAfter(simulation, blog);
+            Member blog = laptop.start(new GossipNodeOptions(second).setClusterId("blog"));
+            List<Timeline.Entry> log = logAfter(simulation, blog);
 
             assertThat(shop.manager().getNodes()).hasSize(1);
             assertThat(blog.manager().getNodes()).hasSize(1);
-            return warnings;
+            return log;
         });
     }
 
     private static List<String> warningsAfter(Simulation simulation, Member member) {
+        return warnings(logAfter(simulation, member));
+    }
+
+    private static List<Timeline.Entry> logAfter(Simulation simulation, Member member) {
         simulation.await(member.ready());
         simulation.sleep(Duration.ofSeconds(30));
-        return simulation.timeline().entries().stream()
+        return List.copyOf(simulation.timeline().entries());
+    }
+
+    private static List<String> warnings(List<Timeline.Entry> log) {
+        return log.stream()
                 .filter(entry -> entry.level().intValue() >= Level.WARNING.intValue())
                 .map(Timeline.Entry::text)
                 .toList();

@@ -23,9 +23,13 @@ public final class LocalPorts {
         return isIpv6 ? IPV6 : IPV4;
     }
 
-    /** {@return whether local discovery brings the two addresses into contact, whatever their clusters} */
-    public static boolean areNeighbours(GossipAddress one, GossipAddress other) {
-        List<GossipAddress> range = of(one.isIpv6());
-        return range.contains(one) && range.contains(other);
+    /**
+     * {@return whether a node knows an address only from local discovery, so that another cluster may be there}
+     *
+     * @param range the addresses that the node probes; empty without local discovery
+     * @param seeds the node's configured seeds
+     */
+    public static boolean isNeighbour(GossipAddress other, List<GossipAddress> range, List<String> seeds) {
+        return range.contains(other) && seeds.stream().noneMatch(seed -> seed.endsWith(":" + other.port()));
     }
 }

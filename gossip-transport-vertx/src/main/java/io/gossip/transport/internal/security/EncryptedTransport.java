@@ -6,18 +6,19 @@ import io.gossip.transport.Datagram;
 import io.gossip.transport.GossipSocket;
 import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.Transport;
-import io.gossip.transport.internal.address.LocalPorts;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +35,7 @@ public final class EncryptedTransport implements Transport {
     private final Map<DatagramRejectionReason, LongAdder> rejections = Stream.of(DatagramRejectionReason.values())
             .collect(Collectors.toUnmodifiableMap(reason -> reason, reason -> new LongAdder()));
     private PlainDatagrams plain;
+    private Predicate<GossipAddress> isNeighbour = source -> false;
 
     public EncryptedTransport(
             Transport delegate,
@@ -49,6 +51,11 @@ public final class EncryptedTransport implements Transport {
 
     void setPlaintextPolicy(PlainDatagrams value) {
         plain = value;
+    }
+
+    /** Names the senders that may belong to another cluster, because the node knows them only from local discovery. */
+    public void setNeighbours(Predicate<GossipAddress> value) {
+        isNeighbour = value;
     }
 
     /** {@return the number of dropped datagrams by reason} May be called from any thread. */
@@ -74,13 +81,16 @@ public final class EncryptedTransport implements Transport {
         return delegate.payloadBytes(datagramBytes) - ReplayProtectedDatagramEncryption.BYTES;
     }
 
-    private void reject(DatagramRejectionReason reason, Datagram datagram, GossipAddress local) {
+    private void reject(DatagramRejectionReason reason, Datagram datagram) {
         Objects.requireNonNull(rejections.get(reason)).increment();
-        // Networks duplicate datagrams, so a replay does not deserve a warning. Nor does another cluster with
-        // the same secret that local discovery has found.
-        boolean isExpected = reason == DatagramRejectionReason.REPLAYED
-                || (reason == DatagramRejectionReason.NOT_OPENED && LocalPorts.areNeighbours(local, datagram.source()));
-        log.log(isExpected ? Level.DEBUG : Level.WARNING, reason, () -> text(reason, datagram));
+        Level level =
+                switch (reason) {
+                    case PLAIN, UNKNOWN_SECRET -> Level.WARNING;
+                    case NOT_OPENED -> isNeighbour.test(datagram.source()) ? Level.INFO : Level.WARNING;
+                    case REPLAYED -> Level.DEBUG; // networks duplicate datagrams
+                };
+        // The level is part of the subject, so that a neighbour cannot suppress a warning.
+        log.log(level, List.of(reason, level), () -> text(reason, datagram));
     }
 
     private static String text(DatagramRejectionReason reason, Datagram datagram) {
@@ -122,7 +132,7 @@ public final class EncryptedTransport implements Transport {
             if (ReplayProtectedDatagramEncryption.isEncrypted(datagram.bytes())) {
                 encryption.decrypt(datagram.bytes(), datagram.source(), new DecryptionResult(datagram));
             } else if (plain == PlainDatagrams.REFUSE) {
-                reject(DatagramRejectionReason.PLAIN, datagram, localAddress());
+                reject(DatagramRejectionReason.PLAIN, datagram);
             } else {
                 receiver.handle(datagram);
             }
@@ -149,7 +159,7 @@ public final class EncryptedTransport implements Transport {
 
             @Override
             public void rejected(DatagramRejectionReason reason) {
-                reject(reason, datagram, localAddress());
+                reject(reason, datagram);
             }
         }
     }
