@@ -156,8 +156,8 @@
           <excludes>
             <exclude>**/*$*</exclude>
             <exclude>${gossip.leftOut}</exclude>
-            <!-- These need root or the jars of 0.2.0, so `.ci/sessions` runs them. -->
-            <exclude>LossyNetworkIT, FallbackIT</exclude>
+            <!-- These need root or the jars of a release, or take long, so `.ci/sessions` runs them. -->
+            <exclude>LossyNetworkIT, FallbackIT, LeavingIT, MixedReleasesIT, SlowJoinIT</exclude>
             <!-- These need root and Go, so `.ci/consistent` runs them. -->
             <exclude>io/gossip/cluster/consistent/*</exclude>
           </excludes>

@@ -95,8 +95,20 @@ jobs:
             minutes: 150
           - name: web-sessions
             build: -Pquick verify
-            command: .ci/sessions long -Dgossip.randomSeed=$RANDOM_SEED
+            command: .ci/sessions long replacement loss upgrade blocked-port limit vertx-web -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 120
+          - name: web-sessions-handover
+            build: -Pquick verify
+            command: .ci/sessions long restart scale-down -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 60
+          - name: web-sessions-mixed-releases
+            build: -Pquick verify
+            command: .ci/sessions long freeze partition -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 60
+          - name: web-sessions-slow-join
+            build: -Pquick verify
+            command: .ci/sessions long slow-join -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 30
           - name: cluster-manager-kills
             command: mvn -Pquick,kills -pl gossip-cluster-manager -am verify -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 150

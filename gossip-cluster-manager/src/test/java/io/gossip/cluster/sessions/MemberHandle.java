@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.sessions;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.gossip.testkit.JsonLineProcess;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +56,10 @@ final class MemberHandle {
     /** Returns the node id, which is also the event bus address of a consumer that the member registers before it is ready. */
     String name() {
         return name;
+    }
+
+    boolean isReady() {
+        return ready.isDone() && !ready.isCompletedExceptionally();
     }
 
     /** Waits until the member is ready, and returns its gossip address. */
@@ -132,9 +140,21 @@ final class MemberHandle {
         return send("request", JsonObject.of("address", address)).thenApply(reply -> reply.getString("address"));
     }
 
-    /** Sends SIGTERM, and waits until the process has ended. */
+    /** Sends SIGSTOP. */
+    void freeze() {
+        signal("STOP");
+    }
+
+    void resume() {
+        signal("CONT");
+    }
+
+    /** Sends SIGTERM, and does not wait. */
     void terminate() {
         process.terminate();
+    }
+
+    void awaitEnd() {
         Await.result(name + " ends after SIGTERM", process.onExit());
     }
 
@@ -147,6 +167,18 @@ final class MemberHandle {
     @Override
     public String toString() {
         return name;
+    }
+
+    private void signal(String signal) {
+        String command = "kill -" + signal + " " + process.handle().pid();
+        try {
+            Process kill = new ProcessBuilder("sh", "-c", command).start();
+            assertThat(Await.result(command, kill.onExit()).exitValue())
+                    .as("%s (%s)", command, name)
+                    .isZero();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static <T> List<T> outcomes(JsonObject result, Class<T> type) {

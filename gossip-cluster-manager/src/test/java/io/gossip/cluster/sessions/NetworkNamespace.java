@@ -23,6 +23,7 @@ final class NetworkNamespace implements MemberNetwork, AutoCloseable {
     private static final int GOSSIP_PORT = 7280;
     private static final int PEER_PORT = 7281;
     private static final Pattern PACKETS = Pattern.compile("packets (\\d+)");
+    private static final Pattern SENT_BYTES = Pattern.compile("Sent (\\d+) bytes");
 
     private final Process holder;
 
@@ -84,6 +85,25 @@ final class NetworkNamespace implements MemberNetwork, AutoCloseable {
         drop("tcp dport " + PEER_PORT);
     }
 
+    /** Cuts every member off from all others. */
+    void partition() {
+        drop("meta l4proto { tcp, udp }");
+    }
+
+    /** Makes all connections to peer ports share one slow link. */
+    void throttlePeerPort(int megabitsPerSecond) {
+        tc("qdisc add dev lo root handle 1: htb");
+        tc("class add dev lo parent 1: classid 1:1 htb rate " + megabitsPerSecond + "mbit");
+        for (String side : List.of("sport", "dport")) {
+            tc("filter add dev lo parent 1: protocol ip u32 match ip " + side + " " + PEER_PORT + " 0xffff flowid 1:1");
+        }
+    }
+
+    /** Returns how many bytes have crossed the slow link. */
+    long throttledBytes() {
+        return number(SENT_BYTES, tc("-s class show dev lo classid 1:1"));
+    }
+
     void removeRules() {
         nft("flush chain ip test wire");
     }
@@ -113,9 +133,17 @@ final class NetworkNamespace implements MemberNetwork, AutoCloseable {
     }
 
     private long counter(String name) {
-        Matcher packets = PACKETS.matcher(nft("list counter ip test " + name));
-        assertThat(packets.find()).isTrue();
-        return Long.parseLong(packets.group(1));
+        return number(PACKETS, nft("list counter ip test " + name));
+    }
+
+    private static long number(Pattern pattern, String output) {
+        Matcher number = pattern.matcher(output);
+        assertThat(number.find()).as("%s in: %s", pattern, output).isTrue();
+        return Long.parseLong(number.group(1));
+    }
+
+    private String tc(String arguments) {
+        return run(("tc " + arguments).split(" ", -1));
     }
 
     private String nft(String command) {

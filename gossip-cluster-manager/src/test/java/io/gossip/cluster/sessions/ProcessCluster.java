@@ -10,7 +10,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
@@ -28,7 +31,7 @@ final class ProcessCluster implements AutoCloseable {
             Long.getLong("gossip.randomSeed", ThreadLocalRandom.current().nextLong());
     // Keeps out the members of other tests, which may get a port that a member of this test had before.
     private final String clusterId = UUID.randomUUID().toString();
-    private final List<MemberHandle> started = new ArrayList<>();
+    private final Map<MemberHandle, Release> started = new LinkedHashMap<>();
     private final List<MemberHandle> ready = new CopyOnWriteArrayList<>();
 
     ProcessCluster(String name, MemberNetwork network, int heapMiB) {
@@ -52,6 +55,11 @@ final class ProcessCluster implements AutoCloseable {
         return ready.get(0);
     }
 
+    /** Returns the ready members that run this release, oldest first. */
+    List<MemberHandle> members(Release release) {
+        return ready.stream().filter(member -> started.get(member) == release).toList();
+    }
+
     /** Starts members one after the other. */
     void start(int count, Release release) {
         for (int i = 0; i < count; i++) {
@@ -61,16 +69,37 @@ final class ProcessCluster implements AutoCloseable {
 
     /** Starts a member, and waits until it is ready. */
     MemberHandle start(Release release) {
-        int number = started.size() + 1;
-        String memberName = "pod-" + number;
+        return awaitReady(launch(release));
+    }
+
+    /** Starts a member with a fixed address and one seed node, as on a host of its own, and waits until it is ready. */
+    MemberHandle startAt(String address, String seed) {
+        return awaitReady(launch(Release.CURRENT, address, List.of(seed)));
+    }
+
+    /** Starts a member, which is one of the {@link #members()} only after {@link #awaitReady}. */
+    MemberHandle launch(Release release) {
+        return launch(
+                release,
+                network.listenAddress(started.size() + 1),
+                ready.stream().map(MemberHandle::address).toList());
+    }
+
+    MemberHandle awaitReady(MemberHandle member) {
+        Release release = Objects.requireNonNull(started.get(member));
+        assertThat(Release.of(member.version())).as("the release of %s", member).isEqualTo(release);
+        ready.add(member);
+        return member;
+    }
+
+    private MemberHandle launch(Release release, String address, List<String> seeds) {
+        String memberName = "pod-" + (started.size() + 1);
         JsonObject settings = new JsonObject()
                 .put("cluster", clusterId)
                 .put("name", memberName)
-                .put("address", network.listenAddress(number))
+                .put("address", address)
                 .put("peerPort", network.peerPort())
-                .put(
-                        "seeds",
-                        new JsonArray(ready.stream().map(MemberHandle::address).toList()))
+                .put("seeds", new JsonArray(seeds))
                 .put("randomSeed", randomSeed)
                 .put("monitored", release == Release.CURRENT);
         List<String> command = new ArrayList<>(network.commandPrefix());
@@ -87,15 +116,17 @@ final class ProcessCluster implements AutoCloseable {
                 SessionProcess.class.getName(),
                 settings.encode()));
         MemberHandle member = new MemberHandle(memberName, command, logs.resolve(memberName + ".log"));
-        started.add(member);
-        assertThat(member.version().equals(Release.OLD_VERSION))
-                .as("%s runs %s", member, release)
-                .isEqualTo(release == Release.V0_2_0);
-        ready.add(member);
+        started.put(member, release);
         return member;
     }
 
+    /** Sends SIGTERM, and waits until the process has ended. */
     void terminate(MemberHandle member) {
+        beginToTerminate(member);
+        member.awaitEnd();
+    }
+
+    void beginToTerminate(MemberHandle member) {
         ready.remove(member);
         member.terminate();
     }
@@ -124,6 +155,6 @@ final class ProcessCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        started.forEach(MemberHandle::kill);
+        started.keySet().forEach(MemberHandle::kill);
     }
 }

@@ -8,37 +8,50 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** The version of the library that a member runs. */
+/** The version of the library that a member runs. {@code .ci/baseline} builds the earlier ones. */
 enum Release {
     /** The code under test. */
-    CURRENT,
+    CURRENT("", ""),
 
-    /** The last release that keeps maps in gossip keys, as built by {@code .ci/baseline}. */
-    V0_2_0;
+    /** The last release that keeps maps in gossip keys. */
+    V0_2_0("0.2.0", "core transport-vertx cluster-manager"),
 
-    static final String OLD_VERSION = "0.2.0";
+    V0_3_0("0.3.0", "core config transport-vertx cluster-common cluster-manager");
 
-    private static final List<String> OLD_MODULES =
-            List.of("gossip-core", "gossip-transport-vertx", "gossip-cluster-manager");
     private static final Pattern OWN_MODULE =
             Pattern.compile(".*[/\\\\]gossip-[^/\\\\]+(\\.jar|[/\\\\]target[/\\\\]classes)");
 
-    String classPath() {
-        String current = System.getProperty("java.class.path");
-        return switch (this) {
-            case CURRENT -> current;
-            case V0_2_0 -> withOldModules(current);
-        };
+    private final String version;
+    private final String modules;
+
+    Release(String version, String modules) {
+        this.version = version;
+        this.modules = modules;
     }
 
-    private static String withOldModules(String classPath) {
+    /** Returns the release with this version in its manifest. */
+    static Release of(String version) {
+        return Stream.of(values())
+                .filter(release -> release.version.equals(version))
+                .findAny()
+                .orElse(CURRENT);
+    }
+
+    String classPath() {
+        String current = System.getProperty("java.class.path");
+        return this == CURRENT ? current : withOldModules(current);
+    }
+
+    private String withOldModules(String classPath) {
         List<String> entries = new ArrayList<>(List.of(classPath.split(File.pathSeparator, -1)));
         entries.removeIf(OWN_MODULE.asMatchPredicate());
         Path repository = Path.of(System.getProperty("gossip.sessions.baseline", "../target/baseline/repository"));
-        for (String module : OLD_MODULES) {
-            Path jar = repository.resolve(
-                    Path.of("io", "gossip", module, OLD_VERSION, module + "-" + OLD_VERSION + ".jar"));
+        for (String module : modules.split(" ", -1)) {
+            String artifact = "gossip-" + module;
+            Path jar =
+                    repository.resolve(Path.of("io", "gossip", artifact, version, artifact + "-" + version + ".jar"));
             assertThat(jar).as("the jar that .ci/baseline builds").exists();
             entries.add(jar.toString());
         }

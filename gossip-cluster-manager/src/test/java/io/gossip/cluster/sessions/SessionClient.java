@@ -95,6 +95,11 @@ final class SessionClient {
         assertNone(reader, violations(reader, sessions, Guarantee.ACKNOWLEDGED));
     }
 
+    /** Asserts that the first read at each of these members returns every successful write and removal of these sessions. */
+    void assertSuccessfulWritesAt(List<MemberHandle> readers, List<Integer> sessions) {
+        readers.forEach(reader -> assertNone(reader, violations(reader, sessions, Guarantee.SUCCEEDED)));
+    }
+
     /** Waits until a member has every successful write and removal of these sessions. */
     void awaitSuccessfulWritesAt(MemberHandle reader, List<Integer> sessions) {
         awaited.addAll(violations(reader, sessions, Guarantee.SUCCEEDED).keySet());

@@ -96,6 +96,11 @@ final class SessionModel {
                         + history.attempted;
     }
 
+    @Override
+    public synchronized String toString() {
+        return size() + " sessions and " + (histories.size() - size()) + " removals";
+    }
+
     private synchronized int attempted(int session) {
         return history(session).attempted;
     }
