@@ -385,7 +385,7 @@ public final class Exemptions {
             long since =
                     crashes.stream().filter(other -> other.ended >= crash.ended).count();
             long replacements = history.lives.stream()
-                    .filter(life -> life.started >= crash.ended && life.ready <= ending.leaving)
+                    .filter(life -> life.started >= crash.ended && life.ready + (isFirstStart(life, crash) ? FORMATION_MILLIS : 0) <= ending.leaving)
                     .count();
             if (replacements < since) {
                 return false;
@@ -398,6 +398,13 @@ public final class Exemptions {
                 && births.values().stream()
                         .noneMatch(birth -> birth > ending.leaving - FORMATION_MILLIS && birth <= ending.leaving)
                 && history.isFaultless(from, ending.ended);
+    }
+
+    /** A start does not wait for a group of which no seed node knows, as after the crash of the only one. */
+    private boolean isFirstStart(Life start, Life crash) {
+        return !history.seedAddresses.isEmpty()
+                && history.lives.stream()
+                        .noneMatch(seed -> history.seedAddresses.contains(seed.address) && seed.serves(Math.max(crash.ended, start.started - FORMATION_MILLIS), start.ready));
     }
 
     private boolean hasGroupAt(double time) {

@@ -354,6 +354,20 @@ class CheckerTest {
     }
 
     @Test
+    void aRestartOfTheOnlySeedNodeIsAFirstStartAndDoesNotAwaitItsPromotion() {
+        history.seedAddresses.add(one.address);
+        succeed(one, 10, MAP_GET, null, null);
+        end(one, 50, Ending.CRASHED);
+        start(1, 51);
+        succeed(two, 51.5, MAP_GET, null, null);
+        end(two, 52, Ending.CRASHED);
+        assertExcused(Checker.QUORUM, Exemptions.Reason.GROUP_AT_RISK);
+
+        history.seedAddresses.add(three.address);
+        assertFails(Checker.QUORUM);
+    }
+
+    @Test
     void aClusterNeedsAnOperatorOnlyAfterItHasLostAMajority() {
         succeed(one, 10, MAP_GET, null, null);
         recover(null, false, History.NEVER, null);
