@@ -99,7 +99,7 @@ final class EngineDriver {
 
     /**
      * Creates a driver. {@code persistence} is null without a store, and {@code livenessPort} without liveness
-     * connections.
+     * connections. {@code isAddressFromRoutes} says whether a restart would choose the address again.
      */
     EngineDriver(
             NodeEventLoopContext context,
@@ -112,6 +112,7 @@ final class EngineDriver {
             RandomGenerator jitter,
             @Nullable NodeStateRecorder persistence,
             @Nullable PeerPortConnectionManager livenessPort,
+            boolean isAddressFromRoutes,
             Logger logger) {
         this.context = context;
         this.environment = Environment.of(context.vertx());
@@ -131,7 +132,7 @@ final class EngineDriver {
                 : new TcpConnectionCrashDetector(
                         members, livenessPort, context, environment::nanoTime, jitter, new LivenessActions());
         this.logger = logger;
-        this.health = newHealth();
+        this.health = newHealth(isAddressFromRoutes);
         this.roundPulse = health.loop().add(FIRST_LOOKUP_MILLIS);
         this.rateLimitedLog = new RateLimitedLog(logger, environment::nanoTime, LOG_PERIOD_NANOS);
         this.listeners = new ApplicationListenerDispatcher(rateLimitedLog);
@@ -142,7 +143,7 @@ final class EngineDriver {
     }
 
     /** Watches the address of the socket, or the advertised one if the socket has the wildcard address. */
-    private NodeHealth newHealth() {
+    private NodeHealth newHealth(boolean isAddressFromRoutes) {
         boolean isBound = !socket.address().isWildcard();
         InetAddress address = socket.transport().hasTcp()
                 ? AddressSelectionRules.ip(
@@ -152,7 +153,7 @@ final class EngineDriver {
                 (millis, task) -> TimerHandleFactory.setTimer(context.vertx().getOrCreateContext(), millis, task);
         return new NodeHealth(
                 new LoopWatch(environment::nanoTime, context::hasEnded, readerTimers, logger),
-                new AddressWatch(environment, address, isBound || options.advertiseAddressAsSet() == null, logger));
+                new AddressWatch(environment, address, isAddressFromRoutes, logger));
     }
 
     NodeHealth health() {
@@ -161,6 +162,7 @@ final class EngineDriver {
 
     void begin() {
         log.started(options.getClusterId());
+        health.address().check();
         announce(ReservedKeys.CAN, engine.config().abilities());
         announce(ReservedKeys.PROTOCOL, ProtocolVersion.codes());
         String zone = options.getZone();
@@ -232,7 +234,7 @@ final class EngineDriver {
         long startNanos = environment.nanoTime();
         handle(new Input.RoundDue());
         rounds.next(engine.nextRoundNanos());
-        roundPulse.beat(options.getGossipIntervalMillis() * 5 / 4); // the scheduler adds jitter
+        roundPulse.beat(maxRoundGapMillis());
         if (persistence != null) {
             persistence.roundDone().forEach(peer -> handle(new Input.GossipRequested(peer)));
         }
@@ -240,6 +242,10 @@ final class EngineDriver {
             health.address().check();
         }
         listeners.roundDone(environment.nanoTime() - startNanos);
+    }
+
+    private long maxRoundGapMillis() {
+        return options.getGossipIntervalMillis() * 5 / 4; // the scheduler adds jitter
     }
 
     /**
@@ -519,6 +525,7 @@ final class EngineDriver {
             options = change.options();
             socket.reconfigured(options);
             rounds.interval(options.getGossipIntervalMillis());
+            roundPulse.beat(Math.max(maxRoundGapMillis(), FIRST_LOOKUP_MILLIS)); // the first round may be pending
             if (persistence != null) {
                 persistence.configureRejoin(options.getFanout(), gracePeriodRounds(options));
             }

@@ -98,6 +98,11 @@ final class NodeAddressSelector {
         return isAutomatic;
     }
 
+    /** {@return whether no setting determines the address, so that a restart can choose another one} */
+    boolean isFromRoutes() {
+        return isAutomatic && options.advertiseAddressAsSet() == null && hints.clusterHost() == null;
+    }
+
     /** {@return the addresses of local discovery; empty if the node does not use it} */
     List<GossipAddress> localRange() {
         return localRange;

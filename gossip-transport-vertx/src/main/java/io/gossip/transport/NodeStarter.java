@@ -334,6 +334,7 @@ final class NodeStarter {
                 random.split(),
                 memory,
                 livenessPort,
+                addresses.isFromRoutes(),
                 logger);
         if (port != null) {
             driver.ended().onComplete(ended -> port.close());

@@ -118,9 +118,9 @@ public record ClusterManagerStatus(
         GROUP_UNAVAILABLE(Severity.DEGRADED),
         /** A live member has this member's node id and a greater generation. A restart would displace that one in turn. */
         DISPLACED(Severity.DOWN),
-        /** The gossip socket is broken or closed, or the machine has lost this member's address and has none in its place. */
+        /** The gossip socket is broken or closed, or the machine has lost this member's address and a restart would not help. */
         OFFLINE(Severity.DOWN),
-        /** The machine has replaced this member's IP address with another one. */
+        /** The machine has replaced this member's automatic IP address with another one on the same interface. */
         ADDRESS_LOST(Severity.RESTART),
         /** The node's event loop is late with its timers while the process runs. */
         LOOP_BLOCKED(Severity.DOWN),

@@ -7,7 +7,9 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.ClusterHealthCheck;
+import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.virtual.Fault;
 import io.gossip.virtual.Host;
@@ -205,6 +207,68 @@ class HealthTest {
             cluster.simulation.sleep(ofSeconds(20));
 
             assertThat(problems(cluster.ready(member))).isEmpty();
+        });
+    }
+
+    @Test
+    void raisingTheGossipIntervalFailsNoProbe() {
+        run(1, cluster -> {
+            Member member = cluster.start(1).member(0);
+            GossipNode node = Objects.requireNonNull(member.node());
+
+            cluster.simulation.await(
+                    member.call(vertx -> node.reconfigure(node.options().setGossipIntervalMillis(20_000))));
+
+            for (int i = 0; i < 45; i++) {
+                cluster.simulation.sleep(ofSeconds(1));
+                assertThat(problems(cluster.ready(member))).isSubsetOf(Kind.ALONE);
+            }
+        });
+    }
+
+    @Test
+    void aRouteThroughAnotherInterfaceIsNoReasonToRestart() {
+        run(1, cluster -> {
+            Member member = cluster.start(2).member(0);
+
+            member.host().loseAddressOfOneInterface();
+
+            cluster.awaitProblem(member, Kind.OFFLINE);
+            assertThat(cluster.live(member).isOk()).isTrue();
+        });
+    }
+
+    @Test
+    void theReplacementOfAConfiguredAddressIsNoReasonToRestart() {
+        run(1, cluster -> {
+            Host host = cluster.start(1).simulation.addHost("configured");
+            Member member = cluster.join(host, options -> options.setListenAddress(host.gossipAddress()));
+
+            host.replaceAddress();
+
+            cluster.awaitProblem(member, Kind.OFFLINE);
+            assertThat(cluster.live(member).isOk()).isTrue();
+        });
+    }
+
+    @Test
+    void anAdvertisedAddressThatGoesBeforeTheFirstProbeShowsInWhatTheMetersRead() {
+        run(1, cluster -> {
+            Host host = cluster.start(1).simulation.addHost("wildcard");
+            Member member = cluster.join(
+                    host, options -> options.setListenAddress("0.0.0.0:7280").setAdvertiseAddress(host.gossipAddress()));
+            GossipNode node = Objects.requireNonNull(member.node());
+            host.loseAddress();
+            List<Kind> seen = new ArrayList<>();
+
+            for (int i = 0; i < 15; i++) {
+                cluster.simulation
+                        .await(member.call(vertx -> Future.succeededFuture(Health.problems(node))))
+                        .forEach(problem -> seen.add(problem.kind()));
+                cluster.simulation.sleep(ofSeconds(1));
+            }
+
+            assertThat(seen).contains(Kind.OFFLINE);
         });
     }
 

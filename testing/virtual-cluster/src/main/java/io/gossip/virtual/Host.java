@@ -98,6 +98,11 @@ public final class Host {
         return simulation.begin("replace the address of " + name, machine.replaceAddress());
     }
 
+    /** Like {@link #loseAddress}, but the machine reports a second interface, which has the default route. */
+    public Fault loseAddressOfOneInterface() {
+        return simulation.begin("take the address of one interface of " + name, machine.loseAddressOfOneInterface());
+    }
+
     /** Drops the incoming packets for a kind of port, also those of established connections. */
     public Fault block(Port port) {
         return simulation.begin("block the " + port + " port of " + name, machine.block(port.service()));

@@ -86,6 +86,7 @@ public final class Health {
 
     private static List<Problem> ofNode(GossipNode node) {
         NodeHealth health = NodeInternals.of(node).health();
+        health.address().refresh();
         List<Problem> problems = new ArrayList<>();
         loop(health).ifPresent(problems::add);
         address(health).or(() -> socket(node.health())).ifPresent(problems::add);
@@ -123,7 +124,7 @@ public final class Health {
                 + health.address().address().getHostAddress();
         return switch (health.address().state()) {
             case PRESENT -> Optional.empty();
-            case GONE -> problem(Kind.OFFLINE, lost + ", nor another in its place. Check the network interface");
+            case GONE -> problem(Kind.OFFLINE, lost + ". Check the network interface, and any configured address");
             case REPLACED -> problem(Kind.ADDRESS_LOST, lost + ", but another one. Restart the process to use that");
         };
     }

@@ -8,6 +8,7 @@ import io.vertx.core.Vertx;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
@@ -91,4 +92,7 @@ public interface Environment {
 
     /** {@return whether no interface has the address, whether it is up or down} May block. */
     boolean lacksAddress(InetAddress address);
+
+    /** {@return the name of the interface that has the address; empty if none is known to} May block. */
+    Optional<String> interfaceOf(InetAddress address);
 }

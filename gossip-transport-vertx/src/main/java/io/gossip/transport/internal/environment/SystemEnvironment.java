@@ -11,6 +11,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 
 /** The real machine. It holds no state of a member, so all Vert.x instances share it. */
 final class SystemEnvironment implements Environment {
@@ -95,6 +96,16 @@ final class SystemEnvironment implements Environment {
                     && NetworkInterface.getByInetAddress(address) == null;
         } catch (SocketException unknown) {
             return false;
+        }
+    }
+
+    @Override
+    public Optional<String> interfaceOf(InetAddress address) {
+        try {
+            return Optional.ofNullable(NetworkInterface.getByInetAddress(address))
+                    .map(NetworkInterface::getName);
+        } catch (SocketException unknown) {
+            return Optional.empty();
         }
     }
 }

@@ -105,6 +105,20 @@ public final class Machine {
         return report(List.of(Fabric.address(new byte[] {(byte) 203, 0, 113, 1})));
     }
 
+    /** Like {@link #loseAddress}, but reports the address of a second interface, which carries no packets. */
+    public Runnable loseAddressOfOneInterface() {
+        return report(List.of(secondInterface()));
+    }
+
+    /** {@return the name of the interface that has one of the {@link #addresses}} */
+    public String interfaceOf(InetAddress local) {
+        return local.equals(secondInterface()) ? "eth1" : "eth0";
+    }
+
+    private static InetAddress secondInterface() {
+        return Fabric.address(new byte[] {(byte) 198, 51, 100, 1});
+    }
+
     private Runnable report(List<InetAddress> others) {
         addresses = others;
         return () -> addresses = List.of(address);

@@ -148,4 +148,9 @@ final class VirtualEnvironment implements Environment, HostRoutingTable {
     public boolean lacksAddress(InetAddress address) {
         return !machine.addresses().contains(address);
     }
+
+    @Override
+    public Optional<String> interfaceOf(InetAddress address) {
+        return lacksAddress(address) ? Optional.empty() : Optional.of(machine.interfaceOf(address));
+    }
 }
