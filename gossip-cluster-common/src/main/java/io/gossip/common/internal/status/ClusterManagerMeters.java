@@ -17,11 +17,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The meters of one cluster manager. They show the status that was last passed to {@link #update}.
+ * The meters of one cluster manager. They show the status that was last passed to {@link #update}. The gauges of
+ * health read the current status instead, because the timer that updates may stop with the node's event loop.
  *
  * <p>Every map name is a time series, and applications may generate names. So only the first {@value #MAX_MAP_NAMES} names
  * get meters of their own, and keep them when the map is emptied. All other maps are summed under {@value #OTHER_MAPS}.
@@ -43,6 +47,7 @@ public final class ClusterManagerMeters implements AutoCloseable {
 
     private final MeterRegistry registry;
     private final Tags tags;
+    private final Supplier<Optional<ClusterManagerStatus>> current;
     private final List<Meter> meters = new ArrayList<>();
     private final Set<String> mapTags = new HashSet<>();
     private boolean closed;
@@ -51,7 +56,9 @@ public final class ClusterManagerMeters implements AutoCloseable {
     private volatile Map<String, MapUsage> usageByTag = Map.of();
 
     /** Creates the meters of a member of the given cluster. The first {@link #update} registers them. */
-    public ClusterManagerMeters(MeterRegistry registry, String clusterId) {
+    public ClusterManagerMeters(
+            MeterRegistry registry, String clusterId, Supplier<Optional<ClusterManagerStatus>> current) {
+        this.current = current;
         this.registry = registry;
         this.tags = Tags.of("cluster", clusterId);
     }
@@ -82,18 +89,18 @@ public final class ClusterManagerMeters implements AutoCloseable {
     }
 
     private void registerHealth() {
-        gauge(UP, "1 if the cluster manager can serve requests, else 0", tags, now -> now.isUp() ? 1 : 0);
-        gauge(
+        healthGauge(UP, "1 if the cluster manager can serve requests, else 0", tags, ClusterManagerStatus::isUp);
+        healthGauge(
                 "gossip.manager.degraded",
                 "1 if the cluster manager is up but has a problem, else 0",
                 tags,
-                now -> now.isUp() && !now.problems().isEmpty() ? 1 : 0);
+                now -> now.isUp() && !now.problems().isEmpty());
         for (Kind kind : Kind.values()) {
-            gauge(
+            healthGauge(
                     "gossip.manager.problem",
                     "1 while the cluster manager has a problem of this kind, else 0",
                     tags.and("kind", kind.label()),
-                    now -> now.problems().stream().anyMatch(problem -> problem.kind() == kind) ? 1 : 0);
+                    now -> now.problems().stream().anyMatch(problem -> problem.kind() == kind));
         }
         for (Operation operation : Operation.values()) {
             counter(
@@ -155,6 +162,10 @@ public final class ClusterManagerMeters implements AutoCloseable {
 
     private MapUsage usage(String tag) {
         return usageByTag.getOrDefault(tag, EMPTY);
+    }
+
+    private void healthGauge(String name, String description, Tags all, Predicate<ClusterManagerStatus> holds) {
+        gauge(name, description, all, sampled -> holds.test(current.get().orElse(sampled)) ? 1 : 0);
     }
 
     private void gauge(String name, String description, Tags all, ToDoubleFunction<ClusterManagerStatus> value) {

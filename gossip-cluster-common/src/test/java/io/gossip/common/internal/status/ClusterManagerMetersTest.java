@@ -15,12 +15,13 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ClusterManagerMetersTest {
     private final MeterRegistry registry = new SimpleMeterRegistry();
-    private final ClusterManagerMeters meters = new ClusterManagerMeters(registry, "shop");
+    private final ClusterManagerMeters meters = new ClusterManagerMeters(registry, "shop", Optional::empty);
 
     private static ClusterManagerStatus status(List<Problem> problems, List<MapUsage> maps) {
         return new ClusterManagerStatus(
@@ -100,8 +101,8 @@ class ClusterManagerMetersTest {
     @Test
     void aSecondInstanceTakesOverWhenTheFirstIsClosed() {
         ClusterManagerStatus status = status(List.of(), List.of(new MapUsage("sessions", 3, 650)));
-        ClusterManagerMeters second = new ClusterManagerMeters(registry, "shop");
-        ClusterManagerMeters third = new ClusterManagerMeters(registry, "shop");
+        ClusterManagerMeters second = new ClusterManagerMeters(registry, "shop", Optional::empty);
+        ClusterManagerMeters third = new ClusterManagerMeters(registry, "shop", Optional::empty);
         List.of(meters, second, third).forEach(each -> each.update(status));
 
         third.close();

@@ -60,7 +60,6 @@ public final class NodeMeters {
     private volatile Sample sample;
     private volatile long refusedOperations;
     private volatile boolean groupAvailable;
-    private volatile boolean isDown;
 
     /**
      * The values behind the meters at one point in time.
@@ -100,7 +99,7 @@ public final class NodeMeters {
         this.registry = registry;
         this.node = node;
         this.tags = Tags.of("cluster", node.clusterId());
-        this.managerMeters = new ClusterManagerMeters(registry, node.clusterId());
+        this.managerMeters = new ClusterManagerMeters(registry, node.clusterId(), () -> Health.managerStatus(node));
         this.singletonMeters = new SingletonMeters(registry, tags, node.self());
         this.sample = first;
     }
@@ -117,7 +116,7 @@ public final class NodeMeters {
             NodeMeters meters = new NodeMeters(registry, node, first);
             meters.register();
             TimerHandle timer = TimerHandleFactory.setPeriodic(vertx, PERIOD_MILLIS, tick -> {
-                meters.sampleHealth(); // first, because the other calls may throw if the node's loop has ended
+                meters.sampleManager(); // first, because the other calls may throw if the node's loop has ended
                 node.withState(sampler).onSuccess(latest -> meters.sample = latest);
                 node.group().ifPresent(part -> part.status().onSuccess(meters::updateGroupStatus));
                 node.withState(SingletonCandidateAnnouncement::readAll).onSuccess(meters.singletonMeters::update);
@@ -190,13 +189,16 @@ public final class NodeMeters {
         if (node.options().getExpectedMembers() != null) {
             group();
         }
-        // The sample comes from the node's event loop, so it stays ready when that loop stops.
-        gauge("gossip.ready", "1 if the node is ready, else 0", null, it -> it.sample.ready() && !it.isDown ? 1 : 0);
-        sampleHealth();
+        gauge("gossip.ready", "1 if the node is ready, else 0", null, it -> it.isReady() ? 1 : 0);
+        sampleManager();
     }
 
-    private void sampleHealth() {
-        isDown = !Health.isReady(Health.problems(node));
+    /** Reads the problems itself, because the sample and its timer stop with the node's event loop. */
+    private boolean isReady() {
+        return Health.isReady(Health.problems(node)) && sample.ready();
+    }
+
+    private void sampleManager() {
         Health.managerStatus(node).ifPresent(managerMeters::update);
     }
 
