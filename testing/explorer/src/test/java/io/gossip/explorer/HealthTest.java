@@ -14,6 +14,7 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.virtual.Fault;
 import io.gossip.virtual.Host;
 import io.gossip.virtual.Member;
+import io.gossip.virtual.Network;
 import io.gossip.virtual.Port;
 import io.gossip.virtual.Simulation;
 import io.vertx.core.Future;
@@ -322,6 +323,48 @@ class HealthTest {
 
             int size = cluster.simulation.await(behind.call(vertx -> map(vertx).compose(AsyncMap::size)));
             assertThat(size).isEqualTo(Cluster.MISSED_WRITES + 2);
+        });
+    }
+
+    @Test
+    void aMemberThatAloneHasMissedWritesIsDownEvenIfAThirdMemberKeepsWriting() {
+        run(1, cluster -> {
+            Member behind = cluster.start(3).member(0);
+            Member ahead = cluster.member(1);
+            Network network = cluster.simulation.network();
+            List<Fault> cuts =
+                    List.of(network.cut(behind.host(), ahead.host()), network.cut(ahead.host(), behind.host()));
+            cluster.simulation.sleep(ofSeconds(10)); // the connection closes, but the gossip fallback does not begin
+            network.throttle(behind.host(), 200_000);
+            cluster.simulation.await(write(ahead, Cluster.MISSED_WRITES));
+            cuts.forEach(Fault::end);
+            cluster.awaitProblem(behind, Kind.MISSING_DATA);
+
+            for (int i = 0; i < 600 && !cluster.ready(behind).isOk(); i++) {
+                write(cluster.member(2), 1);
+                cluster.simulation.sleep(ofMillis(200));
+            }
+
+            int size = cluster.simulation.await(behind.call(vertx -> map(vertx).compose(AsyncMap::size)));
+            assertThat(size).isEqualTo(Cluster.MISSED_WRITES + 1);
+            assertThat(cluster.ready(behind).isOk()).isTrue();
+        });
+    }
+
+    @Test
+    void machinesThatAreLostAndReplacedOneAtATimeAreNoPartition() {
+        run(1, cluster -> {
+            Member survivor = cluster.start(3).member(0);
+            Member next = cluster.member(2);
+
+            for (int i = 0; i < 3; i++) {
+                next.host().powerOff();
+                cluster.awaitProblem(survivor, Kind.UNREACHABLE_MEMBERS);
+                next = cluster.join(cluster.simulation.addHost("new" + i), options -> options);
+                cluster.simulation.sleep(ofSeconds(90));
+
+                assertThat(problems(cluster.ready(survivor))).isEmpty();
+            }
         });
     }
 

@@ -78,7 +78,8 @@ public final class MapHealthCheck {
 
     /**
      * A lost machine looks like a partition until the dead node grace period ends. So that it does not degrade the cluster
-     * for that long, only a side without the majority keeps reporting.
+     * for that long, only a side without the majority keeps reporting. A partition silences its members together, so
+     * machines that were lost earlier do not count against the majority.
      */
     private static Optional<Problem> unreachableMembers(MapReplicationRuntime maps) {
         long now = maps.nowMillis();
@@ -94,8 +95,14 @@ public final class MapHealthCheck {
                 + maps.others().stream()
                         .filter(GossipedReplicationPeerInfo::isPresent)
                         .count();
-        long since = now - UNREACHABLE_REPORT_MILLIS;
-        if (live > silent.size() && silent.stream().allMatch(member -> member.changedAtMillis() < since)) {
+        long latest = silent.stream()
+                .mapToLong(GossipedReplicationPeerInfo::changedAtMillis)
+                .max()
+                .orElseThrow();
+        long lostTogether = silent.stream()
+                .filter(member -> latest - member.changedAtMillis() <= UNREACHABLE_REPORT_MILLIS)
+                .count();
+        if (live > lostTogether && now - latest > UNREACHABLE_REPORT_MILLIS) {
             return Optional.empty();
         }
         return Optional.of(

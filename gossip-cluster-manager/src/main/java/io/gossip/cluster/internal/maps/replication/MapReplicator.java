@@ -218,8 +218,7 @@ public final class MapReplicator {
         ReplicationProtocolHandler link =
                 new ReplicationProtocolHandler(store, connection, () -> isLeaving, isOutgoing, lastWriteSequence, now);
         peer.attach(link);
-        connection.send(new ReplicationMessage.Hello(
-                isReady, store.limitBytes(), store.seen().toMap()));
+        link.sendHello(isReady);
         link.sendHeartbeat(isReady, environment.wallMillis());
     }
 
@@ -457,17 +456,16 @@ public final class MapReplicator {
 
     /**
      * Returns whether this member alone has missed writes: one of the {@linkplain PeerSyncStatusView#peersAhead peers ahead}
-     * has everything that this member has.
+     * had everything that this member had when they connected.
      *
-     * <p>That is never true for all members at once. It would take a cycle of members, each behind the next. Take the
-     * earliest hello in that cycle. Its sender's successor has reported everything in it, and so has each further member,
-     * including the one that supposedly lacks some of it.
+     * <p>Two members are never behind each other, because their hellos would be equal. A longer cycle is possible only if
+     * a write reaches one of its members between that member's two hellos, and it ends with the first completed pull.
      */
     public boolean isBehind() {
         return status.peersAhead().stream()
                 .map(peers::get)
                 .map(PeerAckAndBackoffState::link)
-                .anyMatch(link -> link != null && link.isCoveredByPeer(writeOrigin));
+                .anyMatch(link -> link != null && link.isCoveredByPeer());
     }
 
     /** {@return the smallest limit of this member and its ready peers} */

@@ -28,7 +28,11 @@ final class ReplicationProtocolHandler {
     private final long firstSequence;
 
     private ReplicationMessage.@Nullable Hello hello;
-    private long lastSequenceAtHello;
+
+    /** The version vector in this member's hello, until the peer's hello arrives. */
+    private Map<Long, Long> sentSeen = Map.of();
+
+    private boolean isCoveredByPeer;
     private boolean isPeerReady;
     private long peerAheadMillis;
     private long peerBehindMillis;
@@ -115,7 +119,6 @@ final class ReplicationProtocolHandler {
             peerAheadMillis = Math.max(0, heartbeat.wallMillis() - wallMillis);
             peerBehindMillis = heartbeat.receiverAheadMillis();
         } else if (message instanceof ReplicationMessage.Hello first) {
-            lastSequenceAtHello = lastSequence;
             helloReceived(first);
         } else if (message instanceof ReplicationMessage.SyncRequest request) {
             connection.send(AntiEntropyPullSession.plan(store, request));
@@ -137,8 +140,15 @@ final class ReplicationProtocolHandler {
         }
     }
 
+    void sendHello(boolean isReady) {
+        sentSeen = store.seen().toMap();
+        connection.send(new ReplicationMessage.Hello(isReady, store.limitBytes(), sentSeen));
+    }
+
     private void helloReceived(ReplicationMessage.Hello first) {
         hello = first;
+        isCoveredByPeer = VersionVector.includes(first.seen(), sentSeen);
+        sentSeen = Map.of();
         isPeerReady = first.isReady();
         // A ready peer can have entries without a history, from a pull that has not ended.
         if (!first.isReady() && !first.hasHistory() && !isDelayed) {
@@ -309,17 +319,9 @@ final class ReplicationProtocolHandler {
                 && !store.seen().includes(hello.seen());
     }
 
-    /** {@return whether the peer reported all writes that this member has, except its own later ones} */
-    boolean isCoveredByPeer(long writeOrigin) {
-        if (hello == null) {
-            return false;
-        }
-        Map<Long, Long> own = store.seen().toMap();
-        own.remove(writeOrigin);
-        if (lastSequenceAtHello != 0) {
-            own.put(writeOrigin, lastSequenceAtHello);
-        }
-        return VersionVector.includes(hello.seen(), own);
+    /** {@return whether the peer's hello reported all writes that this member's hello did} Later writes reach both. */
+    boolean isCoveredByPeer() {
+        return isCoveredByPeer;
     }
 
     /** {@return whether this member has received the entries of the peer, which was ready and had some} */
