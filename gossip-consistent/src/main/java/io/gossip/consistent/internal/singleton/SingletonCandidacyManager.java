@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -32,12 +33,17 @@ public final class SingletonCandidacyManager {
     /** Lets the queues follow the plan after one move, before the next. */
     private static final long MOVE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /** How long the newest members are preferred after a candidate has arrived. The queues are ready when rebalancing begins. */
+    private static final long UPDATE_NANOS = REBALANCE_NANOS - MOVE_INTERVAL_NANOS;
+
     private final NodeIdentity self;
     private final RaftGroupMember member;
     private final RaftMemberEnvironment environment;
     private final BiConsumer<String, Optional<String>> announcer;
     private final Map<String, SingletonCandidate> candidates = new LinkedHashMap<>();
-    private SingletonPlacementPlan plan = new SingletonPlacementPlan(List.of());
+    private List<SingletonCandidateAnnouncement> announcements = List.of();
+    private SingletonPlacementPlan plan = new SingletonPlacementPlan(announcements, false);
+    private long arrivalNanos;
     private long candidatesChangedNanos;
     private long holdersChangedNanos;
     private boolean isTicking;
@@ -95,14 +101,24 @@ public final class SingletonCandidacyManager {
 
     /** Updates the plan from the announcements of all live members, including this one. */
     public void update(List<SingletonCandidateAnnouncement> announcements) {
+        this.announcements = announcements;
         SingletonPlacementPlan former = plan;
-        plan = new SingletonPlacementPlan(announcements);
-        if (!plan.candidates().equals(former.candidates())) {
+        Map<String, Set<NodeIdentity>> known = former.candidates();
+        if (announcements.stream()
+                .anyMatch(key -> !known.getOrDefault(key.name(), Set.of()).contains(key.member()))) {
+            arrivalNanos = environment.nanoTime();
+        }
+        plan = new SingletonPlacementPlan(announcements, isUpdateLikely());
+        if (!plan.candidates().equals(known)) {
             candidatesChangedNanos = environment.nanoTime();
         }
         if (!plan.holders().equals(former.holders())) {
             holdersChangedNanos = environment.nanoTime();
         }
+    }
+
+    private boolean isUpdateLikely() {
+        return environment.nanoTime() - arrivalNanos < UPDATE_NANOS;
     }
 
     private void tick() {
@@ -111,6 +127,9 @@ public final class SingletonCandidacyManager {
             return;
         }
         environment.setTimer(TICK_MILLIS, this::tick);
+        if (plan.prefersNewest() && !isUpdateLikely()) {
+            update(announcements);
+        }
         List.copyOf(candidates.values()).forEach(candidate -> candidate.tick(plan));
         long nowNanos = environment.nanoTime();
         if (nowNanos - candidatesChangedNanos >= REBALANCE_NANOS

@@ -36,6 +36,9 @@ final class SingletonCandidate {
     /** Lets a handover finish, and the successor's own request arrive. */
     private static final long REQUEUE_DELAY_MILLIS = 200;
 
+    /** Members of different releases can each prefer the other. The delay doubles up to this, so that they do not keep the log busy. */
+    private static final long MAX_REQUEUE_DELAY_MILLIS = 10_000;
+
     private static final long FIRST_BACKOFF_MILLIS = 1_000;
     private static final long MAX_BACKOFF_MILLIS = 30_000;
 
@@ -81,6 +84,7 @@ final class SingletonCandidate {
     private @Nullable SingletonCandidateAnnouncement successor;
 
     private long successorSinceNanos;
+    private long requeueDelayMillis = REQUEUE_DELAY_MILLIS;
     private boolean isBehindSuccessor;
     private Optional<String> announced = Optional.empty();
     private boolean isClosing;
@@ -142,10 +146,14 @@ final class SingletonCandidate {
 
     private void keepBehind(@Nullable SingletonCandidateAnnouncement planned) {
         if (!Objects.equals(planned, successor)) {
+            if (planned == null || successor == null || !planned.member().equals(successor.member())) {
+                requeueDelayMillis = REQUEUE_DELAY_MILLIS;
+            }
             successor = planned;
             successorSinceNanos = environment.nanoTime();
             isBehindSuccessor = planned == null || planned.member().equals(self) || planned.number() == 0;
-        } else if (!isBehindSuccessor && millisSince(successorSinceNanos) >= REQUEUE_DELAY_MILLIS && isLeaseSafe()) {
+        } else if (!isBehindSuccessor && millisSince(successorSinceNanos) >= requeueDelayMillis && isLeaseSafe()) {
+            requeueDelayMillis = Math.min(2 * requeueDelayMillis, MAX_REQUEUE_DELAY_MILLIS);
             isBehindSuccessor = true;
             cancelRequest();
             queue();

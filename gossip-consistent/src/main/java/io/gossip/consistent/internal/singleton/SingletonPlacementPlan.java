@@ -20,18 +20,27 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The singletons of one holder become free together, so each is assigned as if the ones before it had already moved. Ties go to
  * the newest member, which a rolling update has already replaced or will replace last.
+ *
+ * <p>Shortly after a candidate has arrived, a rolling update may be under way, and an idle old member may be the next to stop. The
+ * members that started last then come first, whatever their load. They are recognized by their generation, which is the start time
+ * by default, so that all members agree on them.
  */
 final class SingletonPlacementPlan {
     private static final Comparator<NodeIdentity> OLDEST_FIRST = Comparator.comparing(
                     NodeIdentity::generation, Long::compareUnsigned)
             .thenComparing(NodeIdentity::toString);
 
+    /** Members that start within this time of each other belong to one step of a rolling update, and share the load. */
+    private static final long STEP_MILLIS = 5_000;
+
+    private final boolean prefersNewest;
     private final Map<String, List<SingletonCandidateAnnouncement>> keys;
     private final Map<String, NodeIdentity> holders = new TreeMap<>();
     private final Map<NodeIdentity, Integer> loads = new HashMap<>();
     private final Map<String, SingletonCandidateAnnouncement> successors = new HashMap<>();
 
-    SingletonPlacementPlan(List<SingletonCandidateAnnouncement> announcements) {
+    SingletonPlacementPlan(List<SingletonCandidateAnnouncement> announcements, boolean prefersNewest) {
+        this.prefersNewest = prefersNewest;
         keys = SingletonCandidateAnnouncement.byName(announcements);
         keys.forEach((name, candidates) -> SingletonCandidateAnnouncement.holder(candidates)
                 .ifPresent(holder -> {
@@ -48,9 +57,17 @@ final class SingletonPlacementPlan {
     private void assign(
             String name, List<SingletonCandidateAnnouncement> candidates, Map<NodeIdentity, Integer> plannedLoads) {
         boolean isHeld = holders.containsKey(name);
+        long newest = candidates.stream()
+                .map(SingletonCandidateAnnouncement::member)
+                .max(OLDEST_FIRST)
+                .orElseThrow()
+                .generation();
         candidates.stream()
                 .filter(key -> !key.holdsLock() && (key.number() > 0 || !isHeld))
                 .min(Comparator.comparing((SingletonCandidateAnnouncement key) -> key.state() == State.FAILED)
+                        .thenComparing(key -> prefersNewest
+                                && isHeld
+                                && Long.compareUnsigned(newest - key.member().generation(), STEP_MILLIS) > 0)
                         .thenComparingInt(key -> plannedLoads.getOrDefault(key.member(), 0))
                         .thenComparing(SingletonCandidateAnnouncement::member, OLDEST_FIRST.reversed()))
                 .ifPresent(successor -> {
@@ -63,6 +80,10 @@ final class SingletonPlacementPlan {
     @Nullable
     SingletonCandidateAnnouncement successor(String name) {
         return successors.get(name);
+    }
+
+    boolean prefersNewest() {
+        return prefersNewest;
     }
 
     /** {@return the holder of each singleton that has one} */
