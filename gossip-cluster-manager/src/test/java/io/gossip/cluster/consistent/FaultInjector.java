@@ -209,12 +209,14 @@ final class FaultInjector {
         Partition partition = new Partition(
                 outbound ? inside : outside, outbound ? outside : inside, kind == Kind.ONE_WAY, random.nextBoolean());
         cluster.report(kind + " " + partition);
+        long beginNanos = System.nanoTime();
         partitions.add(partition);
         cluster.network().setPartitions(partitions);
         repairLater(1_000, () -> {
             cluster.report("heal " + partition);
             partitions.remove(partition);
             cluster.network().setPartitions(partitions);
+            singleton.noteHealing(beginNanos);
         });
         return true;
     }

@@ -24,6 +24,8 @@ final class SingletonHistory {
     /** Covers the leader's tick, the grant and the deployment, and the gap of a graceful move. */
     private static final long SLACK_NANOS = Duration.ofSeconds(1).toNanos();
 
+    private static final long FIRST_RETRANSMISSION_NANOS = Duration.ofMillis(200).toNanos();
+
     /** One instance. The times of {@code stop()} are null until they are reported. */
     record Run(
             MemberHandle member,
@@ -44,6 +46,9 @@ final class SingletonHistory {
     private final ConcurrentNavigableMap<Long, Run> runsByToken = new ConcurrentSkipListMap<>();
     private final List<Long> reusedTokens = new CopyOnWriteArrayList<>();
     private final List<Long> disturbances = new CopyOnWriteArrayList<>();
+
+    /** The periods in which a late request can restart a lease. Like a stall, each postpones the deadline. */
+    private final List<Pause> retransmissions = new CopyOnWriteArrayList<>();
 
     SingletonHistory(ProcessCluster cluster, String name) {
         this.cluster = cluster;
@@ -74,6 +79,19 @@ final class SingletonHistory {
         disturbances.add(System.nanoTime());
     }
 
+    /**
+     * Records that a partition has healed. The kernel still retransmits the requests of a member that ended or froze in it, with
+     * an interval that has doubled since the partition began, and that member cannot withdraw them.
+     */
+    void noteHealing(long beginNanos) {
+        long nowNanos = System.nanoTime();
+        long endNanos = nowNanos + (nowNanos - beginNanos) + FIRST_RETRANSMISSION_NANOS;
+        cluster.all().stream()
+                .filter(member ->
+                        member.hasEnded() ? member.awaitEnd() > beginNanos : member.isStopped() || member.isFrozen())
+                .forEach(member -> retransmissions.add(new Pause("kernel of " + member, nowNanos, endNanos, false)));
+    }
+
     Optional<Run> latest() {
         return Optional.ofNullable(runsByToken.lastEntry()).map(entry -> entry.getValue());
     }
@@ -95,15 +113,14 @@ final class SingletonHistory {
      * there is such a time, so the group must be working and the workload running.
      */
     void check(Supplier<List<Operation>> operations) {
-        Await.until(() -> assertThat(deadlines(changes(), operations.get(), pauses()))
+        Await.until(() -> assertThat(deadlines(changes(), operations.get(), delays()))
                 .as("the times at which the group had been stable for a lease")
                 .isNotEmpty());
         List<Long> changes = changes();
         checkExclusion();
-        List<Pause> pauses = pauses();
-        List<Long> deadlines = deadlines(changes, operations.get(), pauses);
+        List<Long> deadlines = deadlines(changes, operations.get(), delays());
         cluster.report(deadlines.size() + " periods with a stable quorum and leader checked");
-        checkDeadlines(deadlines, holds(), pauses);
+        checkDeadlines(deadlines, holds(), pauses());
     }
 
     static void checkDeadlines(List<Long> deadlines, List<LockHold> holds, List<Pause> pauses) {
@@ -135,6 +152,12 @@ final class SingletonHistory {
         changes.add(System.nanoTime());
         changes.sort(null);
         return changes;
+    }
+
+    private List<Pause> delays() {
+        List<Pause> delays = pauses();
+        delays.addAll(retransmissions);
+        return delays;
     }
 
     private List<Pause> pauses() {

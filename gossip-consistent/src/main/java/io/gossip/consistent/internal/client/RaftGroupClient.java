@@ -166,6 +166,9 @@ public final class RaftGroupClient {
         if (!group.equals(name)) {
             group = name;
             locator.reset();
+            // In another group, the number may belong to the session of another member.
+            allCalls(call -> call.command.verb() == Verb.END_SESSION)
+                    .forEach(call -> fail(call, new IllegalStateException(RaftFailureMessages.SESSION_ENDED)));
         }
         locator.setVoters(voters);
     }
@@ -423,10 +426,16 @@ public final class RaftGroupClient {
         endSession(ended, RaftFailureMessages.SESSION_ENDED);
     }
 
-    /** Abandons the session if no call has completed for this many ticks, so that lock releases do not pile up. */
+    /**
+     * Abandons the session if no call has completed for this many ticks, so that lock releases do not pile up. One request
+     * replaces them, and ends the session in the group. Its locks would otherwise stay held for a lease after the last of its
+     * requests has arrived, and TCP can deliver those many seconds after a partition has healed.
+     */
     public void endSilentSession(long ticks) {
-        if (silentTicks > ticks) {
-            endSession(session, RaftFailureMessages.NO_QUORUM_UNKNOWN_OUTCOME);
+        long abandoned = session;
+        if (abandoned != 0 && silentTicks > ticks) {
+            endSession(abandoned, RaftFailureMessages.NO_QUORUM_UNKNOWN_OUTCOME);
+            submit(StateMachineOperation.endSession(abandoned), NO_TIMEOUT);
         }
     }
 
