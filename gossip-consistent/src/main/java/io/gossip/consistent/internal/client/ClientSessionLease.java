@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.client;
 
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.transport.internal.timer.SuspendDetector;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -11,17 +13,34 @@ import java.util.concurrent.TimeUnit;
  * holder counts from when it sent the request, which is earlier, and stops a tenth of the lease early. That margin
  * covers timer delays, clock drift and the application's handler.
  *
+ * <p>The lease is measured on the monotonic clock, which misses a suspend. So the time of a {@linkplain SuspendDetector
+ * suspected suspend} is deducted until the leader confirms a request that was sent after it. That applies at once to new
+ * grants. Held locks get {@link #CONFIRMATION_NANOS} first, because a loss is final, and the wall clock may only have stepped.
+ *
  * <p><b>Source:</b> Burrows, <i>The Chubby lock service for loosely-coupled distributed systems</i>, 2006, §2.8.
  */
 public final class ClientSessionLease {
+    /** Enough to find a new leader, or to retransmit a keep-alive twice. */
+    private static final long CONFIRMATION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private final RaftMemberEnvironment environment;
+    private final SuspendDetector suspends;
     private final long configuredMillis;
     private long effectiveMillis;
     private long renewedNanos;
     private long endNanos;
 
+    /** The total of the suspected suspends since the last confirmation, at most one lease. */
+    private long suspendedMillis;
+
+    private long firstSuspicionNanos;
+    private long lastSuspicionNanos;
+
     /** Creates an expired lease. {@code leaseMillis} is its length at the leader. */
-    public ClientSessionLease(long leaseMillis, long nowNanos) {
+    public ClientSessionLease(long leaseMillis, RaftMemberEnvironment environment) {
+        long nowNanos = environment.nanoTime();
+        this.environment = environment;
+        this.suspends = new SuspendDetector(TimeUnit.NANOSECONDS.toMillis(nowNanos), environment.wallMillis());
         this.configuredMillis = leaseMillis;
         this.effectiveMillis = leaseMillis;
         this.renewedNanos = nowNanos;
@@ -44,6 +63,10 @@ public final class ClientSessionLease {
 
     /** Extends the lease, because the leader confirmed the session in response to a request sent at {@code sentNanos}. */
     void renew(long sentNanos) {
+        readClocks();
+        if (sentNanos - lastSuspicionNanos >= 0) {
+            suspendedMillis = 0;
+        }
         if (sentNanos - renewedNanos >= 0) {
             renewedNanos = sentNanos;
             endNanos = sentNanos + validNanos();
@@ -59,21 +82,50 @@ public final class ClientSessionLease {
         return effectiveMillis;
     }
 
-    public long remainingMillis(long nowNanos) {
+    /** {@return the monotonic time} Every decision reads both clocks, because a message may precede the first tick after a suspend. */
+    private long readClocks() {
+        long nowNanos = environment.nanoTime();
+        long millis = suspends.advance(TimeUnit.NANOSECONDS.toMillis(nowNanos), environment.wallMillis());
+        if (millis > 0) {
+            firstSuspicionNanos = suspendedMillis == 0 ? nowNanos : firstSuspicionNanos;
+            lastSuspicionNanos = nowNanos;
+            suspendedMillis = Math.min(suspendedMillis + millis, configuredMillis);
+        }
+        return nowNanos;
+    }
+
+    /** {@return whether a suspend was suspected just now, so that a confirmation is urgent} */
+    public boolean awaitsConfirmation() {
+        return awaitsConfirmation(readClocks());
+    }
+
+    private boolean awaitsConfirmation(long nowNanos) {
+        return suspendedMillis > 0 && nowNanos - firstSuspicionNanos < CONFIRMATION_NANOS;
+    }
+
+    /** {@return the time for which held locks may still be used} */
+    public long remainingMillis() {
+        long nowNanos = readClocks();
+        return monotonicMillis(nowNanos) - (awaitsConfirmation(nowNanos) ? 0 : suspendedMillis);
+    }
+
+    private long monotonicMillis(long nowNanos) {
         return TimeUnit.NANOSECONDS.toMillis(endNanos - nowNanos);
     }
 
-    public boolean isExpired(long nowNanos) {
-        return nowNanos - endNanos >= 0;
+    /** {@return how long a lost lock stays unreleased} A step of the wall clock does not shorten the time that its user has to stop. */
+    public long releaseDelayMillis() {
+        return Math.max(0, monotonicMillis(environment.nanoTime())) + marginMillis();
     }
 
     /** {@return whether more than half of the lease is left, so that a lock is worth handing to the application} */
-    public boolean isFresh(long nowNanos) {
-        return endNanos - nowNanos > validNanos() / 2;
+    public boolean isFresh() {
+        long nowNanos = readClocks();
+        return endNanos - nowNanos - TimeUnit.MILLISECONDS.toNanos(suspendedMillis) > validNanos() / 2;
     }
 
     /** {@return how much earlier the lease ends here than at the leader} */
-    public long marginMillis() {
+    private long marginMillis() {
         return effectiveMillis / 10;
     }
 }

@@ -160,7 +160,7 @@ public final class LockAcquireReleaseTracker {
             }
             token = grantedToken;
             highestToken = Math.max(highestToken, token);
-            if (lease.isFresh(environment.nanoTime())) {
+            if (lease.isFresh()) {
                 stopWaiting();
                 held.add(this);
                 result.complete(this);
@@ -257,7 +257,7 @@ public final class LockAcquireReleaseTracker {
     public void keepAliveCompleted(long session, StateMachineResponse response) {
         response.entries()
                 .forEach((request, token) -> granted(session, Long.parseLong(request), Long.parseLong(token)));
-        if (lease.isFresh(environment.nanoTime())) {
+        if (lease.isFresh()) {
             List.copyOf(deferred).forEach(request -> request.granted(request.token));
         }
     }
@@ -289,12 +289,12 @@ public final class LockAcquireReleaseTracker {
      * after the application has had the lease's margin to stop using them.
      */
     private void checkLease() {
-        if (held.isEmpty() || !lease.isExpired(environment.nanoTime())) {
+        if (held.isEmpty() || lease.remainingMillis() > 0) {
             return;
         }
         for (LockRequest request : List.copyOf(held)) {
             if (request.lost.complete(null)) {
-                environment.setTimer(Math.max(1, lease.marginMillis()), request::release);
+                environment.setTimer(Math.max(1, lease.releaseDelayMillis()), request::release);
             }
         }
     }

@@ -103,7 +103,7 @@ public final class RaftGroupMember {
         this.bootstrap = new InitialVotersPaxosDriver(self, settings, environment, this::send);
         this.recovery = new QuorumRecoveryPolicy(self, settings, environment);
         this.groups = new GroupSuccession(environment);
-        this.lease = new ClientSessionLease(settings.leaseMillis(), environment.nanoTime());
+        this.lease = new ClientSessionLease(settings.leaseMillis(), environment);
         this.client =
                 new RaftGroupClient(self, environment, this::send, lease, this::sessionEnded, bootstrap::describeWait);
         this.locks = new LockAcquireReleaseTracker(client, lease, environment);
@@ -428,7 +428,8 @@ public final class RaftGroupMember {
             publish(); // it may have been elected
         }
         boolean isKnownToLeader = client.session() != 0 || voter != null || tokenFloor != 0;
-        if (isKnownToLeader && (ticks % TICKS_BETWEEN_KEEP_ALIVES == 0 || gracefulLeave != null)) {
+        boolean isUrgent = lease.awaitsConfirmation() || gracefulLeave != null;
+        if (isKnownToLeader && (ticks % TICKS_BETWEEN_KEEP_ALIVES == 0 || isUrgent)) {
             sendKeepAlive();
         }
         ticks++;
@@ -520,7 +521,7 @@ public final class RaftGroupMember {
 
     /** {@return the time until this member's locks are lost, unless the lease is renewed; 0 or less if it has expired} */
     public long leaseRemainingMillis() {
-        return lease.remainingMillis(environment.nanoTime());
+        return lease.remainingMillis();
     }
 
     /** {@return the length of this member's lease at the leader} */

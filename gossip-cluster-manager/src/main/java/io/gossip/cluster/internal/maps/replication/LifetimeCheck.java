@@ -23,7 +23,7 @@ final class LifetimeCheck {
     private static final int SAMPLES = 64;
 
     /** A smaller difference between two lifetimes is network delay. */
-    static final long TOLERANCE_MILLIS = 400;
+    private static final long TOLERANCE_MILLIS = 400;
 
     /** A peer whose wall clock is further ahead, or a copy with a larger unexplained difference, is not trusted. */
     static final long MAX_ERROR_MILLIS = 5_000;

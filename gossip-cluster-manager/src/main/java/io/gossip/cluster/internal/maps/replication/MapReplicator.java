@@ -6,6 +6,7 @@ import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.LinkedHashMap;
+import io.gossip.transport.internal.timer.SuspendDetector;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -72,6 +73,7 @@ public final class MapReplicator {
     private boolean isResyncing;
     private long resumedAtMillis;
     private long resyncProgressMillis;
+    private final SuspendDetector suspends;
     private long lastTickMillis;
     private long lastTickWallMillis;
     private long runningAtTickMillis;
@@ -87,6 +89,7 @@ public final class MapReplicator {
         this.importOrigin = random.nextLong();
         this.lastTickMillis = environment.nowMillis();
         this.lastTickWallMillis = environment.wallMillis();
+        this.suspends = new SuspendDetector(lastTickMillis, lastTickWallMillis);
     }
 
     /** {@return the time for which this member has been running, without its pauses} */
@@ -366,14 +369,14 @@ public final class MapReplicator {
 
     private void advanceClocks(long monotonicMillis, long wallMillis) {
         runningAtTickMillis = runningAt(monotonicMillis);
+        long suspendedMillis = suspends.advance(monotonicMillis, wallMillis);
         if (hasPaused(monotonicMillis, wallMillis)) {
             isResyncing = isReady;
             resumedAtMillis = runningAtTickMillis;
             status.links().forEach(ReplicationProtocolHandler::resumed);
-            long uncountedMillis = (wallMillis - lastTickWallMillis) - (monotonicMillis - lastTickMillis);
             store.suspects().addPause(monotonicMillis - lastTickMillis);
-            if (uncountedMillis > LifetimeCheck.TOLERANCE_MILLIS) {
-                store.suspects().addSuspend(uncountedMillis, store.seen());
+            if (suspendedMillis > 0) {
+                store.suspects().addSuspend(suspendedMillis, store.seen());
                 status.links().forEach(ReplicationProtocolHandler::suspended);
             }
         }

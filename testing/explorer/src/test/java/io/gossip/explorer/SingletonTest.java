@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.consistent.GossipLock;
+import io.gossip.virtual.Fault;
+import io.gossip.virtual.Member;
+import io.gossip.virtual.Simulation;
+import io.vertx.core.Future;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Singletons and locks on whole members with default settings. */
+class SingletonTest {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRollingUpdateMovesEachSingletonOnce(boolean areSpread) {
+        Simulation.run(1, simulation -> {
+            SingletonCluster cluster = new SingletonCluster(simulation, 3, 100);
+            List<Member> old = List.copyOf(cluster.members);
+            if (!areSpread) {
+                cluster.deploy(old.get(0));
+                simulation.await(() -> cluster.running().size() == 100);
+            }
+            old.stream().skip(areSpread ? 0 : 1).forEach(cluster::deploy);
+            simulation.sleep(ofSeconds(10));
+
+            for (Member member : old) {
+                cluster.deploy(cluster.start());
+                simulation.sleep(ofSeconds(1));
+                simulation.await(member.stop());
+            }
+            simulation.sleep(ofSeconds(1));
+
+            assertThat(cluster.running()).hasSize(100);
+            assertThat(cluster.runs.size()).as("starts").isEqualTo(200);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSuspendedHolderStopsWithinASecondEvenWithoutContact(boolean isLeader) {
+        Simulation.run(1, simulation -> {
+            SingletonCluster cluster = new SingletonCluster(simulation, 3, 1);
+            Member holder = runAt(simulation, cluster, isLeader);
+            Future<Void> lost = watchLock(simulation, holder);
+
+            Fault suspend = holder.host().suspend();
+            simulation.sleep(ofSeconds(20));
+            simulation.network().partition(List.of(holder.host()));
+            suspend.end();
+            simulation.sleep(ofMillis(1_250));
+
+            assertThat(lost.succeeded()).as("the lock is reported as lost").isTrue();
+            assertThat(cluster.running()).hasSize(1).noneMatch(run -> run.member == holder);
+        });
+    }
+
+    @Test
+    void aGrantThatWasUnderWayDuringASuspendIsNotHandedOver() {
+        Simulation.run(1, simulation -> {
+            SingletonCluster cluster = new SingletonCluster(simulation, 3, 0);
+            Member leader = cluster.leader();
+            Member waiter = cluster.follower();
+            GossipLock first = simulation.await(lock(leader));
+            Future<GossipLock> stale = lock(waiter);
+            simulation.sleep(ofSeconds(1));
+
+            Fault pause = waiter.pause(); // the grant waits in its socket
+            first.release();
+            simulation.sleep(ofMillis(50));
+            Fault suspend = waiter.host().suspend();
+            GossipLock second = simulation.await(lock(leader));
+            suspend.end();
+            pause.end();
+            simulation.sleep(ofSeconds(5));
+
+            assertThat(stale.isComplete()).as("granted to two members").isFalse();
+            second.release();
+            assertThat(simulation.await(stale).token()).isGreaterThan(second.token());
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void stepsOfTheWallClockAndShortSuspendsLoseNothing(boolean isLeader) {
+        Simulation.run(1, simulation -> {
+            SingletonCluster cluster = new SingletonCluster(simulation, 3, 1);
+            Member holder = runAt(simulation, cluster, isLeader);
+            Future<Void> lost = watchLock(simulation, holder);
+
+            for (int hours : List.of(1, -2, 1_000)) {
+                holder.host().jumpClock(ofHours(hours));
+                simulation.sleep(ofSeconds(3));
+            }
+            holder.host().suspend().endAfter(ofSeconds(3));
+            simulation.sleep(ofSeconds(10));
+
+            assertThat(lost.isComplete()).as("the lock is reported as lost").isFalse();
+            assertThat(cluster.running()).hasSize(1).isEqualTo(cluster.runs);
+        });
+    }
+
+    /** TCP retransmits the holder's last keep-alives 12.6 s after it sent them, which renews the session that it has given up. */
+    @Test
+    void aSessionThatWasGivenUpInAPartitionDoesNotDelayTheNextInstance() {
+        Simulation.run(1, simulation -> {
+            SingletonCluster cluster = new SingletonCluster(simulation, 3, 1);
+            Member holder = runAt(simulation, cluster, false);
+            Member leader = cluster.leader();
+
+            simulation.network().partition(List.of(holder.host())).endAfter(ofMillis(10_500));
+            simulation.network().partition(List.of(leader.host())).endAfter(ofMillis(10_500));
+            simulation.sleep(ofMillis(10_500));
+            assertThat(cluster.running()).isEmpty();
+
+            assertThat(simulation.runUntil(() -> cluster.running().size() == 1, ofSeconds(5)))
+                    .as("an instance runs within a lease")
+                    .isTrue();
+        });
+    }
+
+    /** Runs the singleton at the Raft leader or at a follower, with the other members as candidates. */
+    private static Member runAt(Simulation simulation, SingletonCluster cluster, boolean isLeader) {
+        Member holder = isLeader ? cluster.leader() : cluster.follower();
+        cluster.deploy(holder);
+        simulation.await(() -> !cluster.running().isEmpty());
+        cluster.members.stream().filter(member -> member != holder).forEach(cluster::deploy);
+        simulation.sleep(ofSeconds(2));
+        return holder;
+    }
+
+    private static Future<GossipLock> lock(Member member) {
+        return member.call(vertx -> SingletonCluster.data(member).compose(data -> data.lock("lock", ofHours(1))));
+    }
+
+    private static Future<Void> watchLock(Simulation simulation, Member member) {
+        GossipLock lock = simulation.await(lock(member));
+        return member.call(vertx -> lock.lost());
+    }
+}
