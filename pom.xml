@@ -624,6 +624,7 @@
                 </signaturesFiles>
                 <failOnMissingClasses>false</failOnMissingClasses>
                 <excludes>
+                  <exclude>io/gossip/transport/ShutdownHook.class</exclude>
                   <exclude>io/gossip/transport/internal/environment/CacheBypassingHostResolver.class</exclude>
                   <exclude>io/gossip/transport/internal/environment/SystemEnvironment.class</exclude>
                   <exclude>io/gossip/transport/internal/environment/SystemPool.class</exclude>
@@ -682,12 +683,13 @@
                 </signaturesFiles>
                 <ignoreSignaturesOfMissingClasses>true</ignoreSignaturesOfMissingClasses>
                 <failOnMissingClasses>false</failOnMissingClasses>
-                <!-- Programs own their process. -->
+                <!-- Programs own their process, and only the application calls ShutdownHook. -->
                 <excludes>
                   <exclude>io/gossip/benchmarks/**</exclude>
                   <exclude>io/gossip/cli/**</exclude>
                   <exclude>io/gossip/examples/**</exclude>
                   <exclude>io/gossip/explorer/Explore.class</exclude>
+                  <exclude>io/gossip/transport/ShutdownHook.class</exclude>
                 </excludes>
               </configuration>
             </execution>

@@ -11,6 +11,7 @@ module io.gossip.transport {
     requires io.netty.common;
     requires io.netty.handler;
     requires io.vertx.core.logging;
+    requires java.logging;
 
     exports io.gossip.transport;
     exports io.gossip.transport.group;

@@ -3,6 +3,7 @@ package io.gossip.examples;
 
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.ShutdownHook;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
@@ -50,8 +51,7 @@ public final class CallEachOther extends VerticleBase {
         Vertx.builder()
                 .withClusterManager(new GossipClusterManager(options))
                 .buildClustered()
-                .onSuccess(vertx -> Runtime.getRuntime()
-                        .addShutdownHook(new Thread(() -> vertx.close().await())))
+                .onSuccess(ShutdownHook::install)
                 .compose(vertx -> vertx.deployVerticle(verticle))
                 .onFailure(failure -> {
                     System.err.println(failure.getMessage());

@@ -5,6 +5,7 @@ import io.gossip.cluster.GossipClusterManager;
 import io.gossip.cluster.KeyedBus;
 import io.gossip.cluster.KeyedConsumer;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.ShutdownHook;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
@@ -56,8 +57,7 @@ public final class CustomerCache extends VerticleBase {
                 .withClusterManager(manager)
                 .buildClustered()
                 .compose(vertx -> {
-                    Runtime.getRuntime()
-                            .addShutdownHook(new Thread(() -> vertx.close().await()));
+                    ShutdownHook.install(vertx);
                     KeyedBus customers = KeyedBus.create(manager, "customers");
                     vertx.setPeriodic(INTERVAL_MILLIS, timer -> lookUpAll(customers));
                     return vertx.deployVerticle(new CustomerCache(customers, member));

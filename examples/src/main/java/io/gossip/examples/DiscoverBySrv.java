@@ -4,6 +4,7 @@ package io.gossip.examples;
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.SeedSource;
+import io.gossip.transport.ShutdownHook;
 import io.vertx.core.Vertx;
 import io.vertx.core.dns.DnsClient;
 import io.vertx.core.dns.DnsClientOptions;
@@ -43,8 +44,7 @@ public final class DiscoverBySrv {
         Vertx.builder()
                 .withClusterManager(new GossipClusterManager(options))
                 .buildClustered()
-                .onSuccess(vertx -> Runtime.getRuntime()
-                        .addShutdownHook(new Thread(() -> vertx.close().await())))
+                .onSuccess(ShutdownHook::install)
                 .onFailure(failure -> {
                     System.err.println(failure.getMessage());
                     System.exit(1);

@@ -8,6 +8,7 @@ import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.ShutdownHook;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
 import io.vertx.core.Future;
@@ -35,7 +36,7 @@ public final class EmbedInYourApplication {
         }
 
         Vertx vertx = Vertx.vertx(); // or use your application's instance
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
+        ShutdownHook.install(vertx);
         join(vertx, options)
                 .compose(joined -> vertx.deployVerticle(new GossipWebVerticle(new GossipWebOptions().setPort(port))))
                 .onFailure(failure -> {

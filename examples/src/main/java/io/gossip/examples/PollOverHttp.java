@@ -4,6 +4,7 @@ package io.gossip.examples;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.ShutdownHook;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
 import io.vertx.core.Vertx;
@@ -51,7 +52,7 @@ public final class PollOverHttp {
             options.getNode().addSeedNode(args[1]);
         }
         Vertx vertx = Vertx.vertx();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
+        ShutdownHook.install(vertx);
         vertx.deployVerticle(new GossipVerticle(options)).await();
         vertx.deployVerticle(new GossipWebVerticle(
                         new GossipWebOptions().setHost(parts.getHost()).setPort(parts.getPort())))

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The deployment succeeds without waiting for a turn. The member that holds the singleton's {@linkplain GossipLock fenced lock}
- * creates the verticle and deploys it. Two instances overlap only if one was paused, or overran the {@linkplain #setStopTimeout stop
+ * creates the verticle and deploys it. Two instances overlap only if one was paused or {@linkplain #setMaxBlockedTime blocked}, or overran the {@linkplain #setStopTimeout stop
  * timeout} or the {@linkplain #setStopMargin stop margin}, and that one has the smaller token.
  *
  * <p>Undeploying this verticle, or closing the node or Vert.x, stops the instance and then releases the lock. A member whose instance
@@ -40,6 +40,7 @@ public final class ClusterSingleton extends VerticleBase {
     private final LongFunction<? extends Deployable> factory;
     private Duration stopTimeout = Duration.ofSeconds(10);
     private long stopMarginMillis;
+    private Duration maxBlockedTime = Duration.ofSeconds(60);
     private @Nullable DeploymentOptions options;
 
     /**
@@ -113,6 +114,25 @@ public final class ClusterSingleton extends VerticleBase {
     }
 
     /**
+     * Sets how long the verticle's event loop may be blocked before the member releases the lock, so that another member takes over.
+     * The blocked instance is stopped when its loop runs again, and only the fencing token protects against what it does until then.
+     * Work on a worker or a virtual thread does not count, nor do the event loops of child verticles.
+     *
+     * @param limit 1 s to 1 day, by default 60 s; zero for no limit
+     * @return this singleton
+     * @throws IllegalArgumentException if the limit is out of range
+     */
+    public ClusterSingleton setMaxBlockedTime(Duration limit) {
+        if (!limit.isZero()
+                && (limit.compareTo(Duration.ofSeconds(1)) < 0 || limit.compareTo(Duration.ofDays(1)) > 0)) {
+            throw new IllegalArgumentException(
+                    "The maximum blocked time must be between 1 s and 1 day, or zero for no limit, but is " + limit);
+        }
+        maxBlockedTime = limit;
+        return this;
+    }
+
+    /**
      * Sets the options with which the verticle is deployed. By default it runs on an event loop, with this verticle's configuration.
      *
      * @param deploymentOptions copied
@@ -142,7 +162,8 @@ public final class ClusterSingleton extends VerticleBase {
         if (own.getClassLoader() == null) {
             own.setClassLoader(Thread.currentThread().getContextClassLoader());
         }
-        SingletonStopTimeouts limits = new SingletonStopTimeouts(stopTimeout.toMillis(), stopMarginMillis);
+        SingletonStopTimeouts limits =
+                new SingletonStopTimeouts(stopTimeout.toMillis(), stopMarginMillis, maxBlockedTime.toMillis());
         return data.addSingleton(
                 name,
                 limits,

@@ -2,6 +2,7 @@
 package io.gossip.consistent;
 
 import io.gossip.consistent.internal.singleton.SingletonInstance;
+import io.gossip.consistent.internal.vertx.EventLoops;
 import io.gossip.consistent.internal.vertx.VerticleTreeUndeployer;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.vertx.core.Context;
@@ -38,6 +39,9 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Void> stopping = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    /** Known when Vert.x calls the wrapper. A loop that is already blocked delays that call, and so a probe. */
+    private final CompletableFuture<Executor> eventLoop = new CompletableFuture<>();
 
     /** The outcome of the verticle's own start(), which can come after Vert.x has failed the deployment. */
     private final Promise<Void> verticleStart = Promise.promise();
@@ -107,6 +111,7 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
 
         @Override
         public Future<?> deploy(Context context) {
+            eventLoop.complete(EventLoops.of(context));
             if (startResult.future().isComplete() || !isStartDecided.compareAndSet(false, true)) {
                 return startResult.future(); // it has failed
             }
@@ -190,6 +195,12 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
     @Override
     public CompletableFuture<Void> ended() {
         return ended;
+    }
+
+    @Override
+    public CompletableFuture<Void> probe() {
+        return eventLoop.thenCompose(
+                loop -> CompletableFuture.runAsync(() -> {}, loop).thenRunAsync(() -> {}, node));
     }
 
     @Override

@@ -24,7 +24,8 @@ final class SingletonHistory {
     /** Covers the leader's tick, the grant and the deployment, and the gap of a graceful move. */
     private static final long SLACK_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private static final long FIRST_RETRANSMISSION_NANOS = Duration.ofMillis(200).toNanos();
+    private static final long FIRST_RETRANSMISSION_NANOS =
+            Duration.ofMillis(200).toNanos();
 
     /** One instance. The times of {@code stop()} are null until they are reported. */
     record Run(

@@ -57,7 +57,8 @@ final class SingletonCluster {
             start();
         }
         Member first = members.get(0);
-        simulation.await(first.call(vertx -> data(first).compose(data -> data.counter("ready").get())));
+        simulation.await(first.call(
+                vertx -> data(first).compose(data -> data.counter("ready").get())));
     }
 
     /** Starts a member on a new host, and waits until it is ready. */

@@ -126,6 +126,49 @@ class SingletonTest {
         });
     }
 
+    @Test
+    void aBlockedSingletonMovesAfterAMinuteAndAPlainLockStays() {
+        Simulation.run(1, simulation -> {
+            SingletonCluster cluster = new SingletonCluster(simulation, 3, 1);
+            Member holder = runAt(simulation, cluster, false);
+            Future<Void> lost = watchLock(simulation, holder);
+            holder.stallApplication().endAfter(ofSeconds(59));
+            simulation.sleep(ofSeconds(60));
+
+            Fault stall = holder.stallApplication();
+            simulation.sleep(ofSeconds(59));
+            assertThat(cluster.runs).hasSize(1);
+            simulation.sleep(ofSeconds(3));
+            assertThat(cluster.runs).hasSize(2);
+            assertThat(cluster.runs.get(1).token).isGreaterThan(cluster.runs.get(0).token);
+
+            stall.end();
+            simulation.sleep(ofMillis(100));
+            assertThat(cluster.running()).containsExactly(cluster.runs.get(1));
+            assertThat(lost.isComplete()).as("the lock is reported as lost").isFalse();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void theOnlyCandidateRestartsABlockedSingletonWhenItsLoopRunsUnlessTheLimitIsOff(int limitSeconds) {
+        Simulation.run(1, simulation -> {
+            SingletonCluster cluster = new SingletonCluster(simulation, 1, 1);
+            Member only = cluster.members.get(0);
+            cluster.deploy(only, singleton -> singleton.setMaxBlockedTime(ofSeconds(limitSeconds)));
+            simulation.await(() -> !cluster.running().isEmpty());
+
+            only.stallApplication().endAfter(ofSeconds(70));
+            simulation.sleep(ofSeconds(72));
+
+            assertThat(cluster.runs).hasSize(limitSeconds == 0 ? 1 : 2);
+            assertThat(cluster.running()).hasSize(1);
+            assertThat(simulation.timeline().entries())
+                    .filteredOn(entry -> entry.text().contains("setMaxBlockedTime"))
+                    .hasSize(limitSeconds == 0 ? 0 : 1);
+        });
+    }
+
     /** Runs the singleton at the Raft leader or at a follower, with the other members as candidates. */
     private static Member runAt(Simulation simulation, SingletonCluster cluster, boolean isLeader) {
         Member holder = isLeader ? cluster.leader() : cluster.follower();

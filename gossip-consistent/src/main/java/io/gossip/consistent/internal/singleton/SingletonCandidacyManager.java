@@ -25,7 +25,7 @@ import java.util.function.LongFunction;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes are handled in callbacks
 public final class SingletonCandidacyManager {
-    private static final long TICK_MILLIS = 100;
+    static final long TICK_MILLIS = 100;
 
     /** Longer than most steps of a rolling update, which spreads the singletons without extra moves. */
     private static final long REBALANCE_NANOS = TimeUnit.SECONDS.toNanos(30);

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Lock queues are FIFO and cannot be reordered. The preferred successor therefore keeps its place, and the others
  * queue again behind it.
+ *
+ * <p>The lease proves only that this member's own thread runs. So the holder also probes the event loop of its instance, and abandons
+ * an instance whose loop stays blocked. It does not queue again until that loop runs, because the instance cannot stop before that.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes are handled in callbacks
 final class SingletonCandidate {
@@ -46,6 +49,8 @@ final class SingletonCandidate {
     private static final long MIN_RUN_MILLIS = 30_000;
 
     private static final long NO_TIMEOUT_MILLIS = TimeUnit.DAYS.toMillis(36_500);
+
+    private static final long PROBE_INTERVAL_MILLIS = 1_000;
 
     /** The time from a grant to the release. */
     private static final class Term {
@@ -74,6 +79,12 @@ final class SingletonCandidate {
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private @Nullable CompletableFuture<HeldLock> request;
     private @Nullable Term term;
+    private CompletableFuture<Void> probe = CompletableFuture.completedFuture(null);
+
+    /** Counted in ticks, so that a pause of the whole process does not count. */
+    private long probeAgeMillis;
+
+    private boolean isBlocked;
     private long requests;
     private long idleSinceNanos;
 
@@ -110,6 +121,10 @@ final class SingletonCandidate {
     void tick(SingletonPlacementPlan plan) {
         if (term != null) {
             supervise(term);
+            watchEventLoop();
+        } else if (isBlocked) {
+            isBlocked = !probe.isDone();
+            idleSinceNanos = environment.nanoTime();
         } else if (request != null) {
             keepBehind(plan.successor(name));
         } else if (requests == 0 && member.view().group() == null) {
@@ -173,6 +188,7 @@ final class SingletonCandidate {
         }
         Term granted = new Term(lock, launcher.apply(lock.token()));
         term = granted;
+        probe = CompletableFuture.completedFuture(null);
         granted.instance.started().thenRun(() -> {
             granted.hasStarted = true;
             granted.startNanos = environment.nanoTime();
@@ -210,6 +226,27 @@ final class SingletonCandidate {
             environment.warn("Stopping the singleton '" + name + "', because this member cannot renew its lease."
                     + " It will queue again. Check 'gossip group status'");
             stop(current);
+        }
+    }
+
+    private void watchEventLoop() {
+        Term current = term;
+        if (current == null || current.isStopping || limits.blockedMillis() == 0) {
+            return;
+        }
+        probeAgeMillis += SingletonCandidacyManager.TICK_MILLIS;
+        if (probe.isDone() && probeAgeMillis >= PROBE_INTERVAL_MILLIS) {
+            probeAgeMillis = 0;
+            probe = current.instance.probe();
+        } else if (!probe.isDone() && probeAgeMillis >= limits.blockedMillis()) {
+            environment.warn("Giving up the singleton '" + name + "', because its event loop has been blocked for "
+                    + limits.blockedMillis() + " ms. It may overlap with its next instance. Move blocking work to a"
+                    + " worker, or raise ClusterSingleton.setMaxBlockedTime");
+            isBlocked = true;
+            stop(current);
+            current.hasQuit = true;
+            current.instance.abandon();
+            finish(current);
         }
     }
 

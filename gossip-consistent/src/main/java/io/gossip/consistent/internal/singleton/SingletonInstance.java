@@ -14,6 +14,9 @@ public interface SingletonInstance {
     /** {@return a future that completes when the instance has stopped or has failed to start} It never fails. */
     CompletableFuture<Void> ended();
 
+    /** {@return a future that completes when the instance's event loop has run a task} It also works after the end of the instance. */
+    CompletableFuture<Void> probe();
+
     /** Begins to stop the instance, as soon as it has started. */
     void stop();
 

@@ -6,8 +6,9 @@ package io.gossip.consistent.internal.singleton;
  *
  * @param timeoutMillis the limit while the lease is being renewed
  * @param marginMillis the part of the lease that is reserved for stopping when it cannot be renewed
+ * @param blockedMillis how long the instance's event loop may be blocked before the instance is abandoned, or 0 for no limit
  */
-public record SingletonStopTimeouts(long timeoutMillis, long marginMillis) {
+public record SingletonStopTimeouts(long timeoutMillis, long marginMillis, long blockedMillis) {
     /** The silence that a holder must tolerate: a keep-alive interval, a Raft election, and finding the new leader. */
     public static final long ELECTION_MILLIS = 2_500;
 

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 final class SingletonCluster {
     static final long LEASE_MILLIS = 5_000;
     static final SingletonStopTimeouts LIMITS =
-            new SingletonStopTimeouts(10_000, SingletonStopTimeouts.defaultMarginMillis(LEASE_MILLIS));
+            new SingletonStopTimeouts(10_000, SingletonStopTimeouts.defaultMarginMillis(LEASE_MILLIS), 60_000);
 
     final SimulatedWorld world;
     final List<Run> runs = new ArrayList<>();
@@ -150,6 +150,11 @@ final class SingletonCluster {
         @Override
         public CompletableFuture<Void> ended() {
             return ended;
+        }
+
+        @Override
+        public CompletableFuture<Void> probe() {
+            return CompletableFuture.completedFuture(null);
         }
 
         @Override

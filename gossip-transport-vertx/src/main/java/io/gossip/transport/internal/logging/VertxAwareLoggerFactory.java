@@ -21,12 +21,14 @@ public final class VertxAwareLoggerFactory {
     /** Returns the logger with the given name. */
     public static Logger named(String name) {
         if (hasCustomFinder()) {
-            return System.getLogger(name);
+            return new FallbackLogger(System.getLogger(name), false);
         }
         try {
             VertxLogger vertx = new VertxLogger(name);
             // The JDK's own adapter reports the calling class and method correctly.
-            return vertx.usesJavaUtilLogging() ? System.getLogger(name) : vertx;
+            return vertx.usesJavaUtilLogging()
+                    ? new FallbackLogger(System.getLogger(name), true)
+                    : new FallbackLogger(vertx, false);
         } catch (LinkageError e) {
             // An unsupported Vert.x. Class initialization must succeed, so that the start can report the version.
             return System.getLogger(name);

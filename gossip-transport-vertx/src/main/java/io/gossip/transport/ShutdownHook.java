@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport;
+
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.vertx.core.Vertx;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Closes Vert.x when the JVM shuts down, as on SIGTERM, so that its members leave the cluster gracefully.
+ *
+ * <p>The hook has a time limit, because Vert.x cannot close while an event loop is blocked. A verticle that calls {@link System#exit}
+ * blocks its loop until the hooks have ended, so a hook without a limit would keep the process running for ever. At the limit, the hook
+ * logs a warning and lets the process end, which the other members treat as a crash.
+ *
+ * <p><b>Threads:</b> thread-safe.
+ */
+public final class ShutdownHook {
+    private static final Logger LOG = VertxAwareLoggerFactory.of(ShutdownHook.class);
+
+    private ShutdownHook() {}
+
+    /**
+     * Installs a hook with a time limit of 30 s.
+     *
+     * @param vertx the instance to close; not null
+     * @throws IllegalStateException if the JVM is already shutting down
+     */
+    public static void install(Vertx vertx) {
+        install(vertx, Duration.ofSeconds(30));
+    }
+
+    /**
+     * Installs a hook.
+     *
+     * @param vertx the instance to close; not null
+     * @param limit how long the JVM waits for {@link Vertx#close()}; 1 ms to 1 day
+     * @throws IllegalArgumentException if the limit is out of range
+     * @throws IllegalStateException if the JVM is already shutting down
+     */
+    public static void install(Vertx vertx, Duration limit) {
+        Objects.requireNonNull(vertx, "vertx");
+        if (limit.compareTo(Duration.ofMillis(1)) < 0 || limit.compareTo(Duration.ofDays(1)) > 0) {
+            throw new IllegalArgumentException(
+                    "The time limit of the shutdown hook must be between 1 ms and 1 day, but is " + limit);
+        }
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> close(vertx, limit.toMillis()), "gossip-shutdown"));
+    }
+
+    private static void close(Vertx vertx, long limitMillis) {
+        try {
+            // close() runs some close hooks on the calling thread, and they can block too.
+            CompletableFuture.supplyAsync(vertx::close, task -> new Thread(task, "gossip-close").start())
+                    .thenCompose(closing -> closing.toCompletionStage())
+                    .get(limitMillis, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            LOG.log(
+                    Level.WARNING,
+                    "Vert.x did not close within " + limitMillis
+                            + " ms. The process ends anyway, so data that only this"
+                            + " member has may be lost. Check for a blocked event loop or a slow stop(), or raise the"
+                            + " limit of ShutdownHook.install");
+        } catch (ExecutionException e) {
+            LOG.log(Level.WARNING, "Vert.x failed to close. The process ends anyway", e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
