@@ -36,6 +36,8 @@ public final class Exemptions {
         LOSS_REPORTED,
         /** Wall clocks order the writes that have not seen each other, so a wrong clock can make an earlier one win. */
         WRONG_CLOCK,
+        /** A member that starts in a partition is unknown to the other side, which keeps its removals for it no longer than usual. */
+        UNKNOWN_WRITER,
         /** Sessions and the event bus are eventually consistent. During a fault, and until it has settled, operations may fail or be stale. */
         NOT_SETTLED,
         /** A member cannot get data from a seed node that a fault hides or that goes away, and must start nevertheless. */
@@ -63,6 +65,9 @@ public final class Exemptions {
 
     private static final long HIDING_DELAY_MILLIS = 250;
     private static final long HIDING_BYTES_PER_SECOND = 100_000;
+
+    /** The time for which a removal is remembered while no known member is absent. */
+    private static final long TOMBSTONE_MILLIS = 600_000;
 
     /** The time that a member gets after a freeze to notice what has happened. */
     private static final long THAW_MILLIS = 1_000;
@@ -134,7 +139,9 @@ public final class Exemptions {
                 .mapToDouble(fault -> Math.abs(fault.step().amount()))
                 .sum();
         List<Operation> earlier = writes.subList(0, writes.indexOf(write));
-        return applies(
+        boolean isFromStranger = write.argument == null
+                && earlier.stream().anyMatch(other -> Objects.equals(other.argument, read.result) && isUnknownAt(write, other.life));
+        return applies(Reason.UNKNOWN_WRITER, isFromStranger) || applies(
                 Reason.WRONG_CLOCK,
                 skewMillis > 0
                         && earlier.stream()
@@ -143,6 +150,14 @@ public final class Exemptions {
                         && earlier.stream()
                                 .anyMatch(other ->
                                         write.invoked - Math.min(other.returned, other.life.ended) <= skewMillis));
+    }
+
+    /** {@return whether a fault hid a member from its start until the tombstone of a removal had ended} */
+    private boolean isUnknownAt(Operation removal, Life writer) {
+        return history.disturbances.stream()
+                .anyMatch(fault -> fault.from() <= writer.started
+                        && fault.to() >= removal.invoked + TOMBSTONE_MILLIS
+                        && (fault.step().action() == Action.FAIL_LOOKUPS || separates(fault, writer, removal.life)));
     }
 
     private boolean mayBeGone(Operation write, Operation read) {

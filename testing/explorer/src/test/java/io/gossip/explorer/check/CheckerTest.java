@@ -170,6 +170,19 @@ class CheckerTest {
     }
 
     @Test
+    void aRemovalIsNotKeptForAMemberThatStartedBehindALongPartition() {
+        succeed(start(4, 45), 50, SESSION_PUT, "value", null);
+        succeed(two, 51, SESSION_REMOVE, null, null);
+        succeed(two, 800, SESSION_GET, null, "value");
+        disturb(Action.ISOLATE, 4, 0, 46, 700);
+        disturb(Action.ISOLATE, 4, 0, 40, 500);
+        assertFails(Checker.REMOVAL);
+
+        disturb(Action.ISOLATE, 4, 0, 40, 700);
+        assertExcused(Checker.REMOVAL, Exemptions.Reason.UNKNOWN_WRITER);
+    }
+
+    @Test
     void anEarlierWriteThatAWrongClockLetWinCanBeLostInTurn() {
         Operation earlier = succeed(one, 50, SESSION_PUT, "first", null);
         succeed(two, 51, SESSION_PUT, "second", null);
