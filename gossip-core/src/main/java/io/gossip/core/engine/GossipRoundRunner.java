@@ -285,7 +285,9 @@ final class GossipRoundRunner {
         int count = Math.min(lostSeeds.size(), members.config().fanout());
         for (int i = 0; i < count; i++) {
             GossipAddress seed = lostSeeds.get((int) ((counters.rounds * count + i) % lostSeeds.size()));
-            boolean isContacted = seed.equals(targets.seed()) || seed.equals(targets.dead()) || targets.live().contains(seed);
+            boolean isContacted = seed.equals(targets.seed())
+                    || seed.equals(targets.dead())
+                    || targets.live().contains(seed);
             if (!isContacted && random.nextDouble() * (peers.live().size() + 1) < SYNS_PER_LOST_SEED) {
                 sendRoundSyn(seed, Effect.Purpose.SEED, nowNanos);
             }

@@ -257,7 +257,8 @@ class HealthTest {
         run(1, cluster -> {
             Host host = cluster.start(1).simulation.addHost("wildcard");
             Member member = cluster.join(
-                    host, options -> options.setListenAddress("0.0.0.0:7280").setAdvertiseAddress(host.gossipAddress()));
+                    host,
+                    options -> options.setListenAddress("0.0.0.0:7280").setAdvertiseAddress(host.gossipAddress()));
             GossipNode node = Objects.requireNonNull(member.node());
             host.loseAddress();
             List<Kind> seen = new ArrayList<>();

@@ -129,7 +129,8 @@ public final class TcpConnectionCrashDetector {
         for (MemberEvent event : events) {
             if (event instanceof MemberEvent.StateChanged
                     && event.member().isLive()
-                    && reportedCrashes.removeIf(name -> name.equals(event.member().name()))) {
+                    && reportedCrashes.removeIf(
+                            name -> name.equals(event.member().name()))) {
                 node.write(ReservedKeys.GONE, String.join("\n", reportedCrashes));
             }
         }

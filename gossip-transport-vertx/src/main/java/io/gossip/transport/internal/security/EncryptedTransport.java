@@ -83,12 +83,11 @@ public final class EncryptedTransport implements Transport {
 
     private void reject(DatagramRejectionReason reason, Datagram datagram) {
         Objects.requireNonNull(rejections.get(reason)).increment();
-        Level level =
-                switch (reason) {
-                    case PLAIN, UNKNOWN_SECRET -> Level.WARNING;
-                    case NOT_OPENED -> isNeighbour.test(datagram.source()) ? Level.INFO : Level.WARNING;
-                    case REPLAYED -> Level.DEBUG; // networks duplicate datagrams
-                };
+        Level level = switch (reason) {
+            case PLAIN, UNKNOWN_SECRET -> Level.WARNING;
+            case NOT_OPENED -> isNeighbour.test(datagram.source()) ? Level.INFO : Level.WARNING;
+            case REPLAYED -> Level.DEBUG; // networks duplicate datagrams
+        };
         // The level is part of the subject, so that a neighbour cannot suppress a warning.
         log.log(level, List.of(reason, level), () -> text(reason, datagram));
     }

@@ -140,16 +140,19 @@ public final class Exemptions {
                 .sum();
         List<Operation> earlier = writes.subList(0, writes.indexOf(write));
         boolean isFromStranger = write.argument == null
-                && earlier.stream().anyMatch(other -> Objects.equals(other.argument, read.result) && isUnknownAt(write, other.life));
-        return applies(Reason.UNKNOWN_WRITER, isFromStranger) || applies(
-                Reason.WRONG_CLOCK,
-                skewMillis > 0
-                        && earlier.stream()
-                                .anyMatch(other -> Objects.equals(other.argument, read.result)
-                                        || (read.result == null && mayBeGone(other, read)))
-                        && earlier.stream()
-                                .anyMatch(other ->
-                                        write.invoked - Math.min(other.returned, other.life.ended) <= skewMillis));
+                && earlier.stream()
+                        .anyMatch(
+                                other -> Objects.equals(other.argument, read.result) && isUnknownAt(write, other.life));
+        return applies(Reason.UNKNOWN_WRITER, isFromStranger)
+                || applies(
+                        Reason.WRONG_CLOCK,
+                        skewMillis > 0
+                                && earlier.stream()
+                                        .anyMatch(other -> Objects.equals(other.argument, read.result)
+                                                || (read.result == null && mayBeGone(other, read)))
+                                && earlier.stream()
+                                        .anyMatch(other -> write.invoked - Math.min(other.returned, other.life.ended)
+                                                <= skewMillis));
     }
 
     /** {@return whether a fault hid a member from its start until the tombstone of a removal had ended} */
@@ -400,7 +403,8 @@ public final class Exemptions {
             long since =
                     crashes.stream().filter(other -> other.ended >= crash.ended).count();
             long replacements = history.lives.stream()
-                    .filter(life -> life.started >= crash.ended && life.ready + (isFirstStart(life, crash) ? FORMATION_MILLIS : 0) <= ending.leaving)
+                    .filter(life -> life.started >= crash.ended
+                            && life.ready + (isFirstStart(life, crash) ? FORMATION_MILLIS : 0) <= ending.leaving)
                     .count();
             if (replacements < since) {
                 return false;
@@ -419,7 +423,8 @@ public final class Exemptions {
     private boolean isFirstStart(Life start, Life crash) {
         return !history.seedAddresses.isEmpty()
                 && history.lives.stream()
-                        .noneMatch(seed -> history.seedAddresses.contains(seed.address) && seed.serves(Math.max(crash.ended, start.started - FORMATION_MILLIS), start.ready));
+                        .noneMatch(seed -> history.seedAddresses.contains(seed.address)
+                                && seed.serves(Math.max(crash.ended, start.started - FORMATION_MILLIS), start.ready));
     }
 
     private boolean hasGroupAt(double time) {
