@@ -24,16 +24,19 @@ import java.util.concurrent.TimeoutException;
 public final class ShutdownHook {
     private static final Logger LOG = VertxAwareLoggerFactory.of(ShutdownHook.class);
 
+    private static final long MAX_LOG_MILLIS = 1_000;
+
     private ShutdownHook() {}
 
     /**
-     * Installs a hook with a time limit of 30 s.
+     * Installs a hook with a time limit of 70 s. That covers the default limits of a graceful leave: 5 s for the consumers, 10 s for
+     * the singletons, and 25 s each for the map entries and the Raft vote.
      *
      * @param vertx the instance to close; not null
      * @throws IllegalStateException if the JVM is already shutting down
      */
     public static void install(Vertx vertx) {
-        install(vertx, Duration.ofSeconds(30));
+        install(vertx, Duration.ofSeconds(70));
     }
 
     /**
@@ -60,14 +63,24 @@ public final class ShutdownHook {
                     .thenCompose(closing -> closing.toCompletionStage())
                     .get(limitMillis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            LOG.log(
-                    Level.WARNING,
-                    "Vert.x did not close within " + limitMillis
-                            + " ms. The process ends anyway, so data that only this"
-                            + " member has may be lost. Check for a blocked event loop or a slow stop(), or raise the"
-                            + " limit of ShutdownHook.install");
+            String text = "Vert.x did not close within " + limitMillis + " ms. The process ends anyway, so data that"
+                    + " only this member has may be lost. Check for a blocked event loop or a slow stop(), or raise"
+                    + " the limit of ShutdownHook.install";
+            logBriefly(() -> LOG.log(Level.WARNING, text));
         } catch (ExecutionException e) {
-            LOG.log(Level.WARNING, "Vert.x failed to close. The process ends anyway", e.getCause());
+            logBriefly(() -> LOG.log(Level.WARNING, "Vert.x failed to close. The process ends anyway", e.getCause()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Logging can block for ever too, on a full pipe or on the lock of an appender. */
+    private static void logBriefly(Runnable logging) {
+        Thread thread = new Thread(logging, "gossip-shutdown-log");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            thread.join(MAX_LOG_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

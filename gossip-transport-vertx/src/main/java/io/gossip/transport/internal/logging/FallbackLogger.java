@@ -2,6 +2,7 @@
 package io.gossip.transport.internal.logging;
 
 import io.gossip.transport.internal.vertx.Logback;
+import io.gossip.transport.internal.vertx.Slf4j;
 import java.lang.System.Logger;
 import java.text.MessageFormat;
 import java.util.ResourceBundle;
@@ -75,7 +76,7 @@ final class FallbackLogger implements Logger {
     }
 
     private boolean hasStopped() {
-        if (usesJavaUtilLogging) {
+        if (usesJavaUtilLogging || Slf4j.usesJavaUtilLogging()) {
             return hasNoHandler();
         }
         return Logback.hasNoAppender().orElseGet(() -> wasEnabled && !target.isLoggable(Level.WARNING));

@@ -12,10 +12,7 @@ public final class Logback {
     /** {@return whether Logback has no output at all, as after its stop; empty if it is not the provider of SLF4J} */
     public static Optional<Boolean> hasNoAppender() {
         try {
-            Object context = Class.forName("org.slf4j.LoggerFactory")
-                    .getMethod("getILoggerFactory")
-                    .invoke(null);
-            for (Object logger : (List<?>) call(context, "getLoggerList")) {
+            for (Object logger : (List<?>) call(Slf4j.factory(), "getLoggerList")) {
                 if (((Iterator<?>) call(logger, "iteratorForAppenders")).hasNext()) {
                     return Optional.of(false);
                 }
