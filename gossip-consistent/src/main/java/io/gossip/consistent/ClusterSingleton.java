@@ -117,6 +117,7 @@ public final class ClusterSingleton extends VerticleBase {
      * Sets how long the verticle's event loop may be blocked before the member releases the lock, so that another member takes over.
      * The blocked instance is stopped when its loop runs again, and only the fencing token protects against what it does until then.
      * Work on a worker or a virtual thread does not count, nor do the event loops of child verticles.
+     * The limit also applies to the time that a worker verticle waits for a free thread before its {@code start()}.
      *
      * @param limit 1 s to 1 day, by default 60 s; zero for no limit
      * @return this singleton

@@ -40,7 +40,7 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
     private final CompletableFuture<Void> stopping = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    /** Known when Vert.x calls the wrapper. A loop that is already blocked delays that call, and so a probe. */
+    /** Known when Vert.x calls the wrapper. A blocked loop delays that call, and so a probe, as does the full pool of a worker verticle. */
     private final CompletableFuture<Executor> eventLoop = new CompletableFuture<>();
 
     /** The outcome of the verticle's own start(), which can come after Vert.x has failed the deployment. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param owner the node id of the member that runs it; null if no instance is known to have started
  * @param token the fencing token of that instance; 0 if there is none
  * @param candidates the sorted node ids of the live members that have deployed it, including the owner
- * @param failed those candidates whose last instance failed
+ * @param failed those candidates whose last instance failed, or whose member has given up a singleton on an event loop that is still blocked
  */
 public record SingletonStatus(
         String name, @Nullable String owner, long token, List<String> candidates, List<String> failed) {

@@ -107,6 +107,25 @@ class SingletonTest {
         });
     }
 
+    @Test
+    void aStepOfTheWallClockThatIsFollowedByAShortPauseLosesNothing() {
+        Simulation.run(1, simulation -> {
+            SingletonCluster cluster = new SingletonCluster(simulation, 3, 1);
+            Member holder = runAt(simulation, cluster, false);
+            Future<Void> lost = watchLock(simulation, holder);
+
+            // The holder notices the step, and the leader can confirm the lease only after the pause.
+            simulation.network().partition(List.of(holder.host())).endAfter(ofMillis(1_300));
+            holder.host().jumpClock(ofHours(1));
+            simulation.sleep(ofMillis(150));
+            holder.pause().endAfter(ofMillis(1_100));
+            simulation.sleep(ofSeconds(10));
+
+            assertThat(lost.isComplete()).as("the lock is reported as lost").isFalse();
+            assertThat(cluster.running()).hasSize(1).isEqualTo(cluster.runs);
+        });
+    }
+
     /** TCP retransmits the holder's last keep-alives 12.6 s after it sent them, which renews the session that it has given up. */
     @Test
     void aSessionThatWasGivenUpInAPartitionDoesNotDelayTheNextInstance() {
@@ -146,6 +165,32 @@ class SingletonTest {
             simulation.sleep(ofMillis(100));
             assertThat(cluster.running()).containsExactly(cluster.runs.get(1));
             assertThat(lost.isComplete()).as("the lock is reported as lost").isFalse();
+        });
+    }
+
+    @Test
+    void noSingletonMovesToAMemberUntilItsBlockedLoopRuns() {
+        Simulation.run(1, simulation -> {
+            SingletonCluster cluster = new SingletonCluster(simulation, 3, 6);
+            cluster.members.forEach(cluster::deploy);
+            Member blocked = cluster.follower();
+            simulation.sleep(ofSeconds(45));
+            assertThat(cluster.running())
+                    .filteredOn(run -> run.member == blocked)
+                    .hasSize(2);
+
+            Fault stall = blocked.stallApplication();
+            simulation.sleep(ofSeconds(90));
+            assertThat(cluster.running())
+                    .filteredOn(run -> run.member != blocked)
+                    .hasSize(6);
+
+            stall.end();
+            simulation.sleep(ofSeconds(10));
+            assertThat(cluster.running())
+                    .hasSize(6)
+                    .filteredOn(run -> run.member == blocked)
+                    .hasSize(2);
         });
     }
 

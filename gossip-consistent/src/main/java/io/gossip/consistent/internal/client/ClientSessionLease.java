@@ -15,13 +15,17 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The lease is measured on the monotonic clock, which misses a suspend. So the time of a {@linkplain SuspendDetector
  * suspected suspend} is deducted until the leader confirms a request that was sent after it. That applies at once to new
- * grants. Held locks get {@link #CONFIRMATION_NANOS} first, because a loss is final, and the wall clock may only have stepped.
+ * grants. Held locks get {@link #CONFIRMATION_TICKS} first, because a loss is final, and the wall clock may only have stepped.
+ * That grace does not cover an election: the application uses its locks meanwhile, and after a real suspend they have another holder.
  *
  * <p><b>Source:</b> Burrows, <i>The Chubby lock service for loosely-coupled distributed systems</i>, 2006, §2.8.
  */
 public final class ClientSessionLease {
-    /** Enough to find a new leader, or to retransmit a keep-alive twice. */
-    private static final long CONFIRMATION_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** Enough to find a new leader, or to retransmit a keep-alive twice. In ticks, so that a pause does not use it up. */
+    private static final long CONFIRMATION_TICKS = 1_000 / RaftMemberSettings.TICK_MILLIS;
+
+    /** A reading of both clocks that takes longer was interrupted by a pause, which would look like a suspend. */
+    private static final long MAX_READING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final RaftMemberEnvironment environment;
     private final SuspendDetector suspends;
@@ -33,7 +37,7 @@ public final class ClientSessionLease {
     /** The total of the suspected suspends since the last confirmation, at most one lease. */
     private long suspendedMillis;
 
-    private long firstSuspicionNanos;
+    private long ticksSinceFirstSuspicion;
     private long lastSuspicionNanos;
 
     /** Creates an expired lease. {@code leaseMillis} is its length at the leader. */
@@ -84,29 +88,42 @@ public final class ClientSessionLease {
 
     /** {@return the monotonic time} Every decision reads both clocks, because a message may precede the first tick after a suspend. */
     private long readClocks() {
+        long beforeNanos;
+        long wallMillis;
         long nowNanos = environment.nanoTime();
-        long millis = suspends.advance(TimeUnit.NANOSECONDS.toMillis(nowNanos), environment.wallMillis());
+        do {
+            beforeNanos = nowNanos;
+            wallMillis = environment.wallMillis();
+            nowNanos = environment.nanoTime();
+        } while (nowNanos - beforeNanos > MAX_READING_NANOS);
+        long millis = suspends.advance(TimeUnit.NANOSECONDS.toMillis(nowNanos), wallMillis);
         if (millis > 0) {
-            firstSuspicionNanos = suspendedMillis == 0 ? nowNanos : firstSuspicionNanos;
+            ticksSinceFirstSuspicion = suspendedMillis == 0 ? 0 : ticksSinceFirstSuspicion;
             lastSuspicionNanos = nowNanos;
             suspendedMillis = Math.min(suspendedMillis + millis, configuredMillis);
         }
         return nowNanos;
     }
 
-    /** {@return whether a suspend was suspected just now, so that a confirmation is urgent} */
-    public boolean awaitsConfirmation() {
-        return awaitsConfirmation(readClocks());
+    /** Counts a tick of the member. Must be called before the tick's decisions. */
+    public void tick() {
+        ticksSinceFirstSuspicion++;
     }
 
-    private boolean awaitsConfirmation(long nowNanos) {
-        return suspendedMillis > 0 && nowNanos - firstSuspicionNanos < CONFIRMATION_NANOS;
+    /** {@return whether a suspend was suspected just now, so that a confirmation is urgent} */
+    public boolean awaitsConfirmation() {
+        readClocks();
+        return isInGrace();
+    }
+
+    private boolean isInGrace() {
+        return suspendedMillis > 0 && ticksSinceFirstSuspicion < CONFIRMATION_TICKS;
     }
 
     /** {@return the time for which held locks may still be used} */
     public long remainingMillis() {
         long nowNanos = readClocks();
-        return monotonicMillis(nowNanos) - (awaitsConfirmation(nowNanos) ? 0 : suspendedMillis);
+        return monotonicMillis(nowNanos) - (isInGrace() ? 0 : suspendedMillis);
     }
 
     private long monotonicMillis(long nowNanos) {

@@ -409,6 +409,7 @@ public final class RaftGroupMember {
             return;
         }
         timer = environment.setTimer(RaftMemberSettings.TICK_MILLIS, this::tick);
+        lease.tick();
         locks.tick();
         groups.tick(voter != null && self.equals(voter.leader()));
         reviewRivals();

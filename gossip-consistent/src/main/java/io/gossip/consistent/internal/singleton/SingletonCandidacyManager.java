@@ -130,7 +130,8 @@ public final class SingletonCandidacyManager {
         if (plan.prefersNewest() && !isUpdateLikely()) {
             update(announcements);
         }
-        List.copyOf(candidates.values()).forEach(candidate -> candidate.tick(plan));
+        boolean isBlocked = candidates.values().stream().anyMatch(SingletonCandidate::isBlocked);
+        List.copyOf(candidates.values()).forEach(candidate -> candidate.tick(plan, isBlocked));
         long nowNanos = environment.nanoTime();
         if (nowNanos - candidatesChangedNanos >= REBALANCE_NANOS
                 && nowNanos - holdersChangedNanos >= MOVE_INTERVAL_NANOS) {

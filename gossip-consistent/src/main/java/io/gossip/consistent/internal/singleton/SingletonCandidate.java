@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The lease proves only that this member's own thread runs. So the holder also probes the event loop of its instance, and abandons
  * an instance whose loop stays blocked. It does not queue again until that loop runs, because the instance cannot stop before that.
+ * The member's other singletons may share the loop, so their idle candidates announce a failure meanwhile, and attract no move.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes are handled in callbacks
 final class SingletonCandidate {
@@ -85,6 +86,7 @@ final class SingletonCandidate {
     private long probeAgeMillis;
 
     private boolean isBlocked;
+    private boolean isMemberBlocked;
     private long requests;
     private long idleSinceNanos;
 
@@ -118,7 +120,14 @@ final class SingletonCandidate {
         this.idleSinceNanos = environment.nanoTime();
     }
 
-    void tick(SingletonPlacementPlan plan) {
+    /** {@return whether the event loop of an abandoned instance has yet to run} */
+    boolean isBlocked() {
+        return isBlocked;
+    }
+
+    /** {@code isMemberBlocked} tells whether any candidate of this member {@linkplain #isBlocked() is blocked}. */
+    void tick(SingletonPlacementPlan plan, boolean isMemberBlocked) {
+        this.isMemberBlocked = isMemberBlocked;
         if (term != null) {
             supervise(term);
             watchEventLoop();
@@ -240,8 +249,10 @@ final class SingletonCandidate {
             probe = current.instance.probe();
         } else if (!probe.isDone() && probeAgeMillis >= limits.blockedMillis()) {
             environment.warn("Giving up the singleton '" + name + "', because its event loop has been blocked for "
-                    + limits.blockedMillis() + " ms. It may overlap with its next instance. Move blocking work to a"
-                    + " worker, or raise ClusterSingleton.setMaxBlockedTime");
+                    + limits.blockedMillis() + " ms"
+                    + (current.hasStarted ? "" : ", or it is a worker verticle and its pool had no free thread")
+                    + ". It may overlap with its next instance. Find the work that blocks, or raise"
+                    + " ClusterSingleton.setMaxBlockedTime");
             isBlocked = true;
             stop(current);
             current.hasQuit = true;
@@ -318,8 +329,8 @@ final class SingletonCandidate {
                     name, self, term.hasStarted ? State.RUNNING : State.STARTING, term.lock.token());
         }
         boolean isQueued = request != null && isLeaseSafe();
-        return new SingletonCandidateAnnouncement(
-                name, self, backoffMillis == 0 ? State.STANDBY : State.FAILED, isQueued ? requests : 0);
+        State state = backoffMillis == 0 && !isMemberBlocked ? State.STANDBY : State.FAILED;
+        return new SingletonCandidateAnnouncement(name, self, state, isQueued ? requests : 0);
     }
 
     private boolean isLeaseSafe() {

@@ -33,7 +33,7 @@ public record SingletonCandidateAnnouncement(String name, NodeIdentity member, S
     public enum State {
         /** It waits for the lock. */
         STANDBY,
-        /** It waits for the lock, and its last instance failed. */
+        /** It waits for the lock, and its last instance failed or its member has a blocked event loop. */
         FAILED,
         /** It holds the lock, and its instance has not finished starting. */
         STARTING,
