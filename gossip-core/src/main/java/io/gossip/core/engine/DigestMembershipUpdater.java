@@ -201,11 +201,14 @@ final class DigestMembershipUpdater {
 
     private void validate(int slot, long heartbeat, Context context) {
         members.heartbeats.resume(slot, context.nowNanos());
-        boolean isDirect = members.sender.isDirect(slot, context.address());
+        boolean isAtSource = members.sender.isAt(slot, context.address());
         boolean ordinary = members.index.isOrdinary(slot);
+        // Searching the digest for a successor is not worth the time if the heartbeat is accepted from anyone.
+        boolean isDirect = isAtSource
+                && ((ordinary && isSmallRise(slot, heartbeat)) || isSender(members.index.at(slot), context));
         cameFromLiveMember |= isDirect && ordinary;
         if (!ordinary) {
-            updateOrigin(members.index.at(slot), isDirect, context.level());
+            updateOrigin(members.index.at(slot), isAtSource, context.level());
         }
         if (!isDirect && !needsValidation(slot, ordinary, heartbeat, context.level())) {
             return;
@@ -227,6 +230,10 @@ final class DigestMembershipUpdater {
         }
     }
 
+    private boolean isSmallRise(int slot, long heartbeat) {
+        return Long.compareUnsigned(heartbeat - members.heartbeats.accepted(slot), HeartbeatValidator.ALLOWANCE) <= 0;
+    }
+
     private boolean needsValidation(int slot, boolean ordinary, long heartbeat, SourceAddressTrustTracker.Level level) {
         if (members.heartbeats.isAccepted(slot, heartbeat)) {
             return false; // the common case: the heartbeat is already known
@@ -242,13 +249,13 @@ final class DigestMembershipUpdater {
         return !member.isUnlisted() || Long.compareUnsigned(heartbeat, members.heartbeats.accepted(slot)) > 0;
     }
 
-    private void updateOrigin(TrackedMember member, boolean isDirect, SourceAddressTrustTracker.Level level) {
+    private void updateOrigin(TrackedMember member, boolean isAtSource, SourceAddressTrustTracker.Level level) {
         if (!member.isUnverified()) {
             return;
         }
         if (level == SourceAddressTrustTracker.Level.TRUSTED) {
             members.verify(member);
-        } else if (isDirect && member.origin() == TrackedMember.Origin.RELAYED) {
+        } else if (isAtSource && member.origin() == TrackedMember.Origin.RELAYED) {
             members.selfAnnounced(member);
         }
     }
@@ -261,19 +268,19 @@ final class DigestMembershipUpdater {
             if (member.isGone() && (isOld(member.goneSinceNanos(), context.nowNanos()) || isSender(member, context))) {
                 members.processReturned(member, context.listenedNanos(), context.nowNanos());
             }
-            if (members.sender.isDirect(slot, context.address())) {
+            if (members.sender.isAt(slot, context.address())) {
                 members.directHeartbeatRose(member);
             }
             members.tryBecomeLive(member, context.listenedNanos(), context.nowNanos());
         }
     }
 
-    /** Returns whether a member whose process was reported as ended is the sender of the digest. */
-    private boolean isSender(TrackedMember gone, Context context) {
+    /** Returns whether a member is the sender of the digest, and not a predecessor at the sender's address. */
+    private boolean isSender(TrackedMember member, Context context) {
         ResolvedCompactDigest resolved = context.resolved();
-        return !context.anyListed(listed -> members.sender.rulesOut(listed, gone))
+        return members.sender.isAt(member.slot(), context.address())
                 && (resolved == null || resolved.includesSender())
-                && gone.identity().gossipAddress().equals(context.address());
+                && !context.anyListed(listed -> members.sender.rulesOut(listed, member));
     }
 
     private void expireLeave(TrackedMember member, long nowNanos) {

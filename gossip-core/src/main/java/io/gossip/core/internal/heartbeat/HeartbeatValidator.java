@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Heartbeats are not authenticated, and any digest can carry them. If the greatest one were always accepted, one
  * forged datagram with a huge heartbeat would make a healthy member's real ones look stale forever, and the local
- * digest would spread the forgery. A heartbeat is <i>direct</i> if it comes from the member's own address, and
+ * digest would spread the forgery. A heartbeat is <i>direct</i> if the member itself sent it, and
  * <i>relayed</i> otherwise. The rules are:
  *
  * <ul>
@@ -182,7 +182,7 @@ public final class HeartbeatValidator {
     /**
      * Validates a heartbeat from a digest.
      *
-     * @param isDirect whether the datagram came from the member's advertised address
+     * @param isDirect whether the member itself sent the datagram
      * @param phi the member's current phi, or NaN if it is undefined
      */
     public Verdict observe(int member, long heartbeat, boolean isDirect, double phi, long nowNanos) {

@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  * as the response asks for them.
  *
  * <p>The address alone is ambiguous after a restart, because a successor also relays the heartbeats of its predecessors at
- * that address. The other entries of the digest then rule those predecessors out.
+ * that address. Outdated ones would count as direct proof that the predecessor runs, and make it live again. The other
+ * entries of the digest therefore {@linkplain #rulesOut rule those predecessors out}. In doubt, a heartbeat counts as
+ * relayed, which only delays the correction of a forged one.
  */
 public final class DigestSenderIdentifier {
     private final MemberIndex index;
@@ -26,14 +28,14 @@ public final class DigestSenderIdentifier {
         this.unverified = unverified;
     }
 
-    /** Returns whether the member in a slot advertises the source address, which makes its heartbeat a direct one. */
-    public boolean isDirect(int slot, GossipAddress source) {
+    /** Returns whether the member in a slot advertises the source address. It is the sender unless it is ruled out. */
+    public boolean isAt(int slot, GossipAddress source) {
         return index.isAt(slot, source);
     }
 
     /** Returns whether a member is the live one at the source address. */
     public boolean isLiveSender(TrackedMember member, GossipAddress source) {
-        return member.isLive() && isDirect(member.slot(), source);
+        return member.isLive() && isAt(member.slot(), source);
     }
 
     /** Returns the unverified members at the source address, any of which may be the sender. Do not keep the list. */
@@ -46,15 +48,10 @@ public final class DigestSenderIdentifier {
         return digest.size() == 0 ? null : index.find(digest.identity(0));
     }
 
-    /**
-     * Returns whether a digest lists a successor at the address of a removed identity, which is then not the sender. A
-     * successor whose clock was set back has the lower generation, and is recognized by being live.
-     */
+    /** Returns whether a digest lists a successor at the address of a removed identity, which is then not the sender. */
     public boolean listsSuccessor(Digest digest, NodeIdentity removed) {
         for (int i = 0; i < digest.size(); i++) {
-            NodeIdentity listed = digest.identity(i);
-            if (IdentitySuccessionRule.hasTakenAddress(listed, removed)
-                    || (IdentitySuccessionRule.mayHaveTakenAddress(listed, removed) && isLive(listed))) {
+            if (isSuccessor(digest.identity(i), removed)) {
                 return true;
             }
         }
@@ -62,15 +59,24 @@ public final class DigestSenderIdentifier {
     }
 
     /**
-     * Returns whether an identity in a digest shows that a member whose process has ended is not the sender. Of the identities
-     * at one address, the sender is the one that ran last, whatever its generation.
+     * Returns whether an identity in a digest shows that a member is not the sender. Of the identities at one address,
+     * the sender is the one that ran last, whatever its generation.
      */
-    public boolean rulesOut(NodeIdentity listed, TrackedMember gone) {
-        if (!IdentitySuccessionRule.mayHaveTakenAddress(listed, gone.identity())) {
+    public boolean rulesOut(NodeIdentity listed, TrackedMember member) {
+        if (!IdentitySuccessionRule.mayHaveTakenAddress(listed, member.identity())) {
             return false;
         }
+        if (!member.isGone()) {
+            return isSuccessor(listed, member.identity());
+        }
         TrackedMember other = index.find(listed);
-        return other == null || other.isLive() || other.deadSinceNanos() - gone.goneSinceNanos() >= 0;
+        return other == null || other.isLive() || other.deadSinceNanos() - member.goneSinceNanos() >= 0;
+    }
+
+    /** A successor whose clock was set back has the lower generation, and is recognized by being live. */
+    private boolean isSuccessor(NodeIdentity listed, NodeIdentity predecessor) {
+        return IdentitySuccessionRule.hasTakenAddress(listed, predecessor)
+                || (IdentitySuccessionRule.mayHaveTakenAddress(listed, predecessor) && isLive(listed));
     }
 
     private boolean isLive(NodeIdentity identity) {
