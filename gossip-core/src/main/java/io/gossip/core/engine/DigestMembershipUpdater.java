@@ -204,8 +204,8 @@ final class DigestMembershipUpdater {
         boolean isAtSource = members.sender.isAt(slot, context.address());
         boolean ordinary = members.index.isOrdinary(slot);
         // Searching the digest for a successor is not worth the time if the heartbeat is accepted from anyone.
-        boolean isDirect = isAtSource
-                && ((ordinary && isSmallRise(slot, heartbeat)) || isSender(members.index.at(slot), context));
+        boolean isDirect =
+                isAtSource && ((ordinary && isSmallRise(slot, heartbeat)) || isSender(members.index.at(slot), context));
         cameFromLiveMember |= isDirect && ordinary;
         if (!ordinary) {
             updateOrigin(members.index.at(slot), isAtSource, context.level());

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
+import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.admission.MemberAdmissionPolicy;
@@ -34,6 +35,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs gossip rounds: selects the targets, increments the heartbeat, collects garbage, sends SYNs and evaluates
  * liveness.
+ *
+ * <p>A member that can send but receives nothing would stay live through the heartbeats in its SYNs. So its heartbeat
+ * stands still after {@link #DEAF_ROUNDS} rounds without any response. It keeps sending SYNs, and the first message
+ * that arrives raises the heartbeat again, so members that have all stopped still meet. A member that is merely alone
+ * stops too, which nobody can observe. The mode that imitates chitchat never stops.
  */
 final class GossipRoundRunner {
     private static final int MAX_ACK_BEATS_PER_ROUND = 128;
@@ -42,6 +48,9 @@ final class GossipRoundRunner {
     private static final int QUICK_ROUNDS = 10;
 
     private static final int TIMES_AS_FAST = 10;
+
+    /** With one peer and half of all datagrams lost, so many silent rounds in a row have a probability of 0.04 %. */
+    private static final int DEAF_ROUNDS = 8;
 
     /**
      * Bounds the liveness checks between two rounds, because the clock on which silence is measured may stand still.
@@ -84,6 +93,7 @@ final class GossipRoundRunner {
     private long announcesUntilRound = -1;
     private long messagesInRound;
     private long acksInRound;
+    private long unansweredRounds;
 
     GossipRoundRunner(
             MemberLifecycleRegistry members,
@@ -128,13 +138,18 @@ final class GossipRoundRunner {
 
     void run(long nowNanos) {
         counters.rounds++;
+        boolean hasReceived = messagesInRound > 0;
         messagesInRound = 0;
         acksInRound = 0;
         catchUp.roundBegins();
         Peers peers = peers();
         PeerSelection targets = selector.select(peers, members.config().fanout(), random);
         members.hearing().roundBegan(nowNanos, peers.live().size());
-        localState.beat();
+        boolean hasTargets = !targets.live().isEmpty() || targets.dead() != null || targets.seed() != null;
+        unansweredRounds = hasReceived || !hasTargets ? 0 : unansweredRounds + 1;
+        if (unansweredRounds <= DEAF_ROUNDS || members.config().detector().rule() == DetectorRule.REFERENCE) {
+            localState.beat();
+        }
         collectExpired(nowNanos);
         GossipAddress v1ProbeTarget = versions.roundBegins();
         syns.clear();

@@ -9,6 +9,8 @@ import io.gossip.core.engine.VirtualCluster.Node;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.internal.statelimit.StateSizeLimiter;
+import io.gossip.core.message.Message;
+import io.gossip.core.reconcile.Digest;
 import io.gossip.core.state.EntryFootprint;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
@@ -201,6 +203,11 @@ class StateLimitTest {
         Node owner = start(2, LARGE_LIMIT, 1);
         await(() -> node.live().contains("n2") && owner.live().contains("n1"));
         cluster.links((from, to) -> !from.equals(owner.address));
+        for (int round = 0; round < 1_000; round++) { // a member that receives nothing would be dead for the owner
+            cluster.later(
+                    round * VirtualCluster.INTERVAL.toNanos(),
+                    () -> relay.post(node, new Message.Syn(Digest.of(List.of()), "test")));
+        }
         await(() -> !node.live().contains("n2"));
         fill(node, "k", 103);
         owner.with(a -> a.set("late", value()));

@@ -135,6 +135,11 @@ final class VirtualCluster {
             raw(to, codec.encode(new Envelope(ProtocolVersion.V0, message)));
         }
 
+        /** Sends a message without letting time pass. */
+        void post(Node to, Message message) {
+            deliver(address, to.address, codec.encode(new Envelope(ProtocolVersion.V0, message)));
+        }
+
         void raw(Node to, byte[] datagram) {
             deliver(address, to.address, datagram);
             run(Duration.ofMillis(2));
