@@ -27,6 +27,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -300,8 +301,8 @@ final class GossipRoundRunner {
         int count = Math.min(lostSeeds.size(), members.config().fanout());
         for (int i = 0; i < count; i++) {
             GossipAddress seed = lostSeeds.get((int) ((counters.rounds * count + i) % lostSeeds.size()));
-            boolean isContacted = seed.equals(targets.seed())
-                    || seed.equals(targets.dead())
+            boolean isContacted = Objects.equals(seed, targets.seed())
+                    || Objects.equals(seed, targets.dead())
                     || targets.live().contains(seed);
             if (!isContacted && random.nextDouble() * (peers.live().size() + 1) < SYNS_PER_LOST_SEED) {
                 sendRoundSyn(seed, Effect.Purpose.SEED, nowNanos);
