@@ -32,6 +32,9 @@ final class Operator {
     /** The default of {@code bootstrap-timeout}. */
     private static final long BOOTSTRAP_MILLIS = 60_000;
 
+    /** A group that was bootstrapped this recently may not run the singleton yet. */
+    private static final long FIRST_GRANT_MILLIS = 2_000;
+
     private static final Duration POLL = ofSeconds(1);
 
     private final Simulation simulation;
@@ -40,6 +43,7 @@ final class Operator {
     private final Clients clients;
     private final History history;
     private double healed;
+    private double lastWithoutGroup = Double.NEGATIVE_INFINITY;
 
     Operator(Simulation simulation, Scenario scenario, Cluster cluster, Clients clients, History history) {
         this.simulation = simulation;
@@ -60,7 +64,7 @@ final class Operator {
 
         String trouble = awaitHealth(SETTLE_MILLIS);
         String lasting = trouble;
-        boolean lacksGroup = lasting != null && statuses().values().stream().anyMatch(status -> status.group() == null);
+        boolean lacksGroup = lasting != null && cluster.now() - lastWithoutGroup <= FIRST_GRANT_MILLIS;
         if (lasting != null) {
             lasting = awaitHealth(BOOTSTRAP_MILLIS);
         }
@@ -90,6 +94,9 @@ final class Operator {
         while (true) {
             startMissingMembers(); // a start that began during a fault may fail only now
             boolean isLastTry = cluster.now() >= deadline;
+            if (statuses().values().stream().anyMatch(status -> status.group() == null)) {
+                lastWithoutGroup = cluster.now();
+            }
             String trouble = findTrouble();
             if (trouble == null || isLastTry) {
                 return trouble;
