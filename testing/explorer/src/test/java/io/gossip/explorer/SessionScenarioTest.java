@@ -115,6 +115,19 @@ class SessionScenarioTest {
     }
 
     @Test
+    void membersThatStartTogetherWaitForADistantSeedThatHasTheSessions() {
+        Scenario scenario = Scenario.of(1, 3, Seeds.ALL)
+                .withoutConsistentData()
+                .start(3)
+                .fill(3, 100)
+                .delay(3, 200, 10_000)
+                .start(1)
+                .start(2);
+
+        passes(scenario, Checker.JOIN);
+    }
+
+    @Test
     void aLeavingMemberDoesNotWaitForOneThatHasCrashed() {
         Life left = life(
                 passes(

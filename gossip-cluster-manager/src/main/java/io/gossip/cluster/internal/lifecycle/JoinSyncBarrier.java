@@ -51,7 +51,7 @@ final class JoinSyncBarrier {
      */
     private static final long SEED_TIMEOUT_MILLIS = 200;
 
-    /** The wait for a member of the bus, when only members without a cluster manager respond. */
+    /** The wait for a member that may have entries, when only joining members or those without a cluster manager respond. */
     private static final long BUS_TIMEOUT_MILLIS = 1_000;
 
     /** The wait for members that have not been heard from at all. */
@@ -133,7 +133,7 @@ final class JoinSyncBarrier {
         }
         List<NodeIdentity> live = access.liveNodes();
         local.observe(live);
-        boolean hasSilentSeeds = seeds.poll(access) || local.hasSilentPorts();
+        boolean hasSilentSeeds = seeds.poll(access);
         long now = now();
         int present = members.present().size();
         boolean hasNewEntries = maps.fallback().takeProgress();
@@ -144,9 +144,10 @@ final class JoinSyncBarrier {
         }
         maxPresent = Math.max(present, maxPresent);
         lastAloneMillis = live.size() > 1 ? lastAloneMillis : now;
+        boolean knowsReadyMember = maps.others().stream().anyMatch(member -> member.isPresent() && member.isReady());
         boolean isLookingUp = now - startMillis < LOOKUP_TIMEOUT_MILLIS
                 && !NodeInternals.of(node).hasLookedUpSeeds()
-                && maps.others().stream().noneMatch(member -> member.isPresent() && member.isReady());
+                && !knowsReadyMember;
         lastLookupMillis = isLookingUp ? now : lastLookupMillis;
         if (present == 1) {
             return mayStartAlone(now);
@@ -162,10 +163,11 @@ final class JoinSyncBarrier {
             throw failure("the map entries of the gossip fallback do not fit into the gossip state."
                     + " Raise max-state-bytes, or the heap, of this member");
         }
+        long seedTimeoutMillis = hasSilentSeeds && !knowsReadyMember ? BUS_TIMEOUT_MILLIS : SEED_TIMEOUT_MILLIS;
         return hasRegistrations(stalledMillis)
                 && hasEntries(stalledMillis)
                 && !isLookingUp
-                && (!hasSilentSeeds || now - lastLookupMillis > SEED_TIMEOUT_MILLIS)
+                && (!(hasSilentSeeds || local.hasSilentPorts()) || now - lastLookupMillis > seedTimeoutMillis)
                 && knowsAllMembers(now - lastArrivalMillis);
     }
 
