@@ -155,12 +155,15 @@ public final class Exemptions {
                                                 <= skewMillis));
     }
 
-    /** {@return whether a fault hid a member from its start until the tombstone of a removal had ended} */
+    /** {@return whether a fault hid the remover or a seed node from a member, from its start until the tombstone of a removal had ended} */
     private boolean isUnknownAt(Operation removal, Life writer) {
+        List<Life> contacts = history.lives.stream()
+                .filter(life -> life.equals(removal.life) || history.seedAddresses.contains(life.address))
+                .toList();
         return history.disturbances.stream()
                 .anyMatch(fault -> fault.from() <= writer.started
                         && fault.to() >= removal.invoked + TOMBSTONE_MILLIS
-                        && (fault.step().action() == Action.FAIL_LOOKUPS || separates(fault, writer, removal.life)));
+                        && (fault.step().action() == Action.FAIL_LOOKUPS || contacts.stream().anyMatch(contact -> separates(fault, writer, contact))));
     }
 
     private boolean mayBeGone(Operation write, Operation read) {
