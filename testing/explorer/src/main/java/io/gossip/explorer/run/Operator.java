@@ -124,10 +124,14 @@ final class Operator {
                 return application.life() + " is down: " + status.problems();
             }
         }
-        for (Map.Entry<Application, GroupStatus> status : statuses().entrySet()) {
+        Map<Application, GroupStatus> statuses = statuses();
+        for (Map.Entry<Application, GroupStatus> status : statuses.entrySet()) {
             if (status.getValue().trouble() != null) {
                 return status.getKey().life() + " reports: " + status.getValue().trouble();
             }
+        }
+        if (statuses.values().stream().map(GroupStatus::group).distinct().count() > 1) {
+            return "the members are in different groups";
         }
         long singletons = history.holds.stream()
                 .filter(hold -> hold.name.equals(Application.SINGLETON) && hold.to() == History.NEVER)
