@@ -144,6 +144,17 @@ class GroupScenarioTest {
     }
 
     @Test
+    void seedNodesThatRestartTogetherBootstrapNoSecondGroupBesideASurvivor() {
+        Scenario scenario = cluster(3, Seeds.ALL).start(4).awaitReady(4).sleep(6_000);
+        for (int seed = 1; seed <= 3; seed++) {
+            scenario = scenario.stop(seed).awaitEnd(seed).sleep(2_000);
+        }
+
+        passesWithSeveralSeeds(scenario.start(1).start(2).start(3).sleep(5_000), Checker.LINEARIZABILITY)
+                .forEach(outcome -> assertThat(outcome.toString()).doesNotContain("two groups"));
+    }
+
+    @Test
     void aStartWithoutAQuorumDoesNotWait() {
         Outcome outcome = passes(
                 cluster(3, Seeds.NAME).kill(2).kill(3).sleep(3_000).start(2).awaitReady(2), Checker.RECOVERY);

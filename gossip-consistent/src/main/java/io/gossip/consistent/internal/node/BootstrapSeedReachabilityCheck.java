@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A closed port counts as "not running" on the loopback interface only. Elsewhere a firewall can produce the same
  * error.
  *
- * <p>A member that is its own only seed node has nobody to ask for an existing group. So the voters keep contacting a single
- * seed node that is no longer live, until gossip forgets it, and that member gives them time to do so.
+ * <p>Seed nodes that have all just started know of no existing group, so their members wait until gossip rounds can have
+ * found them. The voters also contact a single seed node that is no longer live, independently of the gossip interval.
  *
  * <p>Confined to the node's context.
  */
@@ -81,13 +81,19 @@ final class BootstrapSeedReachabilityCheck {
         if (!unresolved.isEmpty()) {
             return "the names of the seed nodes " + unresolved + " do not resolve";
         }
-        if (steps < STEPS_TO_BE_FOUND && seeds.stream().allMatch(node.self().gossipAddress()::equals) && hasFixedPort) {
-            return "this member is its own only seed node, and running members may not have found it yet";
+        if (steps < STEPS_TO_BE_FOUND && hasFixedPort && seeds.stream().noneMatch(this::hasBeenFound)) {
+            return "the seed nodes have just started, and running members may not have found them yet";
         }
         List<GossipAddress> silent = withoutMember().stream()
                 .filter(seed -> !ruledOut.contains(seed))
                 .toList();
         return silent.isEmpty() ? null : "the seed nodes " + silent + " do not respond";
+    }
+
+    /** Generations are start times by default. If they mislead, the bootstrap is a second early or late. */
+    private boolean hasBeenFound(GossipAddress seed) {
+        long millis = STEPS_TO_BE_FOUND * SeedlessDuplicateBootstrapGuard.STEP_MILLIS;
+        return membership.liveAt(seed).anyMatch(member -> node.self().generation() - member.generation() >= millis);
     }
 
     /** Checks the seed nodes again. Must be called every {@link SeedlessDuplicateBootstrapGuard#STEP_MILLIS} until there is a group. */

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,6 +123,11 @@ final class GossipRaftMemberTracker {
     /** {@return whether a live member has this gossip address} */
     boolean isLiveAt(GossipAddress address) {
         return members.at(address).anyMatch(Member::isLive);
+    }
+
+    /** {@return the live members with this gossip address} */
+    Stream<NodeIdentity> liveAt(GossipAddress address) {
+        return members.at(address).filter(Member::isLive).map(Member::identity);
     }
 
     /** {@return whether a member that gossip still lists had this gossip address, and no live member has it} */
