@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.client;
 
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
-import io.gossip.transport.internal.timer.SuspendDetector;
+import io.gossip.common.internal.status.SuspendDetector;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -5,7 +5,7 @@ import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.timer.SuspendDetector;
+import io.gossip.common.internal.status.SuspendDetector;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport.internal.timer;
+package io.gossip.common.internal.status;
 
 /**
  * Detects that the machine may have been suspended. In a suspend, the monotonic clock stands still and the wall clock does
