@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.client;
 
+import io.gossip.common.internal.status.SuspendDetector;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
-import io.gossip.common.internal.status.SuspendDetector;
 import java.util.concurrent.TimeUnit;
 
 /**

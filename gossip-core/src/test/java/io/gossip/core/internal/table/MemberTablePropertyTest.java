@@ -177,7 +177,8 @@ class MemberTablePropertyTest {
                 }
                 isDisplaced |= !row.wasLive && other.isListed && isLater && sameAddress;
             }
-            row.wasGone |= row.state != LIVE && model.values().stream()
+            row.wasGone |= row.state != LIVE
+                    && model.values().stream()
                             .anyMatch(author -> author.state == LIVE && reporters.contains(author.identity));
             boolean hasEnded = row.state == LEFT || row.wasReplaced;
             boolean isGone = hasEnded || !row.isListed || row.wasGone || isDisplaced;

@@ -163,7 +163,8 @@ public final class Exemptions {
         return history.disturbances.stream()
                 .anyMatch(fault -> fault.from() <= writer.started
                         && fault.to() >= removal.invoked + TOMBSTONE_MILLIS
-                        && (fault.step().action() == Action.FAIL_LOOKUPS || contacts.stream().anyMatch(contact -> separates(fault, writer, contact))));
+                        && (fault.step().action() == Action.FAIL_LOOKUPS
+                                || contacts.stream().anyMatch(contact -> separates(fault, writer, contact))));
     }
 
     private boolean mayBeGone(Operation write, Operation read) {
