@@ -25,9 +25,14 @@ public final class ClusterManagers {
         return new GossipClusterManager(nextOptions());
     }
 
-    /** Creates a manager with consistent data, for a test that starts the given number of members. */
-    ClusterManager nextWithConsistentData(int members) {
-        return new GossipClusterManager(nextOptions().setExpectedMembers(members));
+    /**
+     * Creates a manager with consistent data, for a test that starts the given number of members. Their generations are
+     * seconds apart, because each test would otherwise wait for the bootstrap of seed nodes that have just started.
+     */
+    synchronized ClusterManager nextWithConsistentData(int members) {
+        long generation = System.currentTimeMillis() + 2_000L * addresses.size();
+        return new GossipClusterManager(
+                nextOptions().setExpectedMembers(members).setGeneration(generation));
     }
 
     private synchronized GossipNodeOptions nextOptions() {
