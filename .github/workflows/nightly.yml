@@ -168,6 +168,14 @@ jobs:
             build: -Pquick -DskipTests package
             command: .ci/bad-network 20
             minutes: 60
+          - name: detection
+            build: -Pquick -DskipTests package
+            command: .ci/detection --systems gossip,0.3.0
+            minutes: 60
+          - name: detection-under-loss
+            build: -Pquick -DskipTests package
+            command: for members in 3 6 20; do .ci/detection --members $members pause stall loss || exit; done
+            minutes: 150
           - name: small-datagrams
             build: -Pquick -DskipTests package
             command: .ci/small-datagrams

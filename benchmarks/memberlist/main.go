@@ -189,6 +189,10 @@ func check(err error) {
 
 func main() {
 	flag.Parse()
+	if flag.Arg(0) == "member" {
+		runMember(flag.Arg(1), flag.Arg(2))
+		return
+	}
 	began, cpuBefore := time.Now(), cpuSeconds()
 	members := make([]*member, *size)
 	for i := range members {

@@ -86,6 +86,19 @@ final class BridgedNetwork implements HostNetwork {
         return loses;
     }
 
+    /**
+     * Makes the switch drop the IP packets that match any of these nftables expressions, and no others. The hosts do
+     * not notice that, because ARP still works.
+     */
+    boolean drop(String... matches) {
+        StringBuilder commands = new StringBuilder("add table bridge faults ; flush table bridge faults")
+                .append(" ; add chain bridge faults wire { type filter hook forward priority 0 ; }");
+        for (String match : matches) {
+            commands.append(" ; add rule bridge faults wire ether type ip " + match + " drop");
+        }
+        return ip("netns exec " + SWITCH + " nft " + commands);
+    }
+
     static boolean ip(String arguments) {
         try {
             return new ProcessBuilder(("ip " + arguments).split(" ", -1))

@@ -11,13 +11,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Starts and controls the process of a {@link BusMember} or {@link DataMember}, and collects its output. */
+/** Starts and controls the process of a member, such as a {@link BusMember}, and collects its output. */
 final class MemberDriver {
     private static final long TIMEOUT_SECONDS = 120;
 
     /**
      * A request, with its send time in epoch milliseconds and its outcome: the responder of a {@link BusMember}, or the
-     * milliseconds of a {@link DataMember}.
+     * milliseconds of a {@link DataMember}. A {@link DetectionMember} reports its verdicts in the same form.
      */
     record Request(long sentMillis, String outcome) {
         boolean isLost() {
@@ -54,10 +54,14 @@ final class MemberDriver {
         command.addAll(jvmOptions);
         command.add(program.getName());
         command.addAll(List.of(arguments));
+        return start(network.at(host, command), ProcessBuilder.Redirect.DISCARD);
+    }
+
+    /** Starts a command whose output has the format of {@link BusMember}. */
+    static MemberDriver start(List<String> command, ProcessBuilder.Redirect log) {
         try {
-            return new MemberDriver(new ProcessBuilder(network.at(host, command))
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start());
+            return new MemberDriver(
+                    new ProcessBuilder(command).redirectError(log).start());
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
@@ -106,6 +110,10 @@ final class MemberDriver {
                     .filter(request -> request.sentMillis() >= millis)
                     .toList();
         }
+    }
+
+    long pid() {
+        return process.pid();
     }
 
     void signal(String signal) {
