@@ -18,11 +18,15 @@ final class AbsentMembers {
     private static final long FALLBACK_CATCH_UP_MILLIS = 60_000;
 
     private final Collection<GossipedReplicationPeerInfo> others;
+    private final boolean hasSeeds;
+    private final long deadNodeGraceMillis;
     private List<GossipedReplicationPeerInfo> absent = List.of();
 
     /** {@code others} is a live view. */
-    AbsentMembers(Collection<GossipedReplicationPeerInfo> others) {
+    AbsentMembers(Collection<GossipedReplicationPeerInfo> others, boolean hasSeeds, long deadNodeGraceMillis) {
         this.others = others;
+        this.hasSeeds = hasSeeds;
+        this.deadNodeGraceMillis = deadNodeGraceMillis;
     }
 
     void update(List<NodeIdentity> unsynchronized, Set<NodeIdentity> fallbackReaders, long nowMillis) {
@@ -35,8 +39,16 @@ final class AbsentMembers {
                 .toList();
     }
 
-    boolean isEmpty() {
-        return absent.isEmpty();
+    /** {@return whether a member is absent, or one that is not known may be} The time counts from the start. */
+    boolean mayExist(long nowMillis) {
+        return !absent.isEmpty() || mayHaveStartedInPartition(nowMillis);
+    }
+
+    /** The members behind the seed nodes are then unknown, and count as absent for as long as a dead member would. */
+    private boolean mayHaveStartedInPartition(long nowMillis) {
+        return hasSeeds
+                && nowMillis < deadNodeGraceMillis
+                && others.stream().noneMatch(member -> member.replicates() || member.isReady());
     }
 
     List<NodeIdentity> identities() {

@@ -52,11 +52,9 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private final ClusterManagerStatusRecorder statusRecorder;
     private final Runnable onTick;
     private final long startNanos;
-    private final boolean hasSeeds;
-    private final long deadNodeGraceMillis;
     private final MemberTable members;
     private final Collection<GossipedReplicationPeerInfo> others = new Others();
-    private final AbsentMembers absent = new AbsentMembers(others);
+    private final AbsentMembers absent;
     private final LocalMapEntryStore store;
     private final MapReplicator replica;
     private final MapToGossipFallbackCoordinator fallback;
@@ -88,8 +86,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         this.onTick = onTick;
         this.startNanos = environment.nanoTime();
         GossipNodeOptions options = node.options();
-        hasSeeds = options.hasSeeds();
-        deadNodeGraceMillis = options.getDeadNodeGraceMillis();
+        absent = new AbsentMembers(others, options.hasSeeds(), options.getDeadNodeGraceMillis());
         boolean usesSignatures =
                 options.getIdentityKey() != null || !options.getTrustedSigners().isEmpty();
         KeyPair keys = usesSignatures ? ReplicationMessageAuthenticator.newKeyPair() : null;
@@ -182,14 +179,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
 
     private void reviewAbsentMembers() {
         absent.update(replica.status().unsynchronizedPeers(), fallback.readers(), nowMillis());
-        store.setMemberAbsent(!absent.isEmpty() || mayHaveStartedInPartition(), nowMillis());
-    }
-
-    /** The members behind the seed nodes are then unknown, and count as absent for as long as a dead member would. */
-    private boolean mayHaveStartedInPartition() {
-        return hasSeeds
-                && nowMillis() < deadNodeGraceMillis
-                && others().stream().noneMatch(member -> member.replicates() || member.isReady());
+        store.setMemberAbsent(absent.mayExist(nowMillis()), nowMillis());
     }
 
     /** {@return the members that may be running and have not exchanged all writes with this one} */

@@ -122,12 +122,12 @@ final class GossipRaftMemberTracker {
 
     /** {@return whether a live member has this gossip address} */
     boolean isLiveAt(GossipAddress address) {
-        return members.at(address).anyMatch(Member::isLive);
+        return members.liveAt(address).findAny().isPresent();
     }
 
     /** {@return the live members with this gossip address} */
     Stream<NodeIdentity> liveAt(GossipAddress address) {
-        return members.at(address).filter(Member::isLive).map(Member::identity);
+        return members.liveAt(address).map(Member::identity);
     }
 
     /** {@return whether a member that gossip still lists had this gossip address, and no live member has it} */

@@ -112,6 +112,11 @@ public final class MemberTable {
         return withAddress(address).stream().filter(Member::isListed);
     }
 
+    /** {@return the live members with a gossip address} */
+    public Stream<Member> liveAt(GossipAddress address) {
+        return at(address).filter(Member::isLive);
+    }
+
     /** {@return the listed members that report the crash of a member} */
     public Stream<Member> reportersOf(Member member) {
         return reporters.isEmpty() ? Stream.empty() : reporters.getOrDefault(member.name(), Set.of()).stream();

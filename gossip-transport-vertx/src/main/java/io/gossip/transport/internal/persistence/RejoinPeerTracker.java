@@ -83,7 +83,7 @@ public final class RejoinPeerTracker {
     }
 
     private Stream<Member> liveAt(GossipAddress address) {
-        return members.at(address).filter(Member::isLive).filter(this::isPeer);
+        return members.liveAt(address).filter(this::isPeer);
     }
 
     private static Peer peer(Member member, Instant now) {
