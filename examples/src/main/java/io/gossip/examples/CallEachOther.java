@@ -48,15 +48,17 @@ public final class CallEachOther extends VerticleBase {
                 .addSeedNode(isPong ? PING : PONG);
         CallEachOther verticle =
                 new CallEachOther(isPong ? "pong" : "ping", isPong ? "ping" : "pong", System.out::println);
-        Vertx.builder()
-                .withClusterManager(new GossipClusterManager(options))
-                .buildClustered()
-                .onSuccess(ShutdownHook::install)
-                .compose(vertx -> vertx.deployVerticle(verticle))
-                .onFailure(failure -> {
-                    System.err.println(failure.getMessage());
-                    System.exit(1);
-                });
+        try {
+            Vertx vertx = Vertx.builder()
+                    .withClusterManager(new GossipClusterManager(options))
+                    .buildClustered()
+                    .await();
+            ShutdownHook.install(vertx);
+            vertx.deployVerticle(verticle).await();
+        } catch (Exception failure) {
+            System.err.println(failure.getMessage());
+            System.exit(1); // on an event loop, this would block the shutdown hook
+        }
     }
 
     @Override

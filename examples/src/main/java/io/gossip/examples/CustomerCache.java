@@ -53,19 +53,17 @@ public final class CustomerCache extends VerticleBase {
                 GossipNodeOptions.ofProcess().setNodeId(member).setListenAddress("127.0.0.1:1000" + args[0]);
         MEMBERS.forEach(number -> options.addSeedNode("127.0.0.1:1000" + number));
         GossipClusterManager manager = new GossipClusterManager(options);
-        Vertx.builder()
-                .withClusterManager(manager)
-                .buildClustered()
-                .compose(vertx -> {
-                    ShutdownHook.install(vertx);
-                    KeyedBus customers = KeyedBus.create(manager, "customers");
-                    vertx.setPeriodic(INTERVAL_MILLIS, timer -> lookUpAll(customers));
-                    return vertx.deployVerticle(new CustomerCache(customers, member));
-                })
-                .onFailure(failure -> {
-                    System.err.println(failure.getMessage());
-                    System.exit(1);
-                });
+        try {
+            Vertx vertx =
+                    Vertx.builder().withClusterManager(manager).buildClustered().await();
+            ShutdownHook.install(vertx);
+            KeyedBus customers = KeyedBus.create(manager, "customers");
+            vertx.deployVerticle(new CustomerCache(customers, member)).await();
+            vertx.setPeriodic(INTERVAL_MILLIS, timer -> lookUpAll(customers));
+        } catch (Exception failure) {
+            System.err.println(failure.getMessage());
+            System.exit(1); // on an event loop, this would block the shutdown hook
+        }
     }
 
     private static void lookUpAll(KeyedBus customers) {
