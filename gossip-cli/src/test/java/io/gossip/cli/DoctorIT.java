@@ -100,6 +100,21 @@ final class DoctorIT {
     }
 
     @Test
+    void failsIfTheMemberCannotListItsProblems() {
+        int port = LocalNode.await(vertx.createHttpServer()
+                        .requestHandler(request -> request.response()
+                                .setStatusCode(request.path().equals("/api/v1/problems") ? 503 : 404)
+                                .end())
+                        .listen(0, "127.0.0.1"))
+                .actualPort();
+
+        CommandResult run = CommandResult.of("doctor", "--url", "http://127.0.0.1:" + port);
+
+        assertThat(run.err()).contains("503: the member at");
+        assertThat(run.status()).isEqualTo(1);
+    }
+
+    @Test
     void notesDeadMember() {
         LocalNode one = node("one");
         one.node.setPhiThreshold(8);

@@ -68,6 +68,7 @@ public final class FakeNode {
     public volatile Set<NodeIdentity> unconfirmed = Set.of();
     public volatile BusPicture bus = new BusPicture(List.of(), new TreeMap<>(Utf8::compare));
     public volatile List<Problem> problems = List.of();
+    public volatile @Nullable Throwable problemsFailure;
     public volatile boolean silent;
     public final AtomicInteger statuses = new AtomicInteger();
     public final AtomicInteger snapshots = new AtomicInteger();
@@ -169,7 +170,10 @@ public final class FakeNode {
             }
             case "bus" -> later(() -> bus);
             case "group", "clusterManagerStatus" -> later(Optional::empty);
-            case "problems" -> later(() -> problems);
+            case "problems" -> {
+                Throwable failure = problemsFailure;
+                yield failure == null ? later(() -> problems) : Future.failedFuture(failure);
+            }
             case "restartGroup" -> later(() -> false);
             case "awaitKnown" -> {
                 awaited.add(List.of(Objects.requireNonNull(arguments)));

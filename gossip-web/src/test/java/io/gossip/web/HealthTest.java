@@ -11,6 +11,8 @@ import io.gossip.core.event.MemberState;
 import io.gossip.eventbus.Readiness;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
@@ -91,6 +93,24 @@ class HealthTest {
 
         assertHealth(web.get("/health/live"), 200, "");
         assertHealth(web.get("/health/ready"), 503, "no node responds");
+    }
+
+    @Test
+    void aNodeWhoseProblemsCannotBeReadFailsBothProbes() {
+        startWithANode();
+        web.node.problemsFailure = new ReplyException(ReplyFailure.RECIPIENT_FAILURE, 503, "broken");
+
+        assertHealth(web.get("/health/live"), 503, "broken");
+        assertHealth(web.get("/health/ready"), 503, "broken");
+    }
+
+    @Test
+    void aServiceThatDoesNotKnowTheRequestForProblemsHasNone() {
+        startWithANode();
+        web.node.problemsFailure = new ReplyException(ReplyFailure.RECIPIENT_FAILURE, 400, "unknown action");
+
+        assertHealth(web.get("/health/live"), 200, "");
+        assertHealth(getOnceUp("/health/ready"), 200, "fake");
     }
 
     @Test

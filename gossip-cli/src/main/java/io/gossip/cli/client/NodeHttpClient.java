@@ -70,6 +70,17 @@ public final class NodeHttpClient {
         return send("GET", path, parameters).json();
     }
 
+    /** Like {@link #get} without parameters, but returns empty if the member does not have the route. */
+    public Optional<JsonNode> find(String path) {
+        HttpRequest.Builder request = request(path, Map.of(), timeout)
+                .header("Accept", "application/json")
+                .GET();
+        HttpResponse<String> response = exchange(request.build(), BodyHandlers.ofString());
+        return response.statusCode() == 404
+                ? Optional.empty()
+                : Optional.of(requireSuccess(response).json());
+    }
+
     /** Sends a request without a body. */
     public Response send(String method, String path, Map<String, String> parameters) {
         return send(method, path, parameters, BodyPublishers.noBody());

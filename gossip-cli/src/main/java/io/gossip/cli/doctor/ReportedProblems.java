@@ -3,10 +3,8 @@ package io.gossip.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gossip.cli.client.NodeHttpClient;
-import io.gossip.cli.console.CommandException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -20,11 +18,9 @@ public record ReportedProblems(List<Finding> findings, boolean isLoopStopped) {
     private static final Set<String> EXAMINED = Set.of("displaced", "group_unavailable");
 
     public static ReportedProblems of(NodeHttpClient client) {
-        try {
-            return of(client.get("/api/v1/problems", Map.of()));
-        } catch (CommandException unanswered) { // older releases do not have this route
-            return new ReportedProblems(List.of(), false);
-        }
+        return client.find("/api/v1/problems") // older releases do not have this route
+                .map(ReportedProblems::of)
+                .orElse(new ReportedProblems(List.of(), false));
     }
 
     static ReportedProblems of(JsonNode response) {

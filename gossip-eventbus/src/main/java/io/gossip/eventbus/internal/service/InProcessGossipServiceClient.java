@@ -17,6 +17,7 @@ import io.gossip.eventbus.WriteReply;
 import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.eventbus.internal.lifecycle.NoNodeException;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
 import io.vertx.core.Context;
@@ -281,7 +282,7 @@ public final class InProcessGossipServiceClient implements GossipService {
     /** Maps a missing handler and a reply timeout to 503. */
     private Throwable withCode(Throwable failure) {
         return failure instanceof ReplyException reply && reply.failureType() != ReplyFailure.RECIPIENT_FAILURE
-                ? ReplyExceptionFactory.unavailable("no node responds at the event bus address " + addresses.service()
+                ? new NoNodeException("no node responds at the event bus address " + addresses.service()
                         + ": deploy a GossipVerticle with the address prefix '" + addresses.prefix() + "'")
                 : failure;
     }

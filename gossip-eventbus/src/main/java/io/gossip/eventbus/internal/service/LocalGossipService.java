@@ -28,6 +28,7 @@ import io.gossip.eventbus.WriteCondition;
 import io.gossip.eventbus.WriteReply;
 import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
+import io.gossip.eventbus.internal.lifecycle.NoNodeException;
 import io.gossip.eventbus.internal.lifecycle.ReconfigurableMember;
 import io.gossip.eventbus.internal.metrics.NodeMeters;
 import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
@@ -343,14 +344,13 @@ public final class LocalGossipService implements GossipService {
             return failed(leftError());
         }
         if (local.snapshots().currentUpdate().isEmpty()) {
-            return failed(ReplyExceptionFactory.unavailable(
-                    "the node is starting; retry when its GossipVerticle has been deployed"));
+            return failed(new NoNodeException("the node is starting; retry when its GossipVerticle has been deployed"));
         }
         return task.get().recover(LocalGossipService::failed);
     }
 
     private static Throwable leftError() {
-        return ReplyExceptionFactory.unavailable("the node has left the cluster; restart it, or use another member");
+        return new NoNodeException("the node has left the cluster; restart it, or use another member");
     }
 
     private static <T extends @Nullable Object> Future<T> failed(Throwable failure) {

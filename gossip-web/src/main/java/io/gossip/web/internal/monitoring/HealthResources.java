@@ -7,6 +7,7 @@ import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
+import io.gossip.eventbus.internal.lifecycle.NoNodeException;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
@@ -15,6 +16,7 @@ import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
+import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -28,7 +30,7 @@ import java.util.function.Supplier;
  * them, and the health of the Raft group.
  *
  * <p>{@link Health} decides which problems fail a probe. A node that is not deployed or has left is not ready, but that is
- * no reason to restart its process.
+ * no reason to restart its process. A node whose problems cannot be read fails both probes.
  *
  * <p>A {@link CachedNodeQuery} bounds the load that probes put on the node.
  *
@@ -98,7 +100,7 @@ public final class HealthResources {
 
     /** Waits until a blocked loop runs again or counts as stopped. It has no timeout, which a pause could trigger. */
     private void live(RoutingContext context) {
-        problems.get().otherwise(List.of()).onSuccess(found -> {
+        probe().onFailure(failure -> respond(context, unavailable(failure))).onSuccess(found -> {
             if (!Health.isAlive(found)) {
                 respond(context, new Readiness(false, Health.describe(found)));
             } else if (found.stream().noneMatch(problem -> problem.kind() == Kind.LOOP_BLOCKED)) {
@@ -112,11 +114,18 @@ public final class HealthResources {
     private void ready(RoutingContext context) {
         respond(
                 context,
-                problems.get()
-                        .otherwise(List.of())
-                        .compose(found -> Health.isReady(found)
-                                ? statuses.get().map(NodeStatus::readiness)
-                                : Future.succeededFuture(new Readiness(false, Health.describe(found)))));
+                probe().compose(found -> Health.isReady(found)
+                        ? statuses.get().map(NodeStatus::readiness)
+                        : Future.succeededFuture(new Readiness(false, Health.describe(found)))));
+    }
+
+    /** A node that does not run has no problems, nor has other code at its address that does not know the request. */
+    private Future<List<Problem>> probe() {
+        return problems.get()
+                .recover(failure -> failure instanceof NoNodeException
+                                || (failure instanceof ReplyException reply && reply.failureCode() == 400)
+                        ? Future.succeededFuture(List.of())
+                        : Future.failedFuture(failure));
     }
 
     private static void respond(RoutingContext context, Future<Readiness> result) {
