@@ -3,6 +3,7 @@ package io.gossip.consistent;
 
 import io.gossip.consistent.internal.singleton.SingletonStopTimeouts;
 import io.gossip.core.identity.Utf8;
+import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
@@ -40,7 +41,7 @@ public final class ClusterSingleton extends VerticleBase {
     private final LongFunction<? extends Deployable> factory;
     private Duration stopTimeout = Duration.ofSeconds(10);
     private long stopMarginMillis;
-    private Duration maxBlockedTime = Duration.ofSeconds(60);
+    private Duration maxBlockedTime;
     private @Nullable DeploymentOptions options;
 
     /**
@@ -74,6 +75,7 @@ public final class ClusterSingleton extends VerticleBase {
                     + " bytes in UTF-8. Shorten it to at most " + MAX_NAME_BYTES);
         }
         this.stopMarginMillis = SingletonStopTimeouts.defaultMarginMillis(data.leaseMillis());
+        this.maxBlockedTime = data.singletonMaxBlockedTime();
     }
 
     /**
@@ -119,15 +121,16 @@ public final class ClusterSingleton extends VerticleBase {
      * Work on a worker or a virtual thread does not count, nor do the event loops of child verticles.
      * The limit also applies to the time that a worker verticle waits for a free thread before its {@code start()}.
      *
-     * @param limit 1 s to 1 day, by default 60 s; zero for no limit
+     * @param limit 1 s to 1 day, or {@link GossipNodeOptions#NEVER}; by default {@code singleton-max-blocked-time}, which is 60 s
      * @return this singleton
      * @throws IllegalArgumentException if the limit is out of range
      */
     public ClusterSingleton setMaxBlockedTime(Duration limit) {
-        if (!limit.isZero()
+        if (!limit.equals(GossipNodeOptions.NEVER)
                 && (limit.compareTo(Duration.ofSeconds(1)) < 0 || limit.compareTo(Duration.ofDays(1)) > 0)) {
             throw new IllegalArgumentException(
-                    "The maximum blocked time must be between 1 s and 1 day, or zero for no limit, but is " + limit);
+                    "The maximum blocked time must be between 1 s and 1 day, or GossipNodeOptions.NEVER, but is "
+                            + limit);
         }
         maxBlockedTime = limit;
         return this;
@@ -163,8 +166,9 @@ public final class ClusterSingleton extends VerticleBase {
         if (own.getClassLoader() == null) {
             own.setClassLoader(Thread.currentThread().getContextClassLoader());
         }
+        long blockedMillis = maxBlockedTime.equals(GossipNodeOptions.NEVER) ? 0 : maxBlockedTime.toMillis();
         SingletonStopTimeouts limits =
-                new SingletonStopTimeouts(stopTimeout.toMillis(), stopMarginMillis, maxBlockedTime.toMillis());
+                new SingletonStopTimeouts(stopTimeout.toMillis(), stopMarginMillis, blockedMillis);
         return data.addSingleton(
                 name,
                 limits,

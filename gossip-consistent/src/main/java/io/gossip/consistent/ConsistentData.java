@@ -80,11 +80,13 @@ public final class ConsistentData implements GroupPart {
     private final CallerContextDispatcher callbacks;
     private final SingletonGossipAdapter singletons;
     private final SingletonDirectory directory;
+    private final Duration singletonMaxBlockedTime;
 
     private ConsistentData(GossipNode node, RaftMemberSettings settings, GossipRaftMemberEnvironment environment) {
         this.callbacks = NodeInternals.of(node).callbacks();
         this.singletons = new SingletonGossipAdapter(node, environment);
         this.directory = new SingletonDirectory(node);
+        this.singletonMaxBlockedTime = node.options().getSingletonMaxBlockedTime();
         this.settings = settings;
         this.environment = environment;
         this.operations = new BoundedOperationDispatcher(environment.context(), callbacks);
@@ -197,6 +199,10 @@ public final class ConsistentData implements GroupPart {
 
     long leaseMillis() {
         return settings.leaseMillis();
+    }
+
+    Duration singletonMaxBlockedTime() {
+        return singletonMaxBlockedTime;
     }
 
     /**

@@ -2,6 +2,7 @@
 package io.gossip.transport;
 
 import static io.gossip.transport.NodeOptionTable.*;
+import static io.gossip.transport.NodeOptionTable.SINGLETON_MAX_BLOCKED_TIME;
 
 import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.core.detection.DetectorRule;
@@ -95,6 +96,9 @@ public class GossipNodeOptions {
     public static final long DEFAULT_SEED_REFRESH_MILLIS = 60_000;
     /** The default lease of a member's locks: 5 s. */
     public static final Duration DEFAULT_LOCK_LEASE = Duration.ofSeconds(5);
+
+    /** The default of {@link #setSingletonMaxBlockedTime}. */
+    public static final Duration DEFAULT_SINGLETON_MAX_BLOCKED_TIME = Duration.ofSeconds(60);
     /** The default time for which the Raft bootstrap waits for silent seed nodes: 60 s. */
     public static final Duration DEFAULT_BOOTSTRAP_TIMEOUT = Duration.ofSeconds(60);
     /** The default policy for recovery from a lost quorum. */
@@ -105,7 +109,7 @@ public class GossipNodeOptions {
     public static final long DEFAULT_MAX_CONSISTENT_BYTES = 64L << 20;
 
     /**
-     * The {@linkplain #setBootstrapTimeout bootstrap timeout} that never expires, written {@code never} in
+     * A limit that never expires, such as a {@linkplain #setBootstrapTimeout bootstrap timeout}, written {@code never} in
      * settings. It is 100 years long, so it can be converted to milliseconds or nanoseconds without overflow.
      */
     public static final Duration NEVER = Duration.ofDays(36_500);
@@ -904,6 +908,23 @@ public class GossipNodeOptions {
      */
     public GossipNodeOptions setLockLease(Duration value) {
         return setMillis(LOCK_LEASE, value);
+    }
+
+    /** {@return how long the event loop of a singleton may be blocked, or {@link #NEVER}} */
+    public Duration getSingletonMaxBlockedTime() {
+        return Duration.ofMillis(values.get(SINGLETON_MAX_BLOCKED_TIME));
+    }
+
+    /**
+     * Sets how long the event loop of a singleton may be blocked before this member releases its lock, so that another
+     * member takes over. Each singleton can override the value. A change needs a restart.
+     *
+     * @param value 1 s to 1 day or {@link #NEVER}, by default 60 s; {@code singletonMaxBlockedTimeMillis} in JSON, a number
+     *     or {@code "never"}
+     * @return these options
+     */
+    public GossipNodeOptions setSingletonMaxBlockedTime(Duration value) {
+        return setMillis(SINGLETON_MAX_BLOCKED_TIME, value);
     }
 
     /** {@return how long the Raft bootstrap waits for silent seed nodes, possibly {@link #NEVER}} */

@@ -2,6 +2,7 @@
 package io.gossip.transport;
 
 import static io.gossip.transport.GossipNodeOptions.*;
+import static io.gossip.transport.GossipNodeOptions.DEFAULT_SINGLETON_MAX_BLOCKED_TIME;
 import static io.gossip.transport.option.ConfigKeyMetadata.Scope.CLUSTER_MANAGER;
 import static io.gossip.transport.option.ConfigKeyMetadata.Scope.PROGRAM;
 import static io.gossip.transport.option.ConfigKeyMetadata.Scope.VERTICLE;
@@ -429,6 +430,19 @@ public final class NodeOptionTable {
                     "A longer lease survives longer pauses and network outages, but others wait longer for the locks of a"
                             + " crashed member. Each member's value applies to its own locks. While a member of release 0.2.0 is in"
                             + " the cluster, at most 5 s applies.")
+            .fixed();
+
+    static final Option<Long> SINGLETON_MAX_BLOCKED_TIME = OPTIONS.define(
+                    CONSISTENT_DATA,
+                    "singletonMaxBlockedTimeMillis",
+                    OptionalTimeoutType.between(1_000, 24 * HOUR, NEVER.toMillis()))
+            .scopes(VERTICLE, CLUSTER_MANAGER)
+            .defaultValue(DEFAULT_SINGLETON_MAX_BLOCKED_TIME.toMillis())
+            .description(
+                    "The time for which the event loop of a singleton may be blocked before this member releases its lock.")
+            .guidance(
+                    "Another member then takes over, and only the fencing token protects against the blocked instance. `never` keeps"
+                            + " the lock. `ClusterSingleton.setMaxBlockedTime` overrides the value for one singleton.")
             .fixed();
 
     static final Option<Long> BOOTSTRAP_TIMEOUT = OPTIONS.define(

@@ -72,6 +72,7 @@ class GossipNodeOptionsTest {
             .put("expectedMembers", 21)
             .put("zone", "eu-west-1a")
             .put("lockLeaseMillis", 22_000L)
+            .put("singletonMaxBlockedTimeMillis", 24_000L)
             .put("bootstrapTimeoutMillis", "never")
             .put("quorumRecovery", "available")
             .put("quorumRecoveryTimeoutMillis", 23_000L)

@@ -23,6 +23,7 @@ final class SingletonCluster {
     private final Simulation simulation;
     private final int size;
     private final int singletons;
+    private final GossipNodeOptions options;
 
     /** One instance of a singleton. */
     final class Run extends VerticleBase {
@@ -50,6 +51,11 @@ final class SingletonCluster {
 
     /** Starts the members, and waits for their Raft group. */
     SingletonCluster(Simulation simulation, int size, int singletons) {
+        this(simulation, size, singletons, new GossipNodeOptions());
+    }
+
+    SingletonCluster(Simulation simulation, int size, int singletons, GossipNodeOptions options) {
+        this.options = options;
         this.simulation = simulation;
         this.size = size;
         this.singletons = singletons;
@@ -70,7 +76,7 @@ final class SingletonCluster {
                         .filter(member -> !member.hasEnded())
                         .map(member -> member.host().gossipAddress())
                         .toList();
-        Member member = host.start(new GossipNodeOptions()
+        Member member = host.start(new GossipNodeOptions(options)
                 .setNodeId(host.toString())
                 .setSeedNodes(seeds)
                 .setExpectedMembers(size));

@@ -7,13 +7,16 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.GossipLock;
+import io.gossip.transport.GossipNodeOptions;
 import io.gossip.virtual.Fault;
 import io.gossip.virtual.Member;
 import io.gossip.virtual.Simulation;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Singletons and locks on whole members with default settings. */
@@ -195,22 +198,25 @@ class SingletonTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 2})
-    void theOnlyCandidateRestartsABlockedSingletonWhenItsLoopRunsUnlessTheLimitIsOff(int limitSeconds) {
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void theOnlyCandidateRestartsABlockedSingletonWhenItsLoopRunsUnlessTheLimitIsOff(boolean isOff, boolean overrides) {
+        Duration limit = isOff ? GossipNodeOptions.NEVER : ofSeconds(2);
+        Duration opposite = isOff ? ofSeconds(2) : GossipNodeOptions.NEVER;
+        GossipNodeOptions options = new GossipNodeOptions().setSingletonMaxBlockedTime(overrides ? opposite : limit);
         Simulation.run(1, simulation -> {
-            SingletonCluster cluster = new SingletonCluster(simulation, 1, 1);
+            SingletonCluster cluster = new SingletonCluster(simulation, 1, 1, options);
             Member only = cluster.members.get(0);
-            cluster.deploy(only, singleton -> singleton.setMaxBlockedTime(ofSeconds(limitSeconds)));
+            cluster.deploy(only, singleton -> overrides ? singleton.setMaxBlockedTime(limit) : singleton);
             simulation.await(() -> !cluster.running().isEmpty());
 
             only.stallApplication().endAfter(ofSeconds(70));
             simulation.sleep(ofSeconds(72));
 
-            assertThat(cluster.runs).hasSize(limitSeconds == 0 ? 1 : 2);
+            assertThat(cluster.runs).hasSize(isOff ? 1 : 2);
             assertThat(cluster.running()).hasSize(1);
             assertThat(simulation.timeline().entries())
                     .filteredOn(entry -> entry.text().contains("setMaxBlockedTime"))
-                    .hasSize(limitSeconds == 0 ? 0 : 1);
+                    .hasSize(isOff ? 0 : 1);
         });
     }
 

@@ -17,8 +17,13 @@ public record OptionalTimeoutType(ScalarType<Long> finite, long neverMillis) imp
 
     /** {@return the type of timeouts from 0 to {@code maxMillis}, or {@code never}} */
     public static OptionalTimeoutType upTo(long maxMillis, long neverMillis) {
+        return between(0, maxMillis, neverMillis);
+    }
+
+    /** {@return the type of timeouts from {@code minMillis} to {@code maxMillis}, or {@code never}} */
+    public static OptionalTimeoutType between(long minMillis, long maxMillis, long neverMillis) {
         return new OptionalTimeoutType(
-                new IntegerQuantityType<Long>(IntegerQuantityType.Unit.MILLIS, 0, maxMillis, number -> number),
+                new IntegerQuantityType<Long>(IntegerQuantityType.Unit.MILLIS, minMillis, maxMillis, number -> number),
                 neverMillis);
     }
 

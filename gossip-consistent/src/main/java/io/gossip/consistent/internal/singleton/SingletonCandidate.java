@@ -252,7 +252,7 @@ final class SingletonCandidate {
                     + limits.blockedMillis() + " ms"
                     + (current.hasStarted ? "" : ", or it is a worker verticle and its pool had no free thread")
                     + ". It may overlap with its next instance. Find the work that blocks, or raise"
-                    + " ClusterSingleton.setMaxBlockedTime");
+                    + " singleton-max-blocked-time or ClusterSingleton.setMaxBlockedTime");
             isBlocked = true;
             stop(current);
             current.hasQuit = true;
