@@ -90,7 +90,7 @@ public record ClusterManagerStatus(
     public enum Kind {
         /** This member is joining, or lacks map writes of a member that has all of its own. */
         MISSING_DATA(Severity.DOWN),
-        /** This member's control keys, such as its event bus registrations, are rejected. */
+        /** This member's control keys, such as its event bus registrations, are rejected by members that sign their state, or by the full state of a cluster of one. */
         CONTROL_KEYS_REJECTED(Severity.DOWN),
         /** This member found no other member within the join timeout. */
         ALONE(Severity.DEGRADED),
@@ -116,6 +116,8 @@ public record ClusterManagerStatus(
         CATCHING_UP(Severity.DEGRADED),
         /** Locks, counters and consistent maps fail at this member, for example for lack of a quorum. */
         GROUP_UNAVAILABLE(Severity.DEGRADED),
+        /** The gossip state, which all members share, has no capacity for some control keys of this member. */
+        STATE_FULL(Severity.DEGRADED),
         /** A live member has this member's node id and a greater generation. A restart would displace that one in turn. */
         DISPLACED(Severity.DOWN),
         /** The gossip socket is broken or closed, or the machine has lost this member's address and a restart would not help. */

@@ -102,6 +102,8 @@ class HealthTest {
             case CATCHING_UP -> cluster.start(2).and(member -> cluster.heal(cluster.members));
             case CONTROL_KEYS_REJECTED ->
                 cluster.start(1, options -> options.setMaxStateBytes(1L << 20)).and(member -> register(member, 2_000));
+            case STATE_FULL ->
+                cluster.start(2, options -> options.setMaxStateBytes(1L << 20)).and(member -> register(member, 2_000));
             case ALONE -> cluster.start(1).member(0);
             case UNREACHABLE_MEMBERS -> cluster.start(2).and(cluster::isolate);
             case GROUP_UNAVAILABLE -> cluster.start(3, consistent).and(cluster::isolate);
@@ -140,6 +142,22 @@ class HealthTest {
                     forKeys(member, 10_000, AsyncMap::remove);
                 });
         };
+    }
+
+    @Test
+    void membersWhoseGossipStateIsFullStayUpTogetherEvenInAPartition() {
+        run(1, cluster -> {
+            cluster.start(2, options -> options.setMaxStateBytes(1L << 20));
+
+            cluster.members.forEach(member -> register(member, 2_000));
+            cluster.simulation.sleep(ofSeconds(30));
+            assertThat(cluster.members).allMatch(member -> cluster.ready(member).isOk());
+
+            cluster.isolate(cluster.member(0));
+            assertThat(cluster.members)
+                    .allMatch(member ->
+                            cluster.awaitProblem(member, Kind.STATE_FULL).isOk());
+        });
     }
 
     @Test
@@ -353,6 +371,23 @@ class HealthTest {
     }
 
     @Test
+    void aMemberThatAloneHasMissedWritesStaysDownWhileOneMessageTakesSeconds() {
+        run(1, cluster -> {
+            Member behind = cluster.start(2).member(0);
+            cluster.heal(List.of(cluster.member(1)), 20_000);
+            cluster.awaitProblem(behind, Kind.MISSING_DATA);
+
+            for (int i = 0; i < 600 && !cluster.ready(behind).isOk(); i++) {
+                cluster.simulation.sleep(ofMillis(100));
+            }
+
+            int size = cluster.simulation.await(behind.call(vertx -> map(vertx).compose(AsyncMap::size)));
+            assertThat(size).isEqualTo(Cluster.MISSED_WRITES);
+            assertThat(cluster.ready(behind).isOk()).isTrue();
+        });
+    }
+
+    @Test
     void machinesThatAreLostAndReplacedOneAtATimeAreNoPartition() {
         run(1, cluster -> {
             Member survivor = cluster.start(3).member(0);
@@ -495,9 +530,13 @@ class HealthTest {
 
         /** Lets some members write while the first one is cut off, and reconnects it through a slow link. */
         void heal(List<Member> writers) {
+            heal(writers, 200_000);
+        }
+
+        void heal(List<Member> writers, int bytesPerSecond) {
             Fault partition = isolate(member(0));
             writers.forEach(writer -> simulation.await(write(writer, MISSED_WRITES)));
-            simulation.network().throttle(member(0).host(), 200_000);
+            simulation.network().throttle(member(0).host(), bytesPerSecond);
             partition.end();
         }
 

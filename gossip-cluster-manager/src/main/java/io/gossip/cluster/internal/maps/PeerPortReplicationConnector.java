@@ -157,6 +157,11 @@ final class PeerPortReplicationConnector implements PeerStreamEndpoint.Acceptor 
         }
 
         @Override
+        public void receiving() {
+            replicator.receiving(peer, this);
+        }
+
+        @Override
         public void closed() {
             timeout.cancel();
             if (isEstablished) {

@@ -5,7 +5,9 @@ import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
+import io.gossip.core.internal.table.Member;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import java.util.LinkedHashMap;
@@ -14,7 +16,7 @@ import java.util.Optional;
 
 /**
  * Writes the cluster manager's control keys, such as event bus registrations. If the gossip state has no capacity for
- * one, the member is unhealthy until a retry succeeds.
+ * one, the member reports a problem until a retry succeeds.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
@@ -72,13 +74,16 @@ public final class ControlKeyWriter {
         return true;
     }
 
+    /** All members hold the same state, so a full one takes a member out of service only if no other may be running. */
     public Optional<Problem> problem() {
-        return rejected.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Problem(
-                        Kind.CONTROL_KEYS_REJECTED,
-                        "The gossip state has no capacity for " + rejected.size() + " control keys of this member, such"
-                                + " as event bus registrations, so other members cannot reach those consumers."
-                                + " Raise max-state-bytes on every member, or register fewer addresses"));
+        if (rejected.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isOnly = NodeInternals.of(node).members().others(true).allMatch(Member::isProbablyGone);
+        return Optional.of(new Problem(
+                isOnly ? Kind.CONTROL_KEYS_REJECTED : Kind.STATE_FULL,
+                "The gossip state has no capacity for " + rejected.size() + " control keys of this member, such"
+                        + " as event bus registrations, so other members cannot reach those consumers."
+                        + " Raise max-state-bytes on every member, or register fewer addresses"));
     }
 }

@@ -39,6 +39,9 @@ public final class PeerPortMessageStream {
         /** Handles a message. The buffer is valid only during the call. */
         void received(ByteBuffer message);
 
+        /** Reports that a part of the next message has arrived. */
+        default void receiving() {}
+
         /** Reports the end of the stream, whichever side closed it. */
         void closed();
     }
@@ -56,7 +59,15 @@ public final class PeerPortMessageStream {
         channel.pipeline()
                 .addLast(new FlushConsolidationHandler(MAX_MESSAGES_PER_FLUSH, true))
                 .addLast(new ReadTimeoutHandler(READ_TIMEOUT_SECONDS))
-                .addLast(new LengthFieldBasedFrameDecoder(MAX_MESSAGE_BYTES, 0, Integer.BYTES, 0, Integer.BYTES))
+                .addLast(new LengthFieldBasedFrameDecoder(MAX_MESSAGE_BYTES, 0, Integer.BYTES, 0, Integer.BYTES) {
+                    @Override
+                    public void channelReadComplete(ChannelHandlerContext handler) throws Exception {
+                        if (actualReadableBytes() > 0) {
+                            context.dispatch(listener, Listener::receiving);
+                        }
+                        super.channelReadComplete(handler);
+                    }
+                })
                 .addLast(new SimpleChannelInboundHandler<ByteBuf>() {
                     @Override
                     protected void channelRead0(ChannelHandlerContext handler, ByteBuf message) {

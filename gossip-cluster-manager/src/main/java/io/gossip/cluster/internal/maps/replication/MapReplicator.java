@@ -249,6 +249,15 @@ public final class MapReplicator {
         }
     }
 
+    /** Records that a part of a message has arrived, which shows on a slow link that the peer is sending. */
+    public void receiving(NodeIdentity identity, ReplicationConnection connection) {
+        PeerAckAndBackoffState peer = peers.get(identity);
+        ReplicationProtocolHandler link = peer == null ? null : peer.link();
+        if (link != null && link.connection().equals(connection)) {
+            link.receiving(runningMillis());
+        }
+    }
+
     private void dropLink(PeerAckAndBackoffState peer) {
         closeLink(peer);
         maintainConnection(peer, runningMillis());

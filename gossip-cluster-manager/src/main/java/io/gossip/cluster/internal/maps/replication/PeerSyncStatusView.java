@@ -82,9 +82,7 @@ public final class PeerSyncStatusView {
         // Taking this member out of service does not help while the peer sends nothing; the peer then counts as
         // lagging.
         long since = runningMillis.getAsLong() - SILENT_PEER_MILLIS;
-        return select(peer -> linkIs(
-                peer,
-                link -> link.lacksPeerWrites() && Math.max(link.openedAtMillis(), link.transferMillis()) > since));
+        return select(peer -> linkIs(peer, link -> link.lacksPeerWrites() && link.activeMillis() > since));
     }
 
     /** {@return the connected peers that have asked for a handover} */

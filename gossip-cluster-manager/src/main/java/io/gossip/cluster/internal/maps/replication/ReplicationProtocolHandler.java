@@ -45,6 +45,7 @@ final class ReplicationProtocolHandler {
     private long syncProgressMillis;
     private long transferMillis;
     private long lastWritesMillis;
+    private long partMillis;
 
     /** Whether this member has every write of the peer up to the last one that was forwarded. */
     private boolean isContiguous;
@@ -100,6 +101,15 @@ final class ReplicationProtocolHandler {
 
     long openedAtMillis() {
         return openedAtMillis;
+    }
+
+    void receiving(long nowMillis) {
+        partMillis = nowMillis;
+    }
+
+    /** {@return when the link last opened, advanced a synchronization, or received a part of a message} */
+    long activeMillis() {
+        return Math.max(Math.max(openedAtMillis, transferMillis), partMillis);
     }
 
     /** Handles any message; {@code lastSequence} is that of this member's latest write. */
