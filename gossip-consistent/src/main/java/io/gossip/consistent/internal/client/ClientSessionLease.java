@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
  * <p><b>Source:</b> Burrows, <i>The Chubby lock service for loosely-coupled distributed systems</i>, 2006, §2.8.
  */
 public final class ClientSessionLease {
-    /** Enough to find a new leader, or to retransmit a keep-alive twice. In ticks, so that a pause does not use it up. */
-    private static final long CONFIRMATION_TICKS = 1_000 / RaftMemberSettings.TICK_MILLIS;
+    /** Enough to find a new leader, or to retransmit a keep-alive twice. In ticks, so that a pause does not use it up. With the tick that notices a suspend, it makes one second. */
+    private static final long CONFIRMATION_TICKS = 900 / RaftMemberSettings.TICK_MILLIS;
 
     /** A reading of both clocks that takes longer was interrupted by a pause, which would look like a suspend. */
     private static final long MAX_READING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
