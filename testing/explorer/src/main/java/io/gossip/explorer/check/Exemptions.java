@@ -11,6 +11,7 @@ import io.gossip.explorer.history.Life.Ending;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Step;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All exceptions to the rules of the checkers, with their reasons. An exemption describes a situation in which no implementation of the
@@ -84,6 +86,9 @@ public final class Exemptions {
     /** The times at which the Raft group may have been lost, or have got a rival. */
     private final TreeSet<Double> risks = new TreeSet<>();
 
+    /** The voters of a group of two that have ended and come back. The group has no quorum in between. */
+    private final List<Life> halved = new ArrayList<>();
+
     /** When each Raft group completed an operation in a settled cluster, which shows that it has got over all earlier risks. */
     private final Map<String, TreeSet<Double>> proofs = new HashMap<>();
 
@@ -109,8 +114,12 @@ public final class Exemptions {
             if (!history.isFaultless(life.started - SETTLE_MILLIS, joined)) {
                 risks.add(life.started);
             }
-            if (life.ending != Ending.NONE && !isSafeStop(life) && !isSingleCrash(life) && !isRestartOfOneOfTwo(life)) {
-                risks.add(life.ended);
+            if (life.ending != Ending.NONE && !isSafeStop(life) && !isSingleCrash(life)) {
+                if (isRestartOfOneOfTwo(life)) {
+                    halved.add(life);
+                } else {
+                    risks.add(life.ended);
+                }
             }
         }
     }
@@ -214,7 +223,23 @@ public final class Exemptions {
                 }
             }
         }
-        return applies(Reason.SEED_UNREACHABLE, isHidden || lookupMillis >= LOOKUP_MILLIS);
+        return applies(
+                Reason.SEED_UNREACHABLE,
+                isHidden || lookupMillis >= LOOKUP_MILLIS || (lookupMillis > 0 && hasFoundOtherSide(join)));
+    }
+
+    /** A member that has found a ready one does not wait for a slow name, although the two sides of a partition have different data. */
+    private boolean hasFoundOtherSide(History.Join join) {
+        double ready = join.life().ready;
+        return history.lives.stream()
+                .filter(other -> !other.equals(join.life()) && !other.equals(join.seed()) && other.serves(ready, ready))
+                .anyMatch(other -> areSeparated(other, join.seed(), join.life().started - SETTLE_MILLIS, ready)
+                        && !areSeparated(other, join.life(), Math.nextDown(ready), Math.nextDown(ready)));
+    }
+
+    private boolean areSeparated(Life one, Life other, double from, double to) {
+        return history.disturbances.stream()
+                .anyMatch(fault -> fault.overlaps(from, to) && separates(fault, one, other));
     }
 
     private static boolean separates(Disturbance fault, Life one, Life other) {
@@ -261,7 +286,14 @@ public final class Exemptions {
                 && applies(
                         Reason.GROUP_AT_RISK,
                         !hasGroupAt(operation.invoked)
+                                || lacksSecondVoter(operation)
                                 || isAtRisk(operation.life, operation.invoked, operation.returned));
+    }
+
+    private boolean lacksSecondVoter(Operation operation) {
+        return halved.stream()
+                .anyMatch(life -> life.ended <= operation.returned
+                        && operation.invoked <= Objects.requireNonNull(nextAfter(life)).ready + FORMATION_MILLIS);
     }
 
     /** {@return whether a start may fail, or a stop may report a loss} Either also needs a member that stays throughout. */
@@ -357,6 +389,11 @@ public final class Exemptions {
         return last != null && last >= from;
     }
 
+    /** {@return the last time before another at which the group may have been lost, or 0} */
+    double lastRisk(double time) {
+        return Objects.requireNonNullElse(risks.lower(time), 0.0);
+    }
+
     /** {@return whether the group may fail to work at some time within that long after a crash} */
     boolean mayLoseQuorum(Life crashed, long millis) {
         double until = crashed.ended + millis;
@@ -377,10 +414,7 @@ public final class Exemptions {
 
     /** The manual promises a recovery without loss if one of two members comes back at its address. */
     private boolean isRestartOfOneOfTwo(Life life) {
-        Life next = history.lives.stream()
-                .filter(other -> other.started >= life.ended)
-                .findFirst()
-                .orElse(null);
+        Life next = nextAfter(life);
         if (next == null || !next.address.equals(life.address) || !hasGroupAt(life.leaving - FORMATION_MILLIS)) {
             return false;
         }
@@ -395,6 +429,13 @@ public final class Exemptions {
                 && life.ready <= from
                 && next.leaving > to
                 && history.isFaultless(from, to);
+    }
+
+    private @Nullable Life nextAfter(Life life) {
+        return history.lives.stream()
+                .filter(other -> other.started >= life.ended)
+                .findFirst()
+                .orElse(null);
     }
 
     /** {@return whether the group has formed, no fault hinders it, and a completed start has followed each recent crash} */

@@ -70,7 +70,8 @@ final class ProgressRules {
         Verdict verdict = new Verdict();
         for (Life life : history.lives) {
             if (life.ending == Life.Ending.CRASHED
-                    && worked(history, life.ended - WORKING_MILLIS, life.ended)
+                    && worked(
+                            history, Math.max(life.ended - WORKING_MILLIS, exemptions.lastRisk(life.ended)), life.ended)
                     && !exemptions.mayLoseQuorum(life, ELECTION_MILLIS)) {
                 verdict.check(
                         worked(history, life.ended, life.ended + ELECTION_MILLIS),
