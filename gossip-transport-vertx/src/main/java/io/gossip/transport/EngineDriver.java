@@ -283,6 +283,26 @@ final class EngineDriver {
         public void write(String key, String value) {
             announce(key, value);
         }
+
+        @Override
+        public void unreachable(NodeIdentity member) {
+            perform(engine.unreachable(member, environment.nanoTime()));
+        }
+
+        @Override
+        public long silenceMillis(NodeIdentity member) {
+            return TimeUnit.NANOSECONDS.toMillis(engine.silenceNanos(member, environment.nanoTime()));
+        }
+
+        @Override
+        public long silenceTimeoutMillis() {
+            return options.effectiveSilenceTimeoutMillis();
+        }
+
+        @Override
+        public long gossipIntervalMillis() {
+            return options.getGossipIntervalMillis();
+        }
     }
 
     /** Writes a reserved key of this node. */

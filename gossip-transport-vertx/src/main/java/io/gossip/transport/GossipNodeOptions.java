@@ -2,6 +2,7 @@
 package io.gossip.transport;
 
 import static io.gossip.transport.NodeOptionTable.*;
+import static io.gossip.transport.NodeOptionTable.SILENCE_TIMEOUT;
 import static io.gossip.transport.NodeOptionTable.SINGLETON_MAX_BLOCKED_TIME;
 
 import io.gossip.config.internal.value.OptionValueStore;
@@ -66,6 +67,8 @@ public class GossipNodeOptions {
     public static final int DEFAULT_FANOUT = 3;
     /** The default minimum time between two eager pushes: 20 ms. */
     public static final long DEFAULT_PUSH_PAUSE_MILLIS = 20;
+    /** The least default time within which a lost machine is detected. */
+    private static final long MIN_DEFAULT_SILENCE_MILLIS = 4_000;
     /** The default failure detector mode. */
     public static final DetectorRule DEFAULT_DETECTOR = DetectorSettings.DEFAULT_RULE;
     /** The default maximum size of the member list, including this node: 10,000. */
@@ -836,6 +839,36 @@ public class GossipNodeOptions {
      */
     public GossipNodeOptions setLifeLine(boolean value) {
         return set(LIFE_LINE, value);
+    }
+
+    /** {@return the time within which a lost machine is detected, in milliseconds; null for the default} */
+    public @Nullable Long getSilenceTimeoutMillis() {
+        return values.find(SILENCE_TIMEOUT);
+    }
+
+    /**
+     * Sets the time within which the {@linkplain #setLifeLine life line} detects a member whose machine or network was lost.
+     * A paused process is not affected. A machine or link that stalls for more than 40 % of this time may be declared dead
+     * until it returns. A change needs a restart.
+     *
+     * @param value up to 3,600,000 ms; 0 to leave this to the failure detector; or null for the default: 4,000, or the
+     *     {@linkplain #setPhiThreshold threshold} times half the gossip interval if that is longer, but 0 in the
+     *     detector mode {@code reference}
+     * @return these options
+     */
+    public GossipNodeOptions setSilenceTimeoutMillis(@Nullable Long value) {
+        return set(SILENCE_TIMEOUT, value);
+    }
+
+    /** The default grows with the other settings, so that whoever has made the failure detector patient keeps that. */
+    long effectiveSilenceTimeoutMillis() {
+        Long chosen = getSilenceTimeoutMillis();
+        if (chosen != null) {
+            return chosen;
+        }
+        return getDetector() == DetectorRule.REFERENCE
+                ? 0
+                : Math.max(MIN_DEFAULT_SILENCE_MILLIS, (long) (getPhiThreshold() * getGossipIntervalMillis() / 2));
     }
 
     /** {@return the TCP port for connections between members; 0 for any free port} */

@@ -378,6 +378,19 @@ public final class NodeOptionTable {
                     + "intervals.")
             .fixed();
 
+    static final Option<Long> SILENCE_TIMEOUT = OPTIONS.define(
+                    FAILURE_DETECTION, "silenceTimeoutMillis", Form.millis(0, HOUR))
+            .defaultText(
+                    "4s, or phi-threshold times half the gossip-interval if that is longer; 0 with detector=reference")
+            .description(
+                    "The time within which the life line detects a member whose machine or network was lost. 0 leaves that to "
+                            + "missing heartbeats.")
+            .guidance(
+                    "A paused process is not affected. A machine or link that stalls for more than 40 % of this time may be "
+                            + "declared dead until it returns, so raise the value on all members if virtual machines stall for seconds. "
+                            + "A value below four gossip intervals may be exceeded.")
+            .fixed();
+
     static final Option<Integer> PEER_PORT = OPTIONS.define(NETWORK, "peerPort", Form.whole(0, 65_535))
             .defaultText("any free port")
             .description(

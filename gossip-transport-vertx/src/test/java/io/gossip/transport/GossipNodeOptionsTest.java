@@ -65,6 +65,7 @@ class GossipNodeOptionsTest {
             .put("receiveBufferBytes", 100_000)
             .put("plainSocket", true)
             .put("lifeLine", false)
+            .put("silenceTimeoutMillis", 9_000L)
             .put("peerPort", 24)
             .put("lifeLinePort", 20)
             .put("busPort", 25)

@@ -20,6 +20,9 @@ public final class DetectionRun {
     /** A verdict can follow the end of its cause, so each fault is followed by this much observation. */
     private static final long AFTERMATH_MILLIS = 3_000;
 
+    /** A pause that begins together with the block is a silent host, which nothing can tell from a cut link. */
+    private static final long BLOCKED_MILLIS = 10_000;
+
     private final String system;
     private final DetectionCluster cluster;
     private final Random random = new Random();
@@ -115,7 +118,8 @@ public final class DetectionRun {
 
     private void pauseBehindNewFirewall(int host) {
         cluster.blockPeerPort(host);
-        pause(host, 3, ", peer port blocked just before");
+        sleepUntil(currentTimeMillis() + BLOCKED_MILLIS);
+        pause(host, 3, ", peer port blocked 10 s before");
         cluster.heal();
     }
 

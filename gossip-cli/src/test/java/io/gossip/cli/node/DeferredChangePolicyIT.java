@@ -167,6 +167,7 @@ final class DeferredChangePolicyIT {
         changes.put("seed-refresh", "5s");
         changes.put("push-pause", "50ms");
         changes.put("life-line", "false");
+        changes.put("silence-timeout", "9s");
         changes.put("peer-port", "7281");
         changes.put("life-line-port", "7281");
         return changes;

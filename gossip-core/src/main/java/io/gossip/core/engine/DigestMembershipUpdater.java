@@ -264,6 +264,7 @@ final class DigestMembershipUpdater {
         HeartbeatArrivalRecorder.heard(members, slot, context.listenedNanos());
         if (!ordinary) {
             TrackedMember member = members.index.at(slot);
+            member.markHeard();
             expireLeave(member, context.nowNanos());
             if (member.isGone() && (isOld(member.goneSinceNanos(), context.nowNanos()) || isSender(member, context))) {
                 members.processReturned(member, context.listenedNanos(), context.nowNanos());

@@ -2,6 +2,7 @@
 package io.gossip.core.engine;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.admission.MemberAdmissionPolicy;
 import io.gossip.core.internal.admission.SolicitedResponseFilter;
 import io.gossip.core.internal.catchup.CatchUpDriver;
@@ -11,6 +12,7 @@ import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.memberliveness.MemberLivenessEvaluator;
 import io.gossip.core.internal.membership.MemberCapabilityAnnouncement;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
+import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.negotiation.ProtocolVersionNegotiator;
 import io.gossip.core.internal.receipts.WriteReceiptTracker;
 import io.gossip.core.internal.sending.OutgoingMessageEncoder;
@@ -201,6 +203,35 @@ public final class Gossiper {
         } else {
             throw new AssertionError("unhandled input: " + input + "; please report this bug");
         }
+        return stepEnds(nowNanos);
+    }
+
+    /**
+     * Returns the time since the heartbeat of a member last rose, as the failure detector counts it.
+     *
+     * @param member the member
+     * @param nowNanos the monotonic time in nanoseconds, not earlier than in the previous call
+     * @return the time in nanoseconds, or -1 if the member is unknown or no heartbeat has arrived yet
+     */
+    public long silenceNanos(NodeIdentity member, long nowNanos) {
+        TrackedMember known = members.find(member);
+        return known == null
+                ? -1
+                : members.detector.silenceNanos(known.slot(), members.hearing().listenedNanos(nowNanos));
+    }
+
+    /**
+     * Declares a member dead because the driver cannot reach its host. Unlike after {@link Input.ProcessGone}, its next
+     * heartbeat makes it live again, also a relayed one.
+     *
+     * @param member the member; nothing happens unless it is live
+     * @param nowNanos the monotonic time in nanoseconds, not earlier than in the previous call
+     * @return the effects that the driver must perform, in order
+     */
+    public List<Effect> unreachable(NodeIdentity member, long nowNanos) {
+        effects.begin(nowNanos);
+        signature.renew(nowNanos);
+        members.unreachable(member, nowNanos);
         return stepEnds(nowNanos);
     }
 

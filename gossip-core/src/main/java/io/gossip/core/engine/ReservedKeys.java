@@ -34,6 +34,9 @@ public final class ReservedKeys {
     /** The members whose processes a member has recently seen end, one identity per line. */
     public static final String GONE = PREFIX + "gone";
 
+    /** The neighbours whose hosts have just stopped responding to a member, one identity per line. They may still be running. */
+    public static final String SILENT = PREFIX + "silent";
+
     /** The comma-separated capabilities that a member has beyond chitchat's. See {@link GossipConfig#abilities()}. */
     public static final String CAN = PREFIX + "can";
 

@@ -27,7 +27,7 @@ public sealed interface ClusterEvent {
      *
      * @param identity the member
      * @param phi the suspicion level at that time, which need not exceed the threshold if the member was superseded;
-     *     empty if it was not computed
+     *     empty if it was not computed, as when the life line has detected a crash or a lost machine
      */
     record MemberDead(NodeIdentity identity, OptionalDouble phi) implements ClusterEvent {
         /** Creates an event without a suspicion level. */

@@ -71,7 +71,8 @@ public final class MemberLivenessEvaluator {
     }
 
     private void evaluate(TrackedMember member, double phi, boolean beats, long nowNanos) {
-        boolean live = beats && !member.isRetired() && !member.isLeaving() && !member.isGone();
+        boolean live =
+                beats && !member.isRetired() && !member.isLeaving() && !member.isGone() && !member.isUnreachable();
         if (live && !member.isLive()) {
             members.becomeLive(member, nowNanos);
         } else if (!live && member.isLive()) {

@@ -284,6 +284,19 @@ public final class MemberLifecycleRegistry {
         }
     }
 
+    /**
+     * Declares a live member dead until its heartbeat rises. Its samples stay, so that the detector is as quick as before if that
+     * heartbeat was an old one that was still being relayed.
+     */
+    public void unreachable(NodeIdentity identity, long nowNanos) {
+        TrackedMember member = find(identity);
+        if (member != null && member.isLive()) {
+            member.markUnreachable();
+            ceaseLive(member, MemberState.DEAD, nowNanos);
+            effects.changed(new ClusterEvent.MemberDead(identity));
+        }
+    }
+
     /** Records that a member whose process was reported as ended is running. */
     public void processReturned(TrackedMember member, long listenedNanos, long nowNanos) {
         member.markReturned();

@@ -68,6 +68,7 @@ public final class TrackedMember {
 
     private boolean gone;
     private long goneSinceNanos;
+    private boolean unreachable;
     private boolean scheduledForDeletion;
 
     private Origin origin;
@@ -247,6 +248,20 @@ public final class TrackedMember {
 
     void markReturned() {
         gone = false;
+    }
+
+    /** Returns whether the member's host was found unreachable, and its heartbeat has not risen since. */
+    public boolean isUnreachable() {
+        return unreachable;
+    }
+
+    void markUnreachable() {
+        unreachable = true;
+    }
+
+    /** Records that the heartbeat has risen. The member becomes live at its next evaluation. */
+    public void markHeard() {
+        unreachable = false;
     }
 
     /** Returns whether the member has been dead for more than half of the grace period, and is no longer relayed. */

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * witness accepts a short silence only if the member's UDP port is closed too, and none while the member's own liveness
  * connection to this node is still in use.
  *
- * <p>All other cases are left to the phi accrual failure detector. That includes timeouts, which is how a frozen
- * process or a network partition appears. Confined to the node's context.
+ * <p>A timeout proves nothing, because that is also how a frozen process or a network partition appears.
+ * Confined to the node's context.
  */
 final class CrashVerifier {
     /** The maximum number of concurrent checks, because a faulty member can report many suspects. */

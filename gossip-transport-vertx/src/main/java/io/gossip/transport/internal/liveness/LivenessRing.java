@@ -39,7 +39,7 @@ final class LivenessRing {
         return member != null && member.isLive() && !member.equals(members.self());
     }
 
-    private boolean contains(Member member) {
+    boolean contains(Member member) {
         return isOtherLive(member) && member.announced(PORT) != NO_PORT;
     }
 
@@ -60,6 +60,11 @@ final class LivenessRing {
                     member.reportedCrashes().stream().map(members::named).filter(Objects::nonNull));
         }
         return reported.filter(this::contains).map(Member::identity);
+    }
+
+    /** {@return whether more than one other member is live, on the ring or not} */
+    boolean hasThirdMember() {
+        return members.others(true).filter(Member::isLive).limit(2).count() == 2;
     }
 
     boolean isLive(NodeIdentity member) {

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * order, and accepts theirs. The operating system closes these connections when a process ends, whatever the cause.
  *
  * <p>A closed connection is not a proof, but only triggers the {@link CrashVerifier}. A member that confirms a crash
- * announces it in a reserved key. Every other member then runs its own check, and decides for itself. Confined to the
- * node's context.
+ * announces it in a reserved key. Every other member then runs its own check, and decides for itself. A lost machine closes
+ * nothing, and is left to the {@link SilenceDetector}. Confined to the node's context.
  */
 public final class TcpConnectionCrashDetector {
     private static final long FIRST_RETRY_MILLIS = 100;
@@ -43,7 +43,7 @@ public final class TcpConnectionCrashDetector {
     private static final long REVIEW_MILLIS = 10_000;
 
     /** Far below the idle timeouts of firewalls, NAT and proxies, which start at some tens of seconds. */
-    private static final long KEEP_ALIVE_MILLIS = 5_000;
+    static final long KEEP_ALIVE_MILLIS = 5_000;
 
     /** After this many unanswered keep-alives, a connection is replaced, because a firewall may have lost its state. */
     private static final int MAX_UNANSWERED = 2;
@@ -61,6 +61,17 @@ public final class TcpConnectionCrashDetector {
 
         /** Writes a reserved key. */
         void write(String key, String value);
+
+        /** Declares a member dead until its next heartbeat. */
+        void unreachable(NodeIdentity member);
+
+        /** {@return the time since the last heartbeat of a live member, as the failure detector counts it} */
+        long silenceMillis(NodeIdentity member);
+
+        /** {@return the time within which a lost machine is to be detected; 0 if that is turned off} */
+        long silenceTimeoutMillis();
+
+        long gossipIntervalMillis();
     }
 
     private final PeerPortConnectionHandle.Network network;
@@ -70,6 +81,8 @@ public final class TcpConnectionCrashDetector {
     private final Node node;
     private final LivenessRing ring;
     private final CrashVerifier verifier;
+    private final SilenceReports silenceReports;
+    private final SilenceDetector silence;
     private final Deque<String> reportedCrashes = new ArrayDeque<>();
     private final Set<Incoming> incoming = new LinkedHashSet<>();
     private final Map<NodeIdentity, Outgoing> outgoing = new HashMap<>();
@@ -92,6 +105,9 @@ public final class TcpConnectionCrashDetector {
         this.ring = new LivenessRing(members);
         this.verifier =
                 new CrashVerifier(network, timers, nanoTime, ring, node::sendSyn, this::isConnected, this::gone);
+        this.silenceReports =
+                new SilenceReports(members, ring, timers, names -> node.write(ReservedKeys.SILENT, names));
+        this.silence = new SilenceDetector(network, timers, nanoTime, ring, silenceReports, node, this::keepAliveNow);
     }
 
     /** Starts to accept connections, and announces the port. */
@@ -102,9 +118,12 @@ public final class TcpConnectionCrashDetector {
     /** Checks reported crashes, and updates the connections to the neighbours. */
     public void changed(List<MemberEvent> events) {
         if (isStopped
-                || events.stream().noneMatch(event -> event.concerns(ReservedKeys.LIFE_LINE, ReservedKeys.GONE))) {
+                || events.stream()
+                        .noneMatch(event ->
+                                event.concerns(ReservedKeys.LIFE_LINE, ReservedKeys.GONE, ReservedKeys.SILENT))) {
             return;
         }
+        silenceReports.changed(events);
         withdrawRefutedReports(events);
         events.stream()
                 .flatMap(ring::reportedCrashes)
@@ -121,6 +140,14 @@ public final class TcpConnectionCrashDetector {
         });
         for (NodeIdentity neighbour : neighbours) {
             outgoing.computeIfAbsent(neighbour, added -> new Outgoing(added, neighbourJustCrashed));
+        }
+        silence.watch(neighbours);
+    }
+
+    private void keepAliveNow(NodeIdentity neighbour) {
+        Outgoing link = outgoing.get(neighbour);
+        if (link != null && link.isIdle) {
+            link.keepAlive();
         }
     }
 
@@ -139,6 +166,7 @@ public final class TcpConnectionCrashDetector {
     /** Records that a datagram has arrived from an address. */
     public void datagramReceived(GossipAddress source) {
         verifier.datagramReceived(source);
+        silence.datagramReceived();
     }
 
     /** Closes all connections: with a release frame after a graceful leave, and otherwise as a crash would. */
@@ -146,6 +174,7 @@ public final class TcpConnectionCrashDetector {
         isStopped = true;
         network.close();
         verifier.stop();
+        silence.stop();
         outgoing.values().forEach(link -> link.stop(hasLeft));
         incoming.forEach(accepted -> accepted.stop(hasLeft));
     }
@@ -193,6 +222,9 @@ public final class TcpConnectionCrashDetector {
         private final ExponentialBackoff backoff = new ExponentialBackoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
         private boolean suspectsOnRefusedConnect;
         private int unanswered;
+        /** Whether the connection is open, and no response is outstanding. */
+        private boolean isIdle;
+
         private @Nullable PeerPortConnectionHandle connection;
         private TimerHandle timer = TimerHandle.NONE;
 
@@ -214,8 +246,11 @@ public final class TcpConnectionCrashDetector {
             suspectsOnRefusedConnect = false;
             backoff.reset();
             unanswered = 0;
+            isIdle = true;
             keepAliveLater();
-            if (!other.equals(neighbour)) {
+            if (other.equals(neighbour)) {
+                silence.responded(neighbour);
+            } else {
                 verify(neighbour, true);
             }
         }
@@ -227,6 +262,7 @@ public final class TcpConnectionCrashDetector {
 
         private void keepAlive() {
             PeerPortConnectionHandle open = Objects.requireNonNull(connection, "the timer ends with the connection");
+            isIdle = false;
             if (unanswered++ < MAX_UNANSWERED) {
                 open.keepAlive();
                 keepAliveLater();
@@ -240,6 +276,7 @@ public final class TcpConnectionCrashDetector {
         @Override
         public void ended(PeerPortConnectionHandle.End how) {
             connection = null;
+            isIdle = false;
             timer.cancel();
             timer = timers.setTimer(backoff.nextMillis(), this::connect);
             boolean isSuspicious = how == PeerPortConnectionHandle.End.CLOSED

@@ -125,7 +125,7 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
 
     // The message is localized, so only the type can be used. The JDK also uses this type for the system's connect
     // timeout, but the timeout of PeerPortConnectionManager expires first.
-    private static boolean isConnectionRefused(@Nullable Throwable failure) {
+    static boolean isConnectionRefused(@Nullable Throwable failure) {
         return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
     }
 

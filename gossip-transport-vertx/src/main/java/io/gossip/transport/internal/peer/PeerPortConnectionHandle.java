@@ -53,6 +53,12 @@ public interface PeerPortConnectionHandle {
          */
         PeerPortConnectionHandle connect(GossipAddress target, PeerIdentityFrame.Purpose purpose, Listener listener);
 
+        /**
+         * Opens a connection and closes it without sending anything. Runs the action later if the target's kernel accepts or
+         * refuses it, or if this machine lacks a socket or a port for the attempt. Does nothing if the target is silent.
+         */
+        void knock(GossipAddress target, Runnable notSilent);
+
         /** Starts a test of a UDP port. The caller must finish it. */
         PortProbe probe(GossipAddress target);
 

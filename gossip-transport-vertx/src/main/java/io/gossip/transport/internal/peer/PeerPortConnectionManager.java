@@ -9,11 +9,14 @@ import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -222,13 +225,34 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
         return environment.probeUdp(socketAddress(target));
     }
 
-    private PeerPortConnectionHandle open(
-            NettyPeerPortConnection connection, GossipAddress target, PeerIdentityFrame.Purpose purpose) {
-        new Bootstrap()
+    @Override
+    public void knock(GossipAddress target, Runnable notSilent) {
+        client().handler(new ChannelInboundHandlerAdapter())
+                .connect(socketAddress(target))
+                .addListener((io.netty.channel.ChannelFuture attempt) -> {
+                    if (attempt.isSuccess()) {
+                        attempt.channel().close();
+                    }
+                    boolean lacksResources =
+                            attempt.cause() instanceof BindException || attempt.cause() instanceof ChannelException;
+                    if (attempt.isSuccess()
+                            || NettyPeerPortConnection.isConnectionRefused(attempt.cause())
+                            || lacksResources) {
+                        context.runOnContext(ignored -> notSilent.run());
+                    }
+                });
+    }
+
+    private Bootstrap client() {
+        return new Bootstrap()
                 .group(context.eventLoop())
                 .channelFactory(context.tcpChannelFactory())
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-                .option(ChannelOption.SO_KEEPALIVE, true)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
+    }
+
+    private PeerPortConnectionHandle open(
+            NettyPeerPortConnection connection, GossipAddress target, PeerIdentityFrame.Purpose purpose) {
+        client().option(ChannelOption.SO_KEEPALIVE, true)
                 .handler(connection.initializer(security))
                 .connect(socketAddress(target))
                 .addListener(connected -> connection.attempted(connected.cause(), purpose));

@@ -138,6 +138,32 @@ final class LivenessFixture
     }
 
     @Override
+    public void knock(GossipAddress target, Runnable notSilent) {
+        throw new AssertionError("the detection of lost machines is turned off");
+    }
+
+    @Override
+    public void unreachable(NodeIdentity member) {
+        throw new AssertionError("the detection of lost machines is turned off");
+    }
+
+    @Override
+    public long silenceMillis(NodeIdentity member) {
+        return 0;
+    }
+
+    /** Turned off, because whole members test it in virtual time. */
+    @Override
+    public long silenceTimeoutMillis() {
+        return 0;
+    }
+
+    @Override
+    public long gossipIntervalMillis() {
+        return 1_000;
+    }
+
+    @Override
     public Environment.PortProbe probe(GossipAddress target) {
         openProbes++;
         return () -> {

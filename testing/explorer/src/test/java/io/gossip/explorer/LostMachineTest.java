@@ -1,0 +1,247 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.state.KeyChange;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.virtual.Fault;
+import io.gossip.virtual.Host;
+import io.gossip.virtual.Member;
+import io.gossip.virtual.Port;
+import io.gossip.virtual.Simulation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The detection of a machine that has fallen silent, and what must not be mistaken for one. */
+class LostMachineTest {
+    private static final Duration SETTLED = ofSeconds(30);
+
+    @ParameterizedTest
+    @CsvSource({"2, 2", "2, 30", "3, 2", "3, 30", "20, 2", "20, 30"})
+    void allDetectALostMachineWithinFourSeconds(int size, int ageSeconds) {
+        List<Duration> times = IntStream.range(0, 5)
+                .mapToObj(seed -> Simulation.call(seed, simulation -> {
+                    Cluster cluster = new Cluster(simulation, size - 1, new GossipNodeOptions());
+                    Member lost = cluster.join();
+                    simulation.sleep(ofSeconds(ageSeconds));
+                    cluster.isolate(lost);
+                    return cluster.timeUntil(() -> cluster.isDeadForAll(lost));
+                }))
+                .sorted()
+                .toList();
+
+        assertThat(times.get(2)).as("the median of %s", times).isLessThanOrEqualTo(ofSeconds(4));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 10, 60})
+    void aMemberThatReturnsIsLiveAgainAndNeverCountedAsEnded(int stallSeconds) {
+        run(20, cluster -> {
+            Member stalled = cluster.members.get(7);
+            Fault stall = cluster.isolate(stalled);
+            cluster.simulation.sleep(ofSeconds(stallSeconds));
+            assertThat(cluster.deaths).isNotEmpty();
+
+            stall.end();
+
+            assertThat(cluster.timeUntil(() -> cluster.dead.stream().noneMatch(death -> death.subject() == stalled)))
+                    .isLessThanOrEqualTo(ofSeconds(3));
+            assertThat(cluster.written)
+                    .extracting(KeyChange::key)
+                    .contains(ReservedKeys.SILENT)
+                    .doesNotContain(ReservedKeys.GONE);
+        });
+    }
+
+    @Test
+    void aMemberThatIsCutOffDoesNotBlameItsNeighbours() {
+        run(6, cluster -> {
+            Member stalled = cluster.members.get(3);
+
+            cluster.isolate(stalled);
+            cluster.simulation.sleep(ofSeconds(5));
+
+            assertThat(cluster.deaths).hasSize(5).allMatch(death -> death.subject() == stalled);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 6})
+    void aPausedProcessStaysLive(int size) {
+        assertNoDeaths(size, ofSeconds(3), cluster -> cluster.members.get(1).pause());
+    }
+
+    @Test
+    void aPausedProcessBehindABlockedPeerPortStaysLive() {
+        run(6, cluster -> {
+            Member paused = cluster.members.get(1);
+            paused.host().block(Port.PEER);
+            cluster.simulation.sleep(ofSeconds(10));
+
+            cluster.repeat(ofSeconds(3), paused::pause);
+
+            assertThat(cluster.deaths).isEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 6})
+    void aLinkMayStallBriefly(int size) {
+        assertNoDeaths(size, ofMillis(1_500), cluster -> cluster.isolate(cluster.members.get(1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 6})
+    void packetLossCausesNoFalsePositive(int size) {
+        run(size, cluster -> {
+            // A packet passes two hosts, so a quarter of all is lost.
+            cluster.members.forEach(member -> cluster.simulation.network().lose(member.host(), 14));
+
+            cluster.simulation.sleep(ofMinutes(30));
+
+            assertThat(cluster.deaths).isEmpty();
+        });
+    }
+
+    @Test
+    void twoMembersThatCannotReachEachOtherStayLiveThroughTheOthers() {
+        run(6, cluster -> {
+            Host one = cluster.members.get(1).host();
+            Host other = cluster.members.get(2).host();
+
+            cluster.simulation.network().cut(one, other);
+            cluster.simulation.network().cut(other, one);
+            cluster.simulation.sleep(ofMinutes(5));
+
+            assertThat(cluster.deaths).isEmpty();
+        });
+    }
+
+    @Test
+    void theSettingsMakeTheCheckPatientOrTurnItOff() {
+        assertThat(timeToDetect(new GossipNodeOptions().setPhiThreshold(40))).isBetween(ofSeconds(10), ofSeconds(20));
+        assertThat(timeToDetect(new GossipNodeOptions().setPhiThreshold(100).setSilenceTimeoutMillis(8_000L)))
+                .isBetween(ofSeconds(4), ofSeconds(8));
+        assertThat(timeToDetect(new GossipNodeOptions().setPhiThreshold(100).setSilenceTimeoutMillis(0L)))
+                .isGreaterThan(ofSeconds(20));
+    }
+
+    private static Duration timeToDetect(GossipNodeOptions options) {
+        return Simulation.call(1, simulation -> {
+            Cluster cluster = new Cluster(simulation, 3, options);
+            Member lost = cluster.members.get(1);
+            cluster.isolate(lost);
+            return cluster.timeUntil(() -> cluster.isDeadForAll(lost));
+        });
+    }
+
+    private static void assertNoDeaths(int size, Duration duration, Function<Cluster, Fault> fault) {
+        run(size, cluster -> {
+            cluster.repeat(duration, () -> fault.apply(cluster));
+
+            assertThat(cluster.deaths).isEmpty();
+        });
+    }
+
+    private static void run(int size, Consumer<Cluster> test) {
+        Simulation.run(1, simulation -> test.accept(new Cluster(simulation, size, new GossipNodeOptions())));
+    }
+
+    private record Death(Member observer, Member subject) {}
+
+    /** Plain nodes that have run for a while, and what they have concluded about each other. */
+    private static final class Cluster {
+        final Simulation simulation;
+        final List<Member> members = new ArrayList<>();
+        final List<Death> deaths = new ArrayList<>();
+        final Set<Death> dead = new HashSet<>();
+        final List<KeyChange> written = new ArrayList<>();
+        private final GossipNodeOptions options;
+
+        Cluster(Simulation simulation, int size, GossipNodeOptions options) {
+            this.simulation = simulation;
+            this.options = options;
+            IntStream.range(0, size).forEach(number -> join());
+            simulation.sleep(SETTLED);
+        }
+
+        Member join() {
+            Host host = simulation.addHost("m" + members.size());
+            Host seed = members.isEmpty() ? host : members.get(0).host();
+            Member member = host.startNode(new GossipNodeOptions(options).setSeedNodes(List.of(seed.gossipAddress())));
+            members.add(member);
+            simulation.await(member.ready());
+            simulation.await(member.call(vertx ->
+                    node(member).observe(first -> {}, events -> events.forEach(event -> note(member, event)))));
+            return member;
+        }
+
+        private static GossipNode node(Member member) {
+            return Objects.requireNonNull(member.node());
+        }
+
+        private void note(Member observer, ClusterEvent event) {
+            if (event instanceof ClusterEvent.KeysChanged keys) {
+                written.addAll(keys.changes());
+            } else if (event instanceof ClusterEvent.MemberDead) {
+                deaths.add(death(observer, event));
+                dead.add(death(observer, event));
+            } else if (event instanceof ClusterEvent.MemberAlive) {
+                dead.remove(death(observer, event));
+            }
+        }
+
+        private Death death(Member observer, ClusterEvent event) {
+            String address = event.identity().gossipAddress().toString();
+            return new Death(
+                    observer,
+                    members.stream()
+                            .filter(member -> member.host().gossipAddress().equals(address))
+                            .findFirst()
+                            .orElseThrow());
+        }
+
+        Fault isolate(Member member) {
+            return simulation.network().partition(List.of(member.host()));
+        }
+
+        boolean isDeadForAll(Member subject) {
+            return dead.size() >= members.size() - 1
+                    && dead.stream().filter(death -> death.subject() == subject).count() == members.size() - 1;
+        }
+
+        /** Causes a fault twenty times, at different moments of a gossip round. */
+        void repeat(Duration duration, Supplier<Fault> fault) {
+            for (int i = 0; i < 20; i++) {
+                fault.get().endAfter(duration);
+                simulation.sleep(duration.plusMillis(6_170));
+            }
+        }
+
+        Duration timeUntil(BooleanSupplier condition) {
+            long startNanos = simulation.nowNanos();
+            simulation.await(condition);
+            return Duration.ofNanos(simulation.nowNanos() - startNanos);
+        }
+    }
+}
