@@ -62,6 +62,10 @@ final class NetworkFaultModel {
         return bits;
     }
 
+    boolean isPartitioned() {
+        return groups != null;
+    }
+
     /** {@return whether no network partition separates two members} */
     boolean connects(int from, int to) {
         int[] groupOf = groups;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.simulator.run;
 
+import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.GossipConfig;
@@ -25,7 +26,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedClusterDriver {
     private static final Input ROUND_DUE = new Input.RoundDue();
     private static final Input WOKEN = new Input.Woken();
+
+    /** The silence after which a check of a host ends, as a share of the threshold times the interval: 3 s by default. */
+    private static final double SILENT_SHARE = 0.375;
 
     final Scenario scenario;
     final SimulatedMember[] members;
@@ -152,17 +158,50 @@ final class SimulatedClusterDriver {
             return;
         }
         for (SimulatedMember other : members) {
-            boolean isConnected = other.isRunning()
-                    && !other.paused
-                    && factory.hasExtensions(other.number)
-                    && network.connects(other.number, gone.number);
-            if (isConnected
+            if (hasLifeLine(other)
+                    && network.connects(other.number, gone.number)
                     && Boolean.TRUE.equals(
                             with(other, access -> access.liveNodes().contains(identity)))) {
                 invariants.processGone(other.number, identity, other.clock.localNanos(nowNanos));
                 handle(other, new Input.ProcessGone(identity));
             }
         }
+    }
+
+    /**
+     * Simulates the life line's check of silent hosts, in the observer's rounds. It needs a neighbour of the silent member
+     * on the observer's side of the partition, and does not trust an observer that is alone there.
+     */
+    private void findUnreachable(SimulatedMember observer) {
+        if (!network.isPartitioned()
+                || scenario.engine().lifeLine().isZero()
+                || !hasLifeLine(observer)
+                || observer.engine().config().detector().rule() == DetectorRule.REFERENCE) {
+            return;
+        }
+        int count = scenario.members();
+        IntPredicate isNear = number -> hasLifeLine(members[number]) && network.connects(observer.number, number);
+        if (count > 2 && IntStream.rangeClosed(1, count).filter(isNear).limit(2).count() < 2) {
+            return;
+        }
+        double limitNanos = SILENT_SHARE
+                * scenario.engine().phiThreshold()
+                * scenario.engine().interval().toNanos();
+        long localNanos = observer.clock.localNanos(nowNanos);
+        for (int number = 1; number <= count; number++) {
+            NodeIdentity silent = members[number].identity;
+            if (silent != null
+                    && factory.hasExtensions(number)
+                    && !network.connects(observer.number, number)
+                    && (isNear.test(number % count + 1) || isNear.test((number + count - 2) % count + 1))
+                    && observer.engine().silenceNanos(silent, localNanos) >= limitNanos) {
+                perform(observer, observer.engine().unreachable(silent, localNanos));
+            }
+        }
+    }
+
+    private boolean hasLifeLine(SimulatedMember member) {
+        return member.isRunning() && !member.paused && factory.hasExtensions(member.number);
     }
 
     void round(SimulatedMember member, int run) {
@@ -174,6 +213,7 @@ final class SimulatedClusterDriver {
             return;
         }
         handle(member, ROUND_DUE);
+        findUnreachable(member);
         if (member.isRunning()) {
             plan(nowNanos + member.clock.trueDelay(member.engine().nextRoundNanos()), Kind.ROUND, member, run);
         }
