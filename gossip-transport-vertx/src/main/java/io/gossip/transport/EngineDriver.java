@@ -48,6 +48,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -175,6 +176,7 @@ final class EngineDriver {
         socket.begin(this::received, this::announce);
         rounds.startWithin(FIRST_LOOKUP_MILLIS);
         timers.set(ALONE_WARNING_MILLIS, this::warnIfAlone);
+        seeds.onLookup((all, confirmed) -> step(nowNanos -> engine.seedsLookedUp(all, confirmed, nowNanos)));
         seeds.start(addresses -> handle(new Input.SeedNodesResolved(addresses))).onComplete(lookedUp -> {
             rounds.start();
             firstSeedLookup.complete();
@@ -219,6 +221,12 @@ final class EngineDriver {
         if (liveness != null) {
             liveness.datagramReceived(datagram.source());
         }
+        for (GossipAddress foreign : engine.takeForeignAddresses()) {
+            seeds.confirm(foreign);
+            if (liveness != null) {
+                members.at(foreign).toList().forEach(member -> liveness.mayBeReplaced(member.identity()));
+            }
+        }
     }
 
     /** {@return the members that did not acknowledge in time} */
@@ -236,7 +244,7 @@ final class EngineDriver {
         rounds.next(engine.nextRoundNanos());
         roundPulse.beat(maxRoundGapMillis());
         if (persistence != null) {
-            persistence.roundDone().forEach(peer -> handle(new Input.GossipRequested(peer)));
+            persistence.roundDone().forEach(peer -> contact(peer.address(), peer.nodeId()));
         }
         if (health.address().state() != AddressWatch.State.PRESENT) {
             health.address().check();
@@ -271,7 +279,7 @@ final class EngineDriver {
     private final class LivenessActions implements TcpConnectionCrashDetector.Node {
         @Override
         public void sendSyn(GossipAddress member) {
-            handle(new Input.GossipRequested(member));
+            contact(member, null);
         }
 
         @Override
@@ -321,9 +329,23 @@ final class EngineDriver {
 
     /** {@return a future that completes when all datagrams that the input caused have been sent} */
     Future<Void> handle(Input input) {
+        return step(nowNanos -> {
+            List<Effect> effects = engine.handle(input, nowNanos);
+            return input instanceof Input.Received received
+                    ? withoutNeighbourNotice(effects, received.source())
+                    : effects;
+        });
+    }
+
+    /** See {@link Gossiper#contact}. */
+    Future<Void> contact(GossipAddress target, @Nullable String nodeId) {
+        return step(nowNanos -> engine.contact(target, nodeId, nowNanos));
+    }
+
+    private Future<Void> step(LongFunction<List<Effect>> call) {
         List<Effect> effects;
         try {
-            effects = engine.handle(input, environment.nanoTime());
+            effects = call.apply(environment.nanoTime());
         } catch (RuntimeException | AssertionError | StackOverflowError bug) {
             socket.engineFailed();
             rateLimitedLog.log(
@@ -333,10 +355,7 @@ final class EngineDriver {
                     bug);
             return DONE;
         }
-        return perform(
-                input instanceof Input.Received received
-                        ? withoutNeighbourNotice(effects, received.source())
-                        : effects);
+        return perform(effects);
     }
 
     /** Local discovery contacts every cluster on the machine, so another cluster id is no fault unless a seed has it. */
@@ -442,6 +461,11 @@ final class EngineDriver {
         }
         listeners.membersChanged(events);
         listeners.changed(changes);
+        for (ClusterEvent change : changes) {
+            if (change instanceof ClusterEvent.MemberDead || change instanceof ClusterEvent.MemberLeft) {
+                seeds.confirm(change.identity().gossipAddress());
+            }
+        }
     }
 
     private void dispatch(Effect effect) {

@@ -279,7 +279,8 @@ public final class GossipNode {
     }
 
     /**
-     * Starts a handshake with an address immediately.
+     * Starts a handshake with an address immediately. Whichever node has it is treated as a seed node, so its cluster
+     * merges with this one if the cluster ids are equal.
      *
      * @param target the address to send a SYN to
      * @return completes when the SYN has been sent; fails if it cannot be sent or the node is closed
@@ -596,6 +597,11 @@ public final class GossipNode {
         @Override
         public Future<Void> refreshSeeds() {
             return invoker.whileRunning(driver::refreshSeeds);
+        }
+
+        @Override
+        public Future<Void> contactSeed(GossipAddress seed) {
+            return invoker.whileRunning(() -> driver.contact(seed, null));
         }
 
         @Override

@@ -2,6 +2,7 @@
 package io.gossip.core.engine;
 
 import io.gossip.core.engine.EngineStats.DatagramType;
+import io.gossip.core.engine.ForeignClusterGuard.Verdict;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.admission.ReplyAmplificationLimiter;
 import io.gossip.core.internal.admission.SolicitedResponseFilter;
@@ -17,10 +18,12 @@ import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.wire.Envelope;
 import io.gossip.core.wire.ProtocolVersion;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /** Handles the messages of the three-way handshake (SYN, SYN-ACK, ACK), and sends the responses. */
 final class GossipHandshakeHandler {
+    private static final Digest NOBODY = Digest.of(List.of());
+
     private final MemberLifecycleRegistry members;
     private final DigestMembershipUpdater membershipUpdater;
     private final ReceivedDeltaApplier deltas;
@@ -29,10 +32,12 @@ final class GossipHandshakeHandler {
     private final EngineCounters counters;
     private final ReplyAmplificationLimiter replyLimit;
     private final SolicitedResponseFilter solicited;
+    private final ForeignClusterGuard guard;
     private final ProtocolVersionNegotiator versions;
     private final CatchUpDriver catchUp;
     private final OncePerAddressFilter otherClusters = new OncePerAddressFilter(256);
     private final OncePerAddressFilter sentSynInReturn = new OncePerAddressFilter(1_024);
+    private final OncePerAddressFilter introduced = new OncePerAddressFilter(1_024);
 
     GossipHandshakeHandler(
             MemberLifecycleRegistry members,
@@ -42,6 +47,7 @@ final class GossipHandshakeHandler {
             EffectBuffer effects,
             EngineCounters counters,
             SolicitedResponseFilter solicited,
+            ForeignClusterGuard guard,
             ProtocolVersionNegotiator versions,
             CatchUpDriver catchUp) {
         this.members = members;
@@ -52,6 +58,7 @@ final class GossipHandshakeHandler {
         this.counters = counters;
         this.replyLimit = new ReplyAmplificationLimiter(members::config, members.trust);
         this.solicited = solicited;
+        this.guard = guard;
         this.versions = versions;
         this.catchUp = catchUp;
     }
@@ -95,9 +102,16 @@ final class GossipHandshakeHandler {
             reply(outgoing.badCluster(version), DatagramType.BAD_CLUSTER, source, nowNanos);
             return;
         }
-        counters.answered = true;
         versions.heard(version, source);
-        ResolvedCompactDigest resolved = process(syn.digest(), version, source, nowNanos);
+        ResolvedCompactDigest resolved = version == ProtocolVersion.V2 ? outgoing.read(syn.digest()) : null;
+        Digest shown = resolved == null ? syn.digest() : resolved.fullEntries();
+        Verdict verdict = guard.syn(shown, resolved, source, nowNanos);
+        if (verdict == Verdict.DROP) {
+            return;
+        }
+        boolean isAccepted = verdict == Verdict.ACCEPT;
+        counters.answered |= isAccepted;
+        membershipUpdater.process(isAccepted ? shown : NOBODY, isAccepted ? resolved : null, source, nowNanos);
         int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
         byte[] response = resolved == null
                 ? outgoing.synAck(version, syn.digest(), source, maxBytes)
@@ -108,8 +122,9 @@ final class GossipHandshakeHandler {
         }
         charge(response.length, requestBytes, maxBytes, source, nowNanos);
         reply(response, DatagramType.SYN_ACK, source, nowNanos);
-        if (!membershipUpdater.cameFromLiveMember()) {
-            sendSynInReturn(version, source, nowNanos);
+        // The sender of a V2 SYN that cannot be read may be a member that this node does not know yet.
+        if (!membershipUpdater.cameFromLiveMember() && (isAccepted || resolved != null)) {
+            sendSynInReturn(version, !isAccepted, source, nowNanos);
         }
     }
 
@@ -117,15 +132,22 @@ final class GossipHandshakeHandler {
      * Sends a SYN in return to an initiator that is not live. Its response has a greater heartbeat, which makes it live
      * sooner. The source may be forged, so this counts against the reply limit, and happens once per address and round.
      */
-    private void sendSynInReturn(ProtocolVersion version, GossipAddress source, long nowNanos) {
+    private void sendSynInReturn(ProtocolVersion version, boolean asProbe, GossipAddress source, long nowNanos) {
         if (!members.config().quickStart() || members.trust.isLiveMember(source) || !sentSynInReturn.add(source)) {
             return;
         }
-        byte[] syn = outgoing.syn(version, source);
-        if (replyLimit.maxResponseBytes(0, source, nowNanos) < syn.length) {
+        if (!asProbe) {
+            sendSyn(outgoing.syn(version, source), 0, source, nowNanos);
+        } else if (guard.tryProbe(source, nowNanos)) {
+            sendSyn(outgoing.probe(version, source), 0, source, nowNanos);
+        }
+    }
+
+    private void sendSyn(byte[] syn, int requestBytes, GossipAddress source, long nowNanos) {
+        if (replyLimit.maxResponseBytes(requestBytes, source, nowNanos) < syn.length) {
             return;
         }
-        replyLimit.answered(syn.length, 0, source, nowNanos);
+        replyLimit.answered(syn.length, requestBytes, source, nowNanos);
         solicited.asked(source, nowNanos);
         catchUp.asked(source);
         effects.send(new Effect.Send(syn, source, Effect.Purpose.REQUESTED, DatagramType.SYN));
@@ -133,6 +155,7 @@ final class GossipHandshakeHandler {
 
     void roundBegins() {
         sentSynInReturn.clear();
+        introduced.clear();
         outgoing.roundBegins();
     }
 
@@ -141,10 +164,24 @@ final class GossipHandshakeHandler {
         if (!solicited.permits(source, nowNanos)) {
             return;
         }
-        counters.answered = true;
         versions.heard(version, source);
-        if (version == ProtocolVersion.V2) {
-            compactSynAck(synAck, requestBytes, source, nowNanos);
+        ResolvedCompactDigest resolved = version == ProtocolVersion.V2 ? outgoing.read(synAck.digest()) : null;
+        Digest shown = resolved == null ? synAck.digest() : resolved.fullEntries();
+        Verdict verdict = guard.synAck(shown, resolved, source, nowNanos);
+        if (verdict == Verdict.REPORT) {
+            reportOtherCluster(
+                    source,
+                    "ignoring " + source + ": it has the cluster id '"
+                            + members.config().clusterId()
+                            + "', but knows none of this cluster's members and is not a current seed node. If it belongs"
+                            + " to another application, give each its own cluster-id. Otherwise check its seed nodes");
+        }
+        if (verdict == Verdict.REPORT || verdict == Verdict.DROP) {
+            return;
+        }
+        counters.answered = true;
+        if (resolved != null) {
+            compactSynAck(synAck, resolved, shown, requestBytes, source, nowNanos);
             return;
         }
         membershipUpdater.process(synAck.digest(), null, source, nowNanos);
@@ -152,11 +189,18 @@ final class GossipHandshakeHandler {
         int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
         ack(outgoing.ack(version, synAck.digest(), source, maxBytes), requestBytes, maxBytes, source, nowNanos);
         catchUp.synAck(response, synAck.digest(), false, nowNanos);
+        if (verdict == Verdict.INTRODUCE && introduced.add(source)) {
+            sendSyn(outgoing.syn(version, source), requestBytes, source, nowNanos);
+        }
     }
 
-    private void compactSynAck(Message.SynAck synAck, int requestBytes, GossipAddress source, long nowNanos) {
-        ResolvedCompactDigest resolved = outgoing.read(synAck.digest());
-        Digest shown = resolved.fullEntries();
+    private void compactSynAck(
+            Message.SynAck synAck,
+            ResolvedCompactDigest resolved,
+            Digest shown,
+            int requestBytes,
+            GossipAddress source,
+            long nowNanos) {
         membershipUpdater.process(shown, resolved, source, nowNanos);
         CatchUpDriver.Response response = process(synAck.delta(), ProtocolVersion.V2, requestBytes, source, nowNanos);
         if (response.hadNewEntries() || !resolved.needsNoReply()) {
@@ -180,14 +224,6 @@ final class GossipHandshakeHandler {
         if (!outgoing.wasDeltaEmpty() || members.config().pushPause().isZero()) {
             reply(ack, DatagramType.ACK, target, nowNanos);
         }
-    }
-
-    /** Processes a digest, and returns its resolved form for V2, or null for other versions. */
-    private @Nullable ResolvedCompactDigest process(
-            Digest digest, ProtocolVersion version, GossipAddress source, long nowNanos) {
-        ResolvedCompactDigest resolved = version == ProtocolVersion.V2 ? outgoing.read(digest) : null;
-        membershipUpdater.process(resolved == null ? digest : resolved.fullEntries(), resolved, source, nowNanos);
-        return resolved;
     }
 
     private CatchUpDriver.Response process(

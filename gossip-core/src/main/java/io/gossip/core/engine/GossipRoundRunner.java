@@ -75,6 +75,7 @@ final class GossipRoundRunner {
     private final LiveNodesPublisher liveNodes;
     private final StateSizeLimiter limiter;
     private final SolicitedResponseFilter solicited;
+    private final ForeignClusterGuard guard;
     private final ProtocolVersionNegotiator versions;
     private final CatchUpDriver catchUp;
     private final JoinAnnouncementTargetSelector joinAnnouncer;
@@ -106,6 +107,7 @@ final class GossipRoundRunner {
             MemberLivenessEvaluator liveness,
             StateSizeLimiter limiter,
             SolicitedResponseFilter solicited,
+            ForeignClusterGuard guard,
             ProtocolVersionNegotiator versions,
             CatchUpDriver catchUp,
             RandomGenerator random) {
@@ -120,9 +122,10 @@ final class GossipRoundRunner {
         this.liveNodes = new LiveNodesPublisher(members, effects);
         this.limiter = limiter;
         this.solicited = solicited;
+        this.guard = guard;
         this.versions = versions;
         this.catchUp = catchUp;
-        this.joinAnnouncer = new JoinAnnouncementTargetSelector(members, versions);
+        this.joinAnnouncer = new JoinAnnouncementTargetSelector(members);
         this.random = random;
     }
 
@@ -154,7 +157,7 @@ final class GossipRoundRunner {
         collectExpired(nowNanos);
         GossipAddress v1ProbeTarget = versions.roundBegins();
         syns.clear();
-        sendSyns(targets, nowNanos);
+        sendSyns(targets, !peers.live().isEmpty(), nowNanos);
         contactLostSeeds(peers, targets, nowNanos);
         announceJoin(targets.live(), nowNanos);
         if (v1ProbeTarget != null) {
@@ -234,6 +237,10 @@ final class GossipRoundRunner {
         syns.clear();
         for (GossipAddress target : targets.live()) {
             ProtocolVersion version = versions.towards(target);
+            if (peers().live().isEmpty() && !guard.mayIntroduce(target, nowNanos)) {
+                probe(version, target, Effect.Purpose.FAREWELL, nowNanos);
+                continue;
+            }
             send(
                     version == ProtocolVersion.V2 ? outgoing.synAboutSelf() : syn(version, target),
                     target,
@@ -246,7 +253,8 @@ final class GossipRoundRunner {
         if (target.equals(members.config().self().gossipAddress())) {
             return;
         }
-        send(outgoing.syn(versions.towards(target), target), target, Effect.Purpose.REQUESTED, nowNanos);
+        syns.clear();
+        sendGuarded(versions.towards(target), target, Effect.Purpose.REQUESTED, nowNanos);
     }
 
     private void collectExpired(long nowNanos) {
@@ -276,14 +284,18 @@ final class GossipRoundRunner {
             GossipAddress target = suspect.identity().gossipAddress();
             boolean reachable = suspect.isLive() && members.isPeerAddress(target);
             if (reachable && !targets.live().contains(target)) {
-                sendRoundSyn(target, Effect.Purpose.LIVE, nowNanos);
+                send(syn(versions.forRound(target), target), target, Effect.Purpose.LIVE, nowNanos);
             }
         }
     }
 
-    private void sendSyns(PeerSelection targets, long nowNanos) {
+    private void sendSyns(PeerSelection targets, boolean areLive, long nowNanos) {
         for (GossipAddress target : targets.live()) {
-            send(syn(versions.forLiveTarget(target), target), target, Effect.Purpose.LIVE, nowNanos);
+            if (areLive) {
+                send(syn(versions.forLiveTarget(target), target), target, Effect.Purpose.LIVE, nowNanos);
+            } else {
+                sendRoundSyn(target, Effect.Purpose.LIVE, nowNanos);
+            }
         }
         if (targets.dead() != null) {
             sendRoundSyn(targets.dead(), Effect.Purpose.DEAD, nowNanos);
@@ -317,12 +329,27 @@ final class GossipRoundRunner {
             announcesUntilRound = Math.max(counters.rounds, QUICK_ROUNDS);
         }
         for (GossipAddress address : due) {
-            send(syn(versions.towards(address), address), address, Effect.Purpose.LIVE, nowNanos);
+            sendGuarded(versions.towards(address), address, Effect.Purpose.LIVE, nowNanos);
         }
     }
 
     private void sendRoundSyn(GossipAddress target, Effect.Purpose purpose, long nowNanos) {
-        send(syn(versions.forRound(target), target), target, purpose, nowNanos);
+        sendGuarded(versions.forRound(target), target, purpose, nowNanos);
+    }
+
+    /** Sends a SYN to an address that may have passed to another cluster. */
+    private void sendGuarded(ProtocolVersion version, GossipAddress target, Effect.Purpose purpose, long nowNanos) {
+        if (guard.mayIntroduce(target, nowNanos)) {
+            send(syn(version, target), target, purpose, nowNanos);
+        } else {
+            probe(version, target, purpose, nowNanos);
+        }
+    }
+
+    private void probe(ProtocolVersion version, GossipAddress target, Effect.Purpose purpose, long nowNanos) {
+        if (guard.tryProbe(target, nowNanos)) {
+            send(outgoing.probe(version, target), target, purpose, nowNanos);
+        }
     }
 
     private byte[] syn(ProtocolVersion version, GossipAddress target) {

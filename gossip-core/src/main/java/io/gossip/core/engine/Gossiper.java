@@ -30,6 +30,7 @@ import io.gossip.core.wire.ProtocolVersion;
 import java.security.KeyPair;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,7 @@ public final class Gossiper {
     private final EagerUpdatePusher push;
     private final WriteReceiptTracker receipts;
     private final ControlKeyReadAheadRequester readAhead;
+    private final ForeignClusterGuard guard;
     private final GossipHandshakeHandler exchange;
     private final GossipRoundRunner rounds;
     private final EngineStatsSnapshotFactory statsFactory;
@@ -118,6 +120,7 @@ public final class Gossiper {
         this.readAhead =
                 new ControlKeyReadAheadRequester(members, limiter, outgoing, versions, solicited, effects, random);
         this.catchUp = new CatchUpDriver(members, outgoing, effects, solicited);
+        this.guard = new ForeignClusterGuard(members);
         this.exchange = new GossipHandshakeHandler(
                 members,
                 new DigestMembershipUpdater(members, admission, localState, counters, effects, receipts),
@@ -126,6 +129,7 @@ public final class Gossiper {
                 effects,
                 counters,
                 solicited,
+                guard,
                 versions,
                 catchUp);
         this.rounds = new GossipRoundRunner(
@@ -138,6 +142,7 @@ public final class Gossiper {
                 liveness,
                 limiter,
                 solicited,
+                guard,
                 versions,
                 catchUp,
                 random);
@@ -187,6 +192,7 @@ public final class Gossiper {
         } else if (input instanceof Input.KnowledgeAwaited awaited) {
             receipts.await(signature.including(awaited), nowNanos);
         } else if (input instanceof Input.GossipRequested requested) {
+            guard.invite(requested.target(), nowNanos);
             rounds.request(requested.target(), nowNanos);
         } else if (input instanceof Input.ProcessGone gone) {
             members.processGone(gone.member(), nowNanos);
@@ -233,6 +239,50 @@ public final class Gossiper {
         signature.renew(nowNanos);
         members.unreachable(member, nowNanos);
         return stepEnds(nowNanos);
+    }
+
+    /**
+     * Contacts an address at once, as a round would. Unlike after {@link Input.GossipRequested}, a node of another
+     * cluster that has inherited the address is not joined.
+     *
+     * @param target the address of a member, of a seed node, or of a peer of an earlier run
+     * @param nodeId the node id that an earlier run knew at this address, or null
+     * @param nowNanos the monotonic time in nanoseconds, not earlier than in the previous call
+     * @return the effects that the driver must perform, in order
+     */
+    public List<Effect> contact(GossipAddress target, @Nullable String nodeId, long nowNanos) {
+        effects.begin(nowNanos);
+        signature.renew(nowNanos);
+        if (nodeId != null) {
+            guard.remember(target, nodeId, nowNanos);
+        }
+        rounds.request(target, nowNanos);
+        return stepEnds(nowNanos);
+    }
+
+    /**
+     * Tells which of the {@linkplain Input.SeedNodesResolved seed addresses} came from lookups, and may therefore be
+     * outdated. An unknown cluster is joined through such an address only right after a lookup has confirmed it. A
+     * driver that calls this method must look up the {@link #takeForeignAddresses foreign addresses} again.
+     *
+     * @param all the addresses that came from lookups, which replace the previous ones
+     * @param confirmed those that a lookup has just returned
+     * @param nowNanos the monotonic time in nanoseconds, not earlier than in the previous call
+     * @return the effects that the driver must perform, in order
+     */
+    public List<Effect> seedsLookedUp(Set<GossipAddress> all, Set<GossipAddress> confirmed, long nowNanos) {
+        effects.begin(nowNanos);
+        signature.renew(nowNanos);
+        guard.seedsLookedUp(all, confirmed, nowNanos).forEach(seed -> rounds.request(seed, nowNanos));
+        return stepEnds(nowNanos);
+    }
+
+    /**
+     * {@return the addresses whose responses were ignored since the last call, because they named no known member} Such
+     * an address may have passed to another cluster.
+     */
+    public List<GossipAddress> takeForeignAddresses() {
+        return guard.takeForeign();
     }
 
     /**

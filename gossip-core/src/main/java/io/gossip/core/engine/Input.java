@@ -53,7 +53,7 @@ public sealed interface Input {
     }
 
     /**
-     * A caller requests an immediate handshake.
+     * A caller requests an immediate handshake with whichever node has an address, as if that were a seed node.
      *
      * @param target the address to which a SYN is sent
      */

@@ -26,7 +26,7 @@ class ReconfigurationTest {
     private static final DetectorSettings SETTINGS =
             new DetectorSettings(8.0, 1_000, Duration.ofSeconds(10), VirtualCluster.INTERVAL);
 
-    private final VirtualCluster cluster = new VirtualCluster(4711);
+    private final VirtualCluster cluster = new VirtualCluster(4712);
     private final List<VirtualCluster.Node> nodes = new ArrayList<>();
 
     @ParameterizedTest

@@ -198,7 +198,7 @@ class StateLimitTest {
     @EnumSource(names = {"V0", "V2"})
     void doesNotConfirmSkippedVersionsToAnOwnerThatIsTakenForDead(ProtocolChoice choice) {
         protocol = choice;
-        Node node = start(1, LIMIT);
+        Node node = start(1, LIMIT, 2); // a dead member that is no seed is only probed
         VirtualCluster.ScriptedPeer relay = cluster.liveScriptedPeer(node, 9, "relay");
         Node owner = start(2, LARGE_LIMIT, 1);
         await(() -> node.live().contains("n2") && owner.live().contains("n1"));

@@ -63,7 +63,7 @@ final class VirtualCluster {
 
         <T> T with(Function<ClusterAccess, T> function) {
             Step<T> step = engine.withState(function, nowNanos);
-            perform(this, step.effects());
+            perform(step.effects());
             if (step.failure() != null) {
                 throw step.failure();
             }
@@ -71,7 +71,11 @@ final class VirtualCluster {
         }
 
         void handle(Input input) {
-            perform(this, engine.handle(input, nowNanos));
+            perform(engine.handle(input, nowNanos));
+        }
+
+        void perform(List<Effect> due) {
+            VirtualCluster.this.perform(this, due);
         }
 
         void reconfigure(UnaryOperator<GossipConfig.Builder> change) {

@@ -308,7 +308,7 @@ final class Conversation {
             if (syns.rust().isEmpty() || syns.java().isEmpty()) {
                 comparison.packets(syns.rust(), syns.java(), known);
             } else {
-                comparison.syns(syns.rust().get(0), syns.java().get(0), known);
+                comparison.syns(syns.rust().get(0), syns.java(), known);
             }
         }
     }

@@ -44,6 +44,7 @@ class ConversationTest {
                             Deviation.DELTA_OMITS_RECIPIENT,
                             Deviation.HIDDEN_A_ROUND_LATER,
                             Deviation.FOLLOW_UP_SYN,
+                            Deviation.PROBE,
                             Deviation.MISSED_DELETIONS,
                             Deviation.CONTINUED_RESET,
                             Deviation.BARE_NODE_OPERATION,

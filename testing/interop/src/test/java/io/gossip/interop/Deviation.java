@@ -9,7 +9,9 @@ enum Deviation {
     DELTA_OMITS_RECIPIENT("a delta omits the state of its recipient"),
     SUPERSEDED_GENERATION("while a newer generation is live, the older one is dead and is omitted from deltas"),
     HIDDEN_A_ROUND_LATER("members are scheduled for deletion at the end of a round"),
-    FOLLOW_UP_SYN("a response that brought updates and shows that more exist triggers another SYN"),
+    FOLLOW_UP_SYN("a response to a probe, or one that brought updates and shows that more exist, triggers another SYN"),
+    PROBE("a SYN to an address that has no live member and is no seed node lists nobody"),
+    FOREIGN_CLUSTER("a node at an inherited address is ignored unless it is a seed node or names a known member"),
     MISSED_DELETIONS("during a reset, deltas from peers with a lower GC version are ignored"),
     CONTINUED_RESET(
             "a delta for a peer in the middle of a reset states the peer's GC version, if the sender has reached it"),

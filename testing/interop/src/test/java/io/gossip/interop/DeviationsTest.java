@@ -133,6 +133,18 @@ class DeviationsTest {
         assertThat(twins.java().view().members()).containsOnlyKeys(twins.identity(), OTHER);
     }
 
+    /** Demonstrates {@link Deviation#FOREIGN_CLUSTER}. */
+    @Test
+    void onlyChitchatLearnsFromASynThatWasMeantForItsPredecessor(InteropCluster cluster) {
+        TwinMembers twins = twins(cluster);
+        NodeIdentity predecessor =
+                new NodeIdentity("predecessor", 1, twins.identity().gossipAddress());
+        send(twins, OTHER, syn(beat(OTHER, 1), beat(predecessor, 1)));
+
+        assertThat(twins.rust().view().members()).containsOnlyKeys(twins.identity(), OTHER, predecessor);
+        assertThat(twins.java().view().members()).containsOnlyKeys(twins.identity());
+    }
+
     /** Demonstrates {@link Deviation#RELAYED_HEARTBEAT_RATE_LIMIT}. */
     @Test
     void javaRateLimitsRelayedHeartbeats(InteropCluster cluster) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.testkit.Waiting;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -66,6 +67,23 @@ class FailureTest {
                 .keyValue("life", "second"));
 
         assertSucceeded(former, successor, java, witness);
+    }
+
+    /** The Rust member has no seed node and is nobody's seed node, so only a probe can find it. */
+    @Test
+    void restartedRustMemberIsFoundByItsNodeId(InteropCluster cluster) {
+        NetworkVariant variant = NetworkVariant.V0_IPV4;
+        JavaPeer java = cluster.java(new PeerOptions("java", variant));
+        RustPeer former = cluster.rust(new PeerOptions("rust", variant).seedNode(java));
+        InteropCluster.awaitAllLive(java, former);
+        former.kill();
+        assertSeenDead(former.identity(), java);
+
+        RustPeer successor = cluster.rust(
+                new PeerOptions("rust", variant).inPlaceOf(former).generation(2).keyValue("life", "second"));
+
+        assertSucceeded(former, successor, java);
+        InteropCluster.awaitAllLive(java, successor);
     }
 
     @ParameterizedTest

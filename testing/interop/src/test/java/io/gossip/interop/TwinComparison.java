@@ -132,15 +132,17 @@ final class TwinComparison {
         request = Digest.of(List.of());
     }
 
-    // Removes the additional SYN that Java sends to the same member after an ACK.
+    // Removes the additional SYNs that Java sends to the same member after an ACK: one to catch up, and one after a
+    // probe.
     private List<GossipPacket> withoutFollowUpSyn(List<GossipPacket> rust, List<GossipPacket> java) {
-        if (rust.size() != 1 || java.size() != 2) {
+        if (rust.size() != 1 || java.size() < 2 || java.size() > 3) {
             return java;
         }
-        GossipPacket more = java.get(1);
         boolean asksAgain = java.get(0).decode().message() instanceof Message.Ack
-                && more.decode().message() instanceof Message.Syn
-                && more.to().equals(java.get(0).to());
+                && java.stream()
+                        .skip(1)
+                        .allMatch(more -> more.decode().message() instanceof Message.Syn
+                                && more.to().equals(java.get(0).to()));
         if (!asksAgain) {
             return java;
         }
@@ -149,7 +151,17 @@ final class TwinComparison {
     }
 
     /** Compares the SYNs of a round. */
-    void syns(GossipPacket rust, GossipPacket java, ObservedCluster known) {
+    void syns(GossipPacket rust, List<GossipPacket> java, ObservedCluster known) {
+        for (GossipPacket syn : java) {
+            if (digestOf(syn.decode().message()).size() > 0) {
+                syn(rust, syn, known);
+                return;
+            }
+            count(Deviation.PROBE);
+        }
+    }
+
+    private void syn(GossipPacket rust, GossipPacket java, ObservedCluster known) {
         Set<NodeIdentity> late = byIdentity(digestOf(java.decode().message())).keySet();
         late.removeAll(byIdentity(digestOf(rust.decode().message())).keySet());
         late.retainAll(known.dead());

@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.lifecycle;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -29,7 +30,7 @@ final class SeedProbe {
         Set<GossipAddress> silent = new LinkedHashSet<>(access.seedAddresses());
         access.liveNodes().forEach(member -> silent.remove(member.gossipAddress()));
         if (polls++ % POLLS_BETWEEN_PROBES == 0) {
-            silent.stream().limit(MAX_PROBED_SEEDS).forEach(node::gossip);
+            silent.stream().limit(MAX_PROBED_SEEDS).forEach(NodeInternals.of(node)::contactSeed);
         }
         return !silent.isEmpty();
     }

@@ -108,7 +108,7 @@ final class BootstrapSeedReachabilityCheck {
             seeds = resolved;
             if (isProbeDue) {
                 // A gossip round contacts only one seed.
-                withoutMember().stream().limit(MAX_CONTACTED).forEach(node::gossip);
+                withoutMember().stream().limit(MAX_CONTACTED).forEach(NodeInternals.of(node)::contactSeed);
                 if (!isFirst) { // running seed nodes get time to respond, which spares them the probe
                     probeLoopback();
                 }
@@ -125,7 +125,7 @@ final class BootstrapSeedReachabilityCheck {
             boolean isMissing = resolved.size() == 1 && membership.isMissingAt(resolved.get(0));
             missingSteps = isMissing ? missingSteps + 1 : 0;
             if (isMissing && isContactDue(missingSteps)) {
-                node.gossip(resolved.get(0));
+                NodeInternals.of(node).contactSeed(resolved.get(0));
             }
         });
     }

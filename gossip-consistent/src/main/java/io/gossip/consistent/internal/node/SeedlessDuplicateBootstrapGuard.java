@@ -65,7 +65,7 @@ final class SeedlessDuplicateBootstrapGuard {
             node.withState(ClusterAccess::seedAddresses)
                     .onSuccess(seedNodes -> seedNodes.stream()
                             .filter(seedNode -> !hasLifeLine || !membership.isLiveAt(seedNode))
-                            .forEach(node::gossip));
+                            .forEach(NodeInternals.of(node)::contactSeed));
         }
     }
 }

@@ -8,6 +8,7 @@ import io.gossip.core.state.ClusterState;
 import io.gossip.core.state.NodeState;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,11 @@ public final class MemberIndex {
 
     public int size() {
         return byIdentity.size();
+    }
+
+    /** Returns a view of all members in no particular order, which spares sorting them after a change. */
+    public Collection<TrackedMember> unordered() {
+        return byIdentity.values();
     }
 
     /** Returns the member in an occupied slot. */

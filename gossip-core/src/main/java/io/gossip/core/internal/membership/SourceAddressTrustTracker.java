@@ -73,6 +73,10 @@ public final class SourceAddressTrustTracker {
         return counts != null && counts.live > 0;
     }
 
+    public boolean isSeed(GossipAddress address) {
+        return seedNodes.contains(address);
+    }
+
     public void seedNodes(Set<GossipAddress> addresses) {
         seedNodes = addresses;
     }

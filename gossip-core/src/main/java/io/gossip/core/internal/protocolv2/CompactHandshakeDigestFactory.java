@@ -83,10 +83,16 @@ public final class CompactHandshakeDigestFactory {
         if (ordered().size() == 1) {
             return ownEntry();
         }
-        CompactDigestBuilder builder = new CompactDigestBuilder(ordered, availableBytes, random);
+        Digest brief = briefDigest(availableBytes);
+        return brief == null ? partialSynDigest(availableBytes) : brief;
+    }
+
+    /** Builds a digest of brief buckets, which names nobody. Returns null if they do not all fit. */
+    public @Nullable Digest briefDigest(int availableBytes) {
+        CompactDigestBuilder builder = new CompactDigestBuilder(ordered(), availableBytes, random);
         for (HashRange range : ordered.ranges()) {
             if (!builder.add(ordered.brief(range))) {
-                return partialSynDigest(availableBytes);
+                return null;
             }
         }
         return builder.finish(false);
@@ -227,7 +233,7 @@ public final class CompactHandshakeDigestFactory {
     private boolean isUnknownTo(ResolvedCompactDigest peer, TrackedMember member) {
         long longNanos = LONG_DEAD_ROUNDS * members.config().gossipInterval().toNanos();
         boolean mayBeHidden =
-                !peer.isWhole && !member.isLive() && effects.nowNanos() - member.deadSinceNanos() > longNanos;
+                !peer.isWhole() && !member.isLive() && effects.nowNanos() - member.deadSinceNanos() > longNanos;
         return !mayBeHidden && !members.index.isMentioned(member);
     }
 

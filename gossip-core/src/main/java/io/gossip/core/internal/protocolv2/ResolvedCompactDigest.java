@@ -51,8 +51,7 @@ public final class ResolvedCompactDigest {
     private final boolean hasEntries;
     private final boolean asksBack;
 
-    /** Whether the digest has no buckets, like that of a joining member. */
-    final boolean isWhole;
+    private final boolean isWhole;
 
     /** The responses to the brief buckets in which only heartbeats differ. */
     final List<Bucket> heartbeatReplies = new ArrayList<>();
@@ -96,6 +95,11 @@ public final class ResolvedCompactDigest {
     /** Returns the members for which the digest has all three numbers, as a V0 digest would. */
     public Digest fullEntries() {
         return fullEntries.build();
+    }
+
+    /** Returns whether the digest has no buckets, like that of a joining member. */
+    public boolean isWhole() {
+        return isWhole;
     }
 
     /** Returns whether the sender expects a SYN-ACK in return. */

@@ -22,6 +22,7 @@ import io.gossip.core.reconcile.OverBudgetDeltaEntry;
 import io.gossip.core.state.NodeDelta;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.wire.DatagramWriter;
+import io.gossip.core.wire.DigestImage;
 import io.gossip.core.wire.MessageType;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.Collection;
@@ -100,6 +101,27 @@ public final class OutgoingMessageEncoder {
             counters.digestBytes = writer.digestBytes();
         } else {
             digest.write(writer, version, members.config().maxDatagramBytes(), clusterIdBytes, null);
+        }
+        writer.clusterId(members.config().clusterId());
+        return writer.finish();
+    }
+
+    /** Encodes a SYN that names nobody. In V2, a member that knows the same members reads it like any other SYN. */
+    public byte[] probe(ProtocolVersion version, GossipAddress target) {
+        int available = members.config().maxDatagramBytes()
+                - GossipWireFormat.HEADER_BYTES
+                - (2 + Utf8.length(members.config().clusterId()));
+        Digest brief = version == ProtocolVersion.V2
+                ? members.evicted.<@Nullable Digest>hiddenFrom(target, () -> compact.briefDigest(available))
+                : null;
+        if (brief == null) {
+            writer.begin(version == ProtocolVersion.V2 ? ProtocolVersion.V0 : version, MessageType.SYN);
+            DigestImage empty = new DigestImage();
+            empty.layout(List.of());
+            writer.digest(empty, 0);
+        } else {
+            writer.begin(version, MessageType.SYN);
+            writer.compactDigest(brief);
         }
         writer.clusterId(members.config().clusterId());
         return writer.finish();

@@ -169,6 +169,11 @@ public final class TcpConnectionCrashDetector {
         silence.datagramReceived();
     }
 
+    /** Checks a member at whose address an unknown node has responded, so that the bus stops sending there. */
+    public void mayBeReplaced(NodeIdentity member) {
+        verify(member, true);
+    }
+
     /** Closes all connections: with a release frame after a graceful leave, and otherwise as a crash would. */
     public void stop(boolean hasLeft) {
         isStopped = true;

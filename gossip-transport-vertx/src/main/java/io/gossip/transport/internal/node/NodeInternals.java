@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.node;
 
+import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
 import io.gossip.transport.GossipNode;
@@ -130,6 +131,14 @@ public abstract class NodeInternals {
      * @return completes when that lookup has ended, successfully or not; fails if the node is closed
      */
     public abstract Future<Void> refreshSeeds();
+
+    /**
+     * Starts a handshake with a seed node. Unlike {@link GossipNode#gossip}, it does not join another cluster that has
+     * inherited the address.
+     *
+     * @return completes when the request has been sent; fails if it cannot be sent or the node is closed
+     */
+    public abstract Future<Void> contactSeed(GossipAddress seed);
 
     /** Registers the node's participation in the Raft group. The node leaves the group before it leaves the cluster. */
     public abstract void registerGroup(GroupPart part);

@@ -4,7 +4,6 @@ package io.gossip.transport.internal.persistence;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.engine.Gossiper;
 import io.gossip.core.engine.ReservedKeys;
-import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.signature.SignatureForm;
@@ -146,10 +145,11 @@ public final class NodeStateRecorder {
     }
 
     /**
-     * Updates the stored peers if that is due, and returns further addresses to send a SYN to. Called once per round.
+     * Updates the stored peers if that is due, and returns further peers to send a SYN to. Called once per round.
      */
-    public List<GossipAddress> roundDone() {
-        List<GossipAddress> wanted = peers.toContact();
+    public List<MemberMemory.Peer> roundDone() {
+        List<MemberMemory.Peer> wanted =
+                peers.toContact().stream().map(peers::at).toList();
         Instant now = clock.instant();
         Duration age = Duration.between(peersStored, now).abs(); // the wall clock may be set back
         if (age.compareTo(PEERS_REFRESH) >= 0 || (peers.isChanged() && age.compareTo(PEERS_PAUSE) >= 0)) {

@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -122,6 +123,11 @@ public final class RejoinPeerTracker {
     private void dropMissing() {
         changed |= known.keySet().removeAll(missing);
         missing.clear();
+    }
+
+    /** Returns the peer at an address that {@link #toContact} has just returned. */
+    public Peer at(GossipAddress address) {
+        return Objects.requireNonNull(known.get(address));
     }
 
     /** Returns whether the list has changed since the last {@link #toPersist}. */

@@ -55,6 +55,11 @@ public final class FaultTolerantSeedFetcher {
         return latest;
     }
 
+    /** {@return whether the last call of the source has failed} */
+    public boolean isFailing() {
+        return isFailing;
+    }
+
     /** {@return the new seeds, or the previous ones if the source failed} The future never fails. */
     public Future<List<HostPort>> refresh() {
         Promise<List<String>> result = Promise.promise();

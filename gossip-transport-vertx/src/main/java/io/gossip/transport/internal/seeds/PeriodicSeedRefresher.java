@@ -17,14 +17,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Polls the seed source and resolves the seed names, before the first round and then periodically. While the node is
  * alone, it retries sooner with exponential backoff, because it may have no other way to find the cluster. Each answer
- * is reported when it arrives, so a slow name or source holds back no other seed. Confined to the node's context.
+ * is reported when it arrives, so a slow name or source holds back no other seed.
+ *
+ * <p>An address from a lookup may since have passed to another cluster. So the engine is also told which addresses each
+ * answer confirms, and can have one {@linkplain #confirm looked up again}. A failed lookup keeps the addresses, but
+ * confirms none. Confined to the node's context.
  */
 public final class PeriodicSeedRefresher {
     private static final long FIRST_RETRY_MILLIS = 1_000;
@@ -41,6 +47,12 @@ public final class PeriodicSeedRefresher {
 
     private Future<Void> latestLookup = Future.succeededFuture();
 
+    private Future<List<HostPort>> latestPoll = Future.succeededFuture(List.of());
+
+    /** The names that {@link #confirm} is looking up. */
+    private final Set<HostPort> confirming = new HashSet<>();
+
+    private boolean isConfirmingSource;
     private final Set<HostPort> failing = new HashSet<>();
     private final HostResolver resolver;
     private final TimerScheduler timers;
@@ -49,6 +61,7 @@ public final class PeriodicSeedRefresher {
     private ExponentialBackoff aloneBackoff;
     private Consumer<Set<GossipAddress>> resolved = addresses -> {};
     private Consumer<Set<GossipAddress>> watcher = addresses -> {};
+    private BiConsumer<Set<GossipAddress>, Set<GossipAddress>> lookedUp = (all, confirmed) -> {};
     private Set<GossipAddress> reported = Set.of();
     private boolean alone = true;
     private boolean stopped;
@@ -126,6 +139,31 @@ public final class PeriodicSeedRefresher {
         watcher = receiver;
     }
 
+    /** Sets the receiver of all addresses that came from lookups, and of those that an answer has just confirmed. */
+    public void onLookup(BiConsumer<Set<GossipAddress>, Set<GossipAddress>> receiver) {
+        lookedUp = receiver;
+    }
+
+    /** Repeats the lookups that returned an address, if there are any, without waiting for slower ones. */
+    public void confirm(GossipAddress address) {
+        for (HostPort seed : List.copyOf(known.keySet())) {
+            if (stopped || !known.getOrDefault(seed, Set.of()).contains(address)) {
+                continue;
+            }
+            if (seed.literal().isEmpty() && confirming.add(seed)) {
+                lookUp(lookups, seed).onComplete(done -> confirming.remove(seed));
+            } else if (isSupplied(seed) && !isConfirmingSource) {
+                isConfirmingSource = true;
+                poll(lookups).onComplete(done -> isConfirmingSource = false);
+            }
+        }
+    }
+
+    /** Returns whether a seed is an address that only the source has named. */
+    private boolean isSupplied(HostPort seed) {
+        return seed.literal().isPresent() && !configured.contains(seed);
+    }
+
     /** Replaces the seeds, reports their known addresses, and starts a lookup of all names. */
     public void change(List<String> seedNodes, long newRefreshMillis) {
         configured = parse(seedNodes);
@@ -136,6 +174,7 @@ public final class PeriodicSeedRefresher {
         timer.cancel();
         timer = TimerHandle.NONE;
         reportChanges();
+        reportConfirmed(Set.of());
         if (!stopped && needsLookups()) {
             lookUp();
         }
@@ -192,20 +231,7 @@ public final class PeriodicSeedRefresher {
         long lookup = ++lookups;
         List<HostPort> first = names().stream().filter(configured::contains).toList();
         Future<Void> answers = resolveNames(lookup, first);
-        Future<Void> supplied = seedPoller == null
-                ? Future.succeededFuture()
-                : seedPoller.refresh().compose(seeds -> {
-                    if (lookup != lookups) {
-                        return Future.succeededFuture();
-                    }
-                    updateKnown();
-                    reportChanges();
-                    return resolveNames(
-                            lookup,
-                            names().stream()
-                                    .filter(name -> !first.contains(name))
-                                    .toList());
-                });
+        Future<Void> supplied = poll(lookup);
         latestLookup = Future.join(answers, supplied).transform(all -> {
             if (lookup == lookups) { // otherwise the seeds have changed, and a newer lookup is in progress
                 schedule();
@@ -215,6 +241,28 @@ public final class PeriodicSeedRefresher {
         return latestLookup;
     }
 
+    /** Asks the source, unless it is being asked, and resolves the names that it supplies. */
+    private Future<Void> poll(long lookup) {
+        FaultTolerantSeedFetcher source = seedPoller;
+        if (source == null) {
+            return Future.succeededFuture();
+        }
+        if (latestPoll.isComplete()) {
+            latestPoll = source.refresh();
+        }
+        return latestPoll.compose(seeds -> {
+            if (lookup != lookups) {
+                return Future.succeededFuture();
+            }
+            updateKnown();
+            reportChanges();
+            reportConfirmed(source.isFailing() ? Set.of() : addressesOf(this::isSupplied));
+            return resolveNames(
+                    lookup,
+                    names().stream().filter(name -> !configured.contains(name)).toList());
+        });
+    }
+
     private Future<Void> resolveNames(long lookup, List<HostPort> names) {
         return Future.join(names.stream().map(name -> lookUp(lookup, name)).toList())
                 .mapEmpty();
@@ -222,7 +270,7 @@ public final class PeriodicSeedRefresher {
 
     private Future<Void> lookUp(long lookup, HostPort name) {
         return resolver.resolve(name.host()).transform(answer -> {
-            if (lookup != lookups) {
+            if (lookup != lookups || !known.containsKey(name)) {
                 return Future.succeededFuture();
             }
             if (answer.failed()) {
@@ -239,6 +287,7 @@ public final class PeriodicSeedRefresher {
                     logger.log(Level.INFO, "seed node " + name + " resolves again");
                 }
                 reportChanges();
+                reportConfirmed(addressesOf(name::equals));
             }
             return Future.succeededFuture();
         });
@@ -254,13 +303,27 @@ public final class PeriodicSeedRefresher {
     }
 
     private void reportChanges() {
-        Set<GossipAddress> addresses =
-                known.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+        Set<GossipAddress> addresses = addressesOf(seed -> true);
         if (!stopped && !addresses.equals(reported)) {
             reported = addresses;
             resolved.accept(addresses);
             watcher.accept(addresses);
         }
+    }
+
+    private void reportConfirmed(Set<GossipAddress> confirmed) {
+        Set<GossipAddress> all = addressesOf(seed -> true);
+        all.removeAll(addressesOf(seed -> seed.literal().isPresent() && configured.contains(seed)));
+        if (!stopped) {
+            lookedUp.accept(all, confirmed);
+        }
+    }
+
+    private Set<GossipAddress> addressesOf(Predicate<HostPort> included) {
+        return known.entrySet().stream()
+                .filter(seed -> included.test(seed.getKey()))
+                .flatMap(seed -> seed.getValue().stream())
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private void schedule() {

@@ -1,0 +1,229 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import static io.gossip.core.engine.VirtualCluster.address;
+import static io.gossip.core.engine.VirtualCluster.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.core.engine.VirtualCluster.Node;
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.message.Message;
+import io.gossip.core.reconcile.Delta;
+import io.gossip.core.reconcile.Digest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Clusters with the same id stay apart when an address changes hands, and the parts of one cluster find each other. */
+@ParameterizedClass
+@EnumSource(names = {"V0", "V1", "V2"})
+class ForeignClusterTest {
+    private static final Duration GRACE = Duration.ofSeconds(20);
+
+    private final VirtualCluster cluster = new VirtualCluster(7);
+    private final ProtocolChoice protocol;
+    private long generation;
+
+    ForeignClusterTest(ProtocolChoice protocol) {
+        this.protocol = protocol;
+    }
+
+    private Node start(String id, int port, Integer... seeds) {
+        return cluster.start(
+                id,
+                ++generation,
+                port,
+                Map.of("name", id),
+                b -> b.quickStart(true).protocolVersion(protocol).deadNodeGrace(GRACE),
+                seeds);
+    }
+
+    private void rounds(int count) {
+        cluster.run(VirtualCluster.INTERVAL.multipliedBy(count));
+    }
+
+    private void awaitCluster(Node... nodes) {
+        List<String> ids = List.of(nodes).stream()
+                .map(node -> node.identity().nodeId())
+                .sorted()
+                .toList();
+        cluster.runUntil(
+                () -> List.of(nodes).stream().allMatch(node -> node.live().equals(ids)),
+                VirtualCluster.INTERVAL.multipliedBy(20));
+    }
+
+    private static void assertKnowsOnly(Node node, String prefix) {
+        assertThat(node.events)
+                .extracting(ClusterEvent::identity)
+                .allMatch(identity -> identity.nodeId().startsWith(prefix));
+    }
+
+    /** Returns the survivor of a cluster of two, whose member at port 2 has just stopped. */
+    private Node survivor() {
+        Node survivor = start("a1", 1);
+        Node ended = start("a2", 2, 1);
+        awaitCluster(survivor, ended);
+        rounds(20);
+        ended.stop();
+        cluster.run(Duration.ofMillis(5));
+        return survivor;
+    }
+
+    @Test
+    void staysApartFromHeirOfLiveMember() {
+        Node a1 = survivor();
+
+        Node b1 = start("b1", 2);
+        rounds(50);
+
+        assertKnowsOnly(a1, "a");
+        assertKnowsOnly(b1, "b");
+        assertThat(b1.with(ClusterAccess::stats).answered()).isFalse();
+    }
+
+    @Test
+    void staysApartFromHeirOfDeadMemberAndStopsAskingIt() {
+        Node a1 = survivor();
+        rounds(50);
+
+        Node b1 = start("b1", 3);
+        Node b2 = start("b2", 2, 3);
+        awaitCluster(b1, b2);
+        rounds(2);
+        a1.effects.clear();
+        rounds(50);
+
+        assertKnowsOnly(a1, "a");
+        assertKnowsOnly(b2, "b");
+        assertThat(a1.sent()).isEmpty();
+    }
+
+    @Test
+    void leavingMemberTeachesHeirNothing() {
+        Node a1 = survivor();
+        Node b1 = start("b1", 2);
+
+        a1.handle(new Input.LeaveRequested());
+        rounds(20);
+
+        assertKnowsOnly(a1, "a");
+        assertKnowsOnly(b1, "b");
+    }
+
+    @Test
+    void ignoresTheSynInReturnOfAnOlderHeir() {
+        Node a1 = survivor();
+        rounds(50);
+        VirtualCluster.ScriptedPeer heir = cluster.scriptedPeer(2);
+        rounds(2);
+        Digest own = Digest.of(List.of(entry(heir.identity("b1", 9), 5)));
+        heir.inbox.clear();
+
+        heir.send(a1, new Message.SynAck(own, new Delta(List.of())));
+        heir.send(a1, new Message.Syn(own, "test"));
+
+        assertKnowsOnly(a1, "a");
+        assertThat(heir.inbox).isEmpty();
+    }
+
+    @Test
+    void heirJoinsThroughItsSeed() {
+        Node a1 = survivor();
+        rounds(50);
+
+        awaitCluster(a1, start("a3", 2, 1));
+    }
+
+    @Test
+    void findsRestartedMemberByItsNodeId() {
+        Node a1 = survivor();
+        rounds(50);
+
+        awaitCluster(a1, start("a2", 2));
+    }
+
+    @Test
+    void findsRestartedSeedWithAnotherNodeId() {
+        Node a1 = survivor();
+        a1.handle(new Input.SeedNodesResolved(Set.of(address(2))));
+
+        awaitCluster(a1, start("a3", 2));
+    }
+
+    @Test
+    void joinsHeirOnRequest() {
+        Node a1 = survivor();
+        Node b1 = start("b1", 2);
+        rounds(50);
+
+        a1.handle(new Input.GossipRequested(b1.address));
+
+        awaitCluster(a1, b1);
+    }
+
+    @Test
+    void joinsSeedFromLookupOnlyAfterAnotherLookup() {
+        Node a1 = survivor();
+        Set<GossipAddress> seeds = Set.of(address(2));
+        a1.handle(new Input.SeedNodesResolved(seeds));
+        a1.perform(a1.engine.seedsLookedUp(seeds, seeds, cluster.nowNanos));
+        rounds(30);
+        Node heir = start("b1", 2);
+        rounds(30);
+        assertKnowsOnly(a1, "a");
+        assertKnowsOnly(heir, "b");
+        assertThat(a1.engine.takeForeignAddresses()).containsExactly(address(2));
+
+        a1.perform(a1.engine.seedsLookedUp(seeds, seeds, cluster.nowNanos));
+
+        awaitCluster(a1, heir);
+    }
+
+    @Test
+    void rejoinsRememberedPeerOnlyIfItHasTheRememberedNodeId() {
+        Node restarted = start("a1", 1);
+        Node heir = start("b1", 2);
+        Node peer = start("a3", 3);
+
+        restarted.perform(restarted.engine.contact(heir.address, "a2", cluster.nowNanos));
+        restarted.perform(restarted.engine.contact(peer.address, "a3", cluster.nowNanos));
+        rounds(20);
+
+        awaitCluster(restarted, peer);
+        assertKnowsOnly(heir, "b");
+    }
+
+    /** Dead members are no longer in the digests, and no seed is left. */
+    @Test
+    void partitionHealsWithoutSeedsUntilTheGracePeriodEnds() {
+        Node seed = start("a0", 9);
+        Node[] nodes = {start("a1", 1, 9), start("a2", 2, 9), start("a3", 3, 9), start("a4", 4, 9)};
+        awaitCluster(seed, nodes[0], nodes[1], nodes[2], nodes[3]);
+        seed.stop();
+        cluster.links((from, to) -> (from.port() <= 2) == (to.port() <= 2));
+        cluster.run(GRACE.multipliedBy(3).dividedBy(4));
+
+        cluster.links((from, to) -> true);
+
+        awaitCluster(nodes);
+    }
+
+    @Test
+    void longerPartitionHealsThroughTheSeedsOfOneSide() {
+        Node[] nodes = {start("a1", 1), start("a2", 2, 1), start("a3", 3, 1), start("a4", 4, 1)};
+        awaitCluster(nodes);
+        cluster.links((from, to) -> (from.port() <= 2) == (to.port() <= 2));
+        nodes[0].stop();
+        nodes[0] = start("a5", 1, 2);
+        cluster.run(GRACE.multipliedBy(2));
+
+        cluster.links((from, to) -> true);
+
+        awaitCluster(nodes);
+    }
+}
