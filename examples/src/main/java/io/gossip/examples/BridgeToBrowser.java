@@ -43,7 +43,8 @@ public final class BridgeToBrowser extends VerticleBase {
     /**
      * Runs the example.
      *
-     * @param args the gossip address (default 127.0.0.1:10001), and optionally a seed node
+     * @param args the gossip address (default 127.0.0.1:10001), and optionally a seed node. Set
+     *     {@code GOSSIP_CLUSTER_ID} to the id of its cluster
      */
     public static void main(String[] args) {
         GossipOptions options =

@@ -49,8 +49,10 @@ public final class CustomerCache extends VerticleBase {
             System.exit(2);
         }
         String member = "cache-" + args[0];
-        GossipNodeOptions options =
-                GossipNodeOptions.ofProcess().setNodeId(member).setListenAddress("127.0.0.1:1000" + args[0]);
+        GossipNodeOptions options = GossipNodeOptions.ofProcess()
+                .setClusterId("customer-cache")
+                .setNodeId(member)
+                .setListenAddress("127.0.0.1:1000" + args[0]);
         MEMBERS.forEach(number -> options.addSeedNode("127.0.0.1:1000" + number));
         GossipClusterManager manager = new GossipClusterManager(options);
         try {

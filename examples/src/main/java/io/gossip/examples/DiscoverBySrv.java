@@ -33,7 +33,7 @@ public final class DiscoverBySrv {
     /**
      * Runs a member until the process is stopped.
      *
-     * @param args the name of the SRV records
+     * @param args the name of the SRV records. Set {@code GOSSIP_CLUSTER_ID} to the id of that cluster
      */
     public static void main(String[] args) {
         if (args.length != 1) {

@@ -32,7 +32,9 @@ public final class DiscoverServices {
      */
     public static void main(String[] args) {
         GossipOptions options = new GossipOptions().setNode(GossipNodeOptions.ofProcess());
-        options.getNode().setListenAddress(args.length > 0 ? args[0] : "127.0.0.1:10001");
+        options.getNode()
+                .setClusterId("discover-services")
+                .setListenAddress(args.length > 0 ? args[0] : "127.0.0.1:10001");
         if (args.length > 1) {
             options.getNode().addSeedNode(args[1]);
             options.setService(new ServiceOffer("storage", 0, null));

@@ -97,6 +97,7 @@ public final class PeriodicJob {
 
     private static GossipNodeOptions options(String nodeId) {
         return new GossipNodeOptions()
+                .setClusterId("periodic-job")
                 .setNodeId(nodeId)
                 .setListenAddress("127.0.0.1:0")
                 .setExpectedMembers(3);

@@ -40,7 +40,8 @@ public final class PollOverHttp {
     /**
      * Runs a member and polls it until the process is stopped.
      *
-     * @param args the address for HTTP and gossip (default 127.0.0.1:10000), and optionally a seed node
+     * @param args the address for HTTP and gossip (default 127.0.0.1:10000), and optionally a seed node. Set
+     *     {@code GOSSIP_CLUSTER_ID} to the id of its cluster
      * @throws InterruptedException if the thread is interrupted
      */
     public static void main(String[] args) throws InterruptedException {
