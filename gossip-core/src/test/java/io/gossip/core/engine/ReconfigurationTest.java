@@ -26,7 +26,7 @@ class ReconfigurationTest {
     private static final DetectorSettings SETTINGS =
             new DetectorSettings(8.0, 1_000, Duration.ofSeconds(10), VirtualCluster.INTERVAL);
 
-    private final VirtualCluster cluster = new VirtualCluster(4712);
+    private final VirtualCluster cluster = new VirtualCluster(4711);
     private final List<VirtualCluster.Node> nodes = new ArrayList<>();
 
     @ParameterizedTest
@@ -43,7 +43,10 @@ class ReconfigurationTest {
     @EnumSource(DetectorRule.class)
     void membersThatSpeedUpTogetherDoNotLookSilent(DetectorRule rule) {
         start(5, rule);
-        everyone(b -> b.gossipInterval(Duration.ofSeconds(3)), Duration.ZERO);
+        // Without a history, the mode "reference" expects heartbeats at the initial interval, so that must fit.
+        Duration slow = Duration.ofSeconds(3);
+        DetectorSettings fitting = new DetectorSettings(8.0, 1_000, Duration.ofSeconds(10), slow).with(rule);
+        everyone(b -> b.gossipInterval(slow).detector(fitting), Duration.ZERO);
         cluster.run(Duration.ofMinutes(10));
         everyone(b -> b.gossipInterval(Duration.ofMillis(50)), Duration.ofSeconds(20));
         cluster.run(Duration.ofMinutes(5));
