@@ -9,7 +9,8 @@ import java.util.List;
  * Supplies seeds from a registry, a database, DNS SRV records or any other form of service discovery.
  *
  * <p>A node asks at its start, then every {@linkplain GossipNodeOptions#setSeedRefreshMillis refresh interval}, and sooner while it
- * is alone. It also asks when the member at a supplied address ends, or when an unknown node responds there. Each result replaces the previous one. If the source throws, fails or takes more than 10 s, the node logs a warning,
+ * is alone. It also asks, at most once a second, when the member at a supplied address ends or an unknown node responds.
+ * Each result replaces the previous one. If the source throws, fails or takes more than 10 s, the node logs a warning,
  * keeps the previous seeds and asks again later.
  *
  * <p><b>Threads:</b> called on an event loop of Vert.x, so it must not block. The future may complete on any thread.

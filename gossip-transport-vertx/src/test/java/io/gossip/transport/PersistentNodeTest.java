@@ -4,6 +4,7 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.engine.WriteResult;
 import io.gossip.core.identity.GossipAddress;
@@ -142,6 +143,26 @@ class PersistentNodeTest {
 
         fixture.untilAllSeeAll(second, other);
         assertThat(Waiting.result(second.snapshot()).seedAddresses()).isEmpty();
+    }
+
+    @Test
+    void staysApartFromAnotherNodeAtTheAddressOfAMemberOfItsFormerRun() {
+        GossipNode other = fixture.start("other");
+        String address = other.listenAddress().toString();
+        GossipNode first = Waiting.result(start(options().addSeedNode(address), NOW, Map.of()));
+        fixture.untilAllSeeAll(first, other);
+        Waiting.result(first.abort());
+        Waiting.result(other.abort());
+        GossipNode heir = fixture.start(fixture.options("heir").setListenAddress(address));
+
+        GossipNode second = start(NOW, Map.of());
+        Waiting.until(
+                fixture.vertx,
+                () -> second.withState(state ->
+                        state.stats().rounds() > 15 && state.stats().received().containsKey(DatagramType.SYN_ACK)));
+
+        assertThat(Waiting.result(second.snapshot()).members()).hasSize(1);
+        assertThat(Waiting.result(heir.snapshot()).members()).hasSize(1);
     }
 
     @Test

@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  * <li>An address without a live member gets a <i>probe</i>, a SYN that names nobody, unless it is a current seed.
- * <li>An unrelated response counts only if it comes from a current seed.
+ * <li>An unrelated response counts only if it comes from a current seed. But a seed may respond from another address
+ * than the one contacted. So after a dropped response, the seeds without a live member get the SYN of a joining node,
+ * which lists only its sender. Its receiver learns of this node, and the response is related wherever it comes from.
  * <li>A SYN that was meant for a predecessor at this node's address is answered, but teaches nothing. If this node is
  * the sender's seed, the sender accepts the response, and its next digest is related.
  * </ul>
@@ -87,7 +89,7 @@ final class ForeignClusterGuard {
     /** The seed addresses that came from lookups, with the time until which each is current. */
     private final Map<GossipAddress, Long> lookedUp = new HashMap<>();
 
-    /** The addresses in {@link #lookedUp} whose response was dropped since their last lookup. */
+    /** The addresses in {@link #lookedUp} that may have sent a dropped response since their last lookup. */
     private final Set<GossipAddress> awaitingLookup = new LinkedHashSet<>();
 
     private final Set<GossipAddress> foreign = new LinkedHashSet<>();
@@ -156,29 +158,46 @@ final class ForeignClusterGuard {
         Contact contact = contacts.get(source);
         boolean isProbed = contact != null && contact.isProbed;
         boolean isRelated = isRelated(digest, resolved, source);
-        if (isRelated || (digest.size() > 0 && isCurrentSeed(source, nowNanos))) {
+        // Between two hosts with several addresses each, not even the response to a lone node's first SYN is related.
+        boolean isJoining = members.index.size() == 0 && !isProbed;
+        if (isRelated || (digest.size() > 0 && (isJoining || isCurrentSeed(source, nowNanos)))) {
             contacts.remove(source);
-            boolean hasLearnedNothing =
-                    isProbed || (!isRelated && !membersAt(source).isEmpty());
+            boolean hasLearnedNothing = isProbed || (!isRelated && !isJoining);
             // In V2, the responder asks back instead.
             return resolved == null && hasLearnedNothing ? Verdict.INTRODUCE : Verdict.ACCEPT;
         }
-        // A seed with several addresses may respond from one that nobody has contacted.
-        if (digest.size() == 0 || !(isProbed || !membersAt(source).isEmpty() || listsPredecessor(digest))) {
-            return Verdict.ACCEPT;
+        return digest.size() == 0 ? Verdict.ACCEPT : reject(source, nowNanos);
+    }
+
+    /**
+     * Returns the current seeds without a live member, any of which may have sent a dropped response from another
+     * address. The outdated ones are reported, and {@link #seedsLookedUp} returns them if they are confirmed.
+     */
+    List<GossipAddress> seedsToJoin(long nowNanos) {
+        List<GossipAddress> current = new ArrayList<>();
+        for (GossipAddress seed : members.trust.seedsWithoutLiveMember()) {
+            if (isCurrentSeed(seed, nowNanos)) {
+                current.add(seed);
+            } else {
+                doubt(seed);
+            }
         }
-        return reject(source, nowNanos);
+        return current;
+    }
+
+    private void doubt(GossipAddress address) {
+        if (foreign.size() < MAX_CONTACTS) {
+            foreign.add(address);
+        }
+        if (lookedUp.containsKey(address)) {
+            awaitingLookup.add(address);
+        }
     }
 
     private Verdict reject(GossipAddress source, long nowNanos) {
         Contact contact = contact(source, nowNanos);
         contact.synInReturnNanos = nowNanos + SYN_IN_RETURN_NANOS;
-        if (foreign.size() < MAX_CONTACTS) {
-            foreign.add(source);
-        }
-        if (lookedUp.containsKey(source)) {
-            awaitingLookup.add(source);
-        }
+        doubt(source);
         if (isBefore(nowNanos, contact.pausedNanos)) {
             return Verdict.DROP;
         }
@@ -188,7 +207,7 @@ final class ForeignClusterGuard {
         return hasLasted ? Verdict.REPORT : Verdict.DROP;
     }
 
-    /** Returns the addresses whose responses were dropped since the last call. */
+    /** Returns the addresses that may have sent a dropped response since the last call. */
     List<GossipAddress> takeForeign() {
         if (foreign.isEmpty()) {
             return List.of();

@@ -122,8 +122,9 @@ final class GossipHandshakeHandler {
         }
         charge(response.length, requestBytes, maxBytes, source, nowNanos);
         reply(response, DatagramType.SYN_ACK, source, nowNanos);
-        // The sender of a V2 SYN that cannot be read may be a member that this node does not know yet.
-        if (!membershipUpdater.cameFromLiveMember() && (isAccepted || resolved != null)) {
+        // If the sender has accepted the response, it names this node when it is probed. An empty SYN is a probe
+        // itself.
+        if (!membershipUpdater.cameFromLiveMember() && (resolved != null || shown.size() > 0)) {
             sendSynInReturn(version, !isAccepted, source, nowNanos);
         }
     }
@@ -140,6 +141,13 @@ final class GossipHandshakeHandler {
             sendSyn(outgoing.syn(version, source), 0, source, nowNanos);
         } else if (guard.tryProbe(source, nowNanos)) {
             sendSyn(outgoing.probe(version, source), 0, source, nowNanos);
+        }
+    }
+
+    /** Sends a seed node the SYN of a joining node, at most once per round, because the response has the whole state. */
+    void join(GossipAddress seed, long nowNanos) {
+        if (introduced.add(seed)) {
+            sendSyn(outgoing.joiningSyn(versions.towards(seed)), 0, seed, nowNanos);
         }
     }
 
@@ -177,6 +185,7 @@ final class GossipHandshakeHandler {
                             + " to another application, give each its own cluster-id. Otherwise check its seed nodes");
         }
         if (verdict == Verdict.REPORT || verdict == Verdict.DROP) {
+            guard.seedsToJoin(nowNanos).forEach(seed -> join(seed, nowNanos));
             return;
         }
         counters.answered = true;

@@ -125,7 +125,7 @@ final class GossipRoundRunner {
         this.guard = guard;
         this.versions = versions;
         this.catchUp = catchUp;
-        this.joinAnnouncer = new JoinAnnouncementTargetSelector(members);
+        this.joinAnnouncer = new JoinAnnouncementTargetSelector(members, versions);
         this.random = random;
     }
 
@@ -329,7 +329,15 @@ final class GossipRoundRunner {
             announcesUntilRound = Math.max(counters.rounds, QUICK_ROUNDS);
         }
         for (GossipAddress address : due) {
-            sendGuarded(versions.towards(address), address, Effect.Purpose.LIVE, nowNanos);
+            ProtocolVersion version = versions.towards(address);
+            byte[] syn = syn(version, address);
+            // A probe in V0 or V1 would fetch the whole state from every member. A whole digest lists the member that
+            // was just heard of at this address, which tells an heir that it is not meant.
+            if (version == ProtocolVersion.V2 || !outgoing.omitsMembers(version)) {
+                send(syn, address, Effect.Purpose.LIVE, nowNanos);
+            } else {
+                sendGuarded(version, address, Effect.Purpose.LIVE, nowNanos);
+            }
         }
     }
 

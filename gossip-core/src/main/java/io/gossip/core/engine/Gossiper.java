@@ -273,13 +273,13 @@ public final class Gossiper {
     public List<Effect> seedsLookedUp(Set<GossipAddress> all, Set<GossipAddress> confirmed, long nowNanos) {
         effects.begin(nowNanos);
         signature.renew(nowNanos);
-        guard.seedsLookedUp(all, confirmed, nowNanos).forEach(seed -> rounds.request(seed, nowNanos));
+        guard.seedsLookedUp(all, confirmed, nowNanos).forEach(seed -> exchange.join(seed, nowNanos));
         return stepEnds(nowNanos);
     }
 
     /**
      * {@return the addresses whose responses were ignored since the last call, because they named no known member} Such
-     * an address may have passed to another cluster.
+     * an address may have passed to another cluster. Outdated seed addresses that may have led there are included.
      */
     public List<GossipAddress> takeForeignAddresses() {
         return guard.takeForeign();

@@ -4,12 +4,14 @@ package io.gossip.core.engine;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
+import io.gossip.core.internal.negotiation.ProtocolVersionNegotiator;
+import io.gossip.core.wire.ProtocolVersion;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Selects the members that a joining node contacts in addition to its round targets. It contacts each member of a
- * running cluster twice, because each would otherwise have to learn of it through gossip. Members that start together
+ * running cluster once, because each would otherwise have to learn of it through gossip. Members that start together
  * meet in the ordinary rounds.
  */
 final class JoinAnnouncementTargetSelector {
@@ -26,10 +28,12 @@ final class JoinAnnouncementTargetSelector {
     private static final int FEW_NEW_MEMBERS = 10;
 
     private final MemberLifecycleRegistry members;
+    private final ProtocolVersionNegotiator versions;
     private List<GossipAddress> last = List.of();
 
-    JoinAnnouncementTargetSelector(MemberLifecycleRegistry members) {
+    JoinAnnouncementTargetSelector(MemberLifecycleRegistry members, ProtocolVersionNegotiator versions) {
         this.members = members;
+        this.versions = versions;
     }
 
     /**
@@ -40,8 +44,9 @@ final class JoinAnnouncementTargetSelector {
         if (!isNew && last.isEmpty()) {
             return last;
         }
-        // The first SYN was a probe, so its receiver may not have seen this node's heartbeat rise yet.
         List<GossipAddress> due = new ArrayList<>(last);
+        // A V2 SYN lists no identities, so its receiver may not have seen this node's heartbeat rise yet.
+        due.removeIf(address -> versions.towards(address) != ProtocolVersion.V2);
         last = isNew && isOneOfFewNewMembers() ? next() : List.of();
         due.addAll(last);
         due.removeAll(written);

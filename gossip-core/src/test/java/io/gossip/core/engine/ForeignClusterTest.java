@@ -8,10 +8,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.engine.VirtualCluster.Node;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
+import io.gossip.core.reconcile.NodeDigest;
+import io.gossip.core.wire.Envelope;
+import io.gossip.core.wire.IdentityTable;
+import io.gossip.core.wire.MessageCodec;
+import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -153,6 +160,142 @@ class ForeignClusterTest {
         a1.handle(new Input.SeedNodesResolved(Set.of(address(2))));
 
         awaitCluster(a1, start("a3", 2));
+    }
+
+    /** Returns a member whose only seed, at port 2 and behind port 8, has stopped a while ago. */
+    private Node survivorOfSeedWithAlias() {
+        cluster.aliases.put(address(8), address(2));
+        Node seed = start("a2", 2);
+        Node survivor = start("a1", 1, 8);
+        awaitCluster(survivor, seed);
+        rounds(20);
+        seed.stop();
+        rounds(50);
+        return survivor;
+    }
+
+    private static boolean knows(Node node, String id) {
+        return node.events.stream().anyMatch(event -> event.identity().nodeId().equals(id));
+    }
+
+    @Test
+    void findsRestartedSeedThatRespondsFromAnotherAddressWithinARound() {
+        Node a1 = survivorOfSeedWithAlias();
+
+        Node a3 = start("a3", 2);
+        cluster.runUntil(() -> knows(a3, "a1") && knows(a1, "a3"), VirtualCluster.INTERVAL.plusMillis(20));
+
+        awaitCluster(a1, a3);
+    }
+
+    @Test
+    void findsRestartedSeedThatRespondsFromAnotherAddressAfterAnotherLookup() {
+        Node a1 = survivorOfSeedWithAlias();
+        Set<GossipAddress> seeds = Set.of(address(8));
+        a1.perform(a1.engine.seedsLookedUp(seeds, Set.of(), cluster.nowNanos));
+        Node a3 = start("a3", 2);
+        rounds(5);
+        assertThat(knows(a3, "a1")).isFalse();
+        assertThat(a1.engine.takeForeignAddresses()).contains(address(8));
+
+        a1.perform(a1.engine.seedsLookedUp(seeds, seeds, cluster.nowNanos));
+
+        cluster.runUntil(() -> knows(a3, "a1") && knows(a1, "a3"), Duration.ofMillis(10));
+    }
+
+    @Test
+    void staysApartFromHeirOfSeedWhoseAliasHasMoved() {
+        Node a1 = survivorOfSeedWithAlias();
+        cluster.aliases.put(address(8), address(3));
+
+        Node b1 = start("b1", 2);
+        rounds(20);
+        Node a3 = start("a3", 3);
+
+        awaitCluster(a1, a3);
+        assertKnowsOnly(a1, "a");
+        assertKnowsOnly(b1, "b");
+    }
+
+    @Test
+    void restartedSeedBehindLoadBalancerLearnsOfTheClusterAtTheFirstContact() {
+        Node a1 = survivorOfSeedWithAlias();
+        cluster.sourceAddress = (from, to) -> from.port() == 2 ? address(8) : from;
+        cluster.links((from, to) -> to.port() != 2);
+
+        Node a3 = start("a3", 2);
+        cluster.runUntil(() -> knows(a1, "a3"), VirtualCluster.INTERVAL.multipliedBy(2));
+
+        cluster.runUntil(() -> knows(a3, "a1"), Duration.ofMillis(10));
+    }
+
+    /** Rust members and releases up to 0.3.0 send their whole digest, and accept any response. */
+    @Test
+    void restartedSeedLearnsOfAnOlderMemberAtTheFirstContact() {
+        Node seed = start("a3", 2);
+        rounds(20);
+        VirtualCluster.ScriptedPeer older = cluster.scriptedPeer(1);
+        NodeDigest own = entry(older.identity("a1", 1), 5);
+
+        older.syn(seed, own, entry(new NodeIdentity("a2", 1, seed.address), 5));
+        assertThat(older.last(Message.Syn.class).digest().size()).isZero();
+        older.send(seed, new Message.SynAck(Digest.of(List.of(own, entry(seed.identity(), 1))), new Delta(List.of())));
+
+        assertThat(knows(seed, "a1")).isTrue();
+    }
+
+    @Test
+    void staysApartFromHeirThatRespondsFromAnotherAddress() {
+        Node a1 = survivor();
+        rounds(50);
+        cluster.aliases.put(address(2), address(7));
+
+        Node b1 = start("b1", 7);
+        rounds(50);
+
+        assertKnowsOnly(a1, "a");
+        assertKnowsOnly(b1, "b");
+    }
+
+    @Test
+    void joinsSeedIfNeitherSendsFromTheAddressThatTheOtherKnows() {
+        cluster.aliases.put(address(8), address(2));
+        cluster.aliases.put(address(7), address(1));
+        cluster.sourceAddress = (from, to) -> from.port() == 1 ? address(7) : from;
+
+        Node seed = start("a2", 2);
+        Node joiner = start("a1", 1, 8);
+
+        cluster.runUntil(() -> knows(joiner, "a2") && knows(seed, "a1"), VirtualCluster.INTERVAL.multipliedBy(5));
+    }
+
+    /** In V0 and V1, the response to a probe has the whole state. */
+    @Test
+    void joiningMemberFetchesTheStateFromFewMembersAndTeachesHeirNothing() {
+        List<Node> running = new ArrayList<>();
+        for (int port = 1; port <= 30; port++) {
+            running.add(start("a" + port, port, 1));
+        }
+        rounds(100);
+        running.remove(29).stop();
+        rounds(50);
+        Node heir = start("b1", 30);
+
+        Node joiner = start("a31", 31, 1);
+        rounds(10);
+
+        assertThat(joiner.sent())
+                .filteredOn(send -> send.type() == EngineStats.DatagramType.SYN && isEmptyDigest(send))
+                .hasSizeLessThan(10);
+        assertThat(running).allMatch(node -> node.live().contains("a31"));
+        assertKnowsOnly(heir, "b");
+    }
+
+    private static boolean isEmptyDigest(Effect.Send send) {
+        return new MessageCodec(1 << 24, new IdentityTable()).decode(send.datagram()) instanceof Envelope envelope
+                && envelope.version() != ProtocolVersion.V2
+                && envelope.message() instanceof Message.Syn syn
+                && syn.digest().size() == 0;
     }
 
     @Test

@@ -27,6 +27,7 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -194,6 +195,12 @@ final class VirtualCluster {
     /** The identity keys of members that start from now on, by port. */
     final Map<Integer, KeyPair> identityKeys = new HashMap<>();
 
+    /** Further addresses at which nodes receive, with their own addresses. Responses come from the latter. */
+    final Map<GossipAddress, GossipAddress> aliases = new HashMap<>();
+
+    /** The source address of a datagram, given its sender and its target. */
+    BinaryOperator<GossipAddress> sourceAddress = (from, to) -> from;
+
     /** The latency for a datagram of a given length. */
     IntToLongFunction latencyNanos = bytes -> 1_000_000;
 
@@ -273,10 +280,10 @@ final class VirtualCluster {
         boolean unreadable = readOnlyV0.contains(to) && datagram.length > 2 && datagram[2] != ProtocolVersion.V0.code();
         if (passes.test(from, to) && !unreadable && carries.test(datagram.length)) {
             later(latencyNanos.applyAsLong(datagram.length), () -> {
-                Node receiver = nodes.get(to);
+                Node receiver = nodes.get(aliases.getOrDefault(to, to));
                 ScriptedPeer scriptedPeer = scriptedPeers.get(to);
                 if (receiver != null && receiver.running) {
-                    receiver.handle(new Input.Received(datagram, from));
+                    receiver.handle(new Input.Received(datagram, sourceAddress.apply(from, to)));
                 } else if (scriptedPeer != null) {
                     scriptedPeer.inbox.add(datagram);
                 }

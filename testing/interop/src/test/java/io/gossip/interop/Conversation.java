@@ -303,12 +303,14 @@ final class Conversation {
         note(rounds + " rounds");
         for (int i = 0; i < rounds; i++) {
             roundsSinceIdle++;
+            Set<GossipAddress> introduced = new HashSet<>(Set.of(speakers.get(0).gossipAddress()));
+            twins.java().view().live().forEach(member -> introduced.add(member.gossipAddress()));
             TwinMembers.Answers syns = twins.advance(INTERVAL, 1);
             // The targets are random, so only the contents can be compared.
             if (syns.rust().isEmpty() || syns.java().isEmpty()) {
                 comparison.packets(syns.rust(), syns.java(), known);
             } else {
-                comparison.syns(syns.rust().get(0), syns.java(), known);
+                comparison.syns(syns.rust().get(0), syns.java(), introduced, known);
             }
         }
     }

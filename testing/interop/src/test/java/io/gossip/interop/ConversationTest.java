@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,13 +22,13 @@ class ConversationTest {
     @EnumSource(names = {"V0", "V1"})
     void bothImplementationsRespondAlike(ProtocolVersion version, InteropCluster cluster) {
         Map<Deviation, Integer> seen = new EnumMap<>(Deviation.class);
+        AtomicInteger comparedSyns = new AtomicInteger();
         LongStream randomSeeds = RandomSeeds.of(CONVERSATIONS);
         randomSeeds.forEach(randomSeed -> {
             try {
-                new Conversation(randomSeed, version, cluster)
-                        .run()
-                        .seen()
-                        .forEach((deviation, times) -> seen.merge(deviation, times, Integer::sum));
+                TwinComparison comparison = new Conversation(randomSeed, version, cluster).run();
+                comparison.seen().forEach((deviation, times) -> seen.merge(deviation, times, Integer::sum));
+                comparedSyns.addAndGet(comparison.comparedSyns());
             } catch (AssertionError difference) {
                 throw new AssertionError(
                         difference.getMessage() + "\n" + RandomSeeds.replay(ConversationTest.class, randomSeed),
@@ -36,9 +37,10 @@ class ConversationTest {
                 cluster.close();
             }
         });
-        System.out.println(version + ": " + seen);
+        System.out.println(version + ": " + comparedSyns + " SYNs compared, " + seen);
         // A deviation that no longer occurs must be removed from the list of tolerated ones.
         if (Long.getLong("gossip.randomSeed") == null) {
+            assertThat(comparedSyns).as("rounds whose SYNs were compared").hasValueGreaterThan(CONVERSATIONS);
             assertThat(seen)
                     .containsOnlyKeys(
                             Deviation.DELTA_OMITS_RECIPIENT,

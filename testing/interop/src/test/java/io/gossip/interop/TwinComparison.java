@@ -35,6 +35,8 @@ final class TwinComparison {
     private final Set<NodeIdentity> hidden = new HashSet<>(); // omitted from Rust's last SYN, but not yet from Java's
     private final Set<NodeIdentity> everLive = new HashSet<>();
 
+    private int comparedSyns;
+
     TwinComparison(NodeIdentity subject) {
         this.subject = subject;
     }
@@ -150,15 +152,26 @@ final class TwinComparison {
         return java.subList(0, 1);
     }
 
-    /** Compares the SYNs of a round. */
-    void syns(GossipPacket rust, List<GossipPacket> java, ObservedCluster known) {
+    /** Compares the SYNs of a round. Only an address that is not {@code introduced} may get a probe instead. */
+    void syns(GossipPacket rust, List<GossipPacket> java, Set<GossipAddress> introduced, ObservedCluster known) {
+        List<GossipPacket> full = new ArrayList<>();
         for (GossipPacket syn : java) {
             if (digestOf(syn.decode().message()).size() > 0) {
-                syn(rust, syn, known);
-                return;
+                full.add(syn);
+            } else {
+                assertThat(syn.to()).as("target of a probe").isNotIn(introduced);
+                count(Deviation.PROBE);
             }
-            count(Deviation.PROBE);
         }
+        if (!full.isEmpty()) {
+            comparedSyns++;
+            syn(rust, full.get(0), known);
+        }
+    }
+
+    /** Returns the number of rounds whose digests were compared. */
+    int comparedSyns() {
+        return comparedSyns;
     }
 
     private void syn(GossipPacket rust, GossipPacket java, ObservedCluster known) {

@@ -4,6 +4,7 @@ package io.gossip.core.internal.membership;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -75,6 +76,11 @@ public final class SourceAddressTrustTracker {
 
     public boolean isSeed(GossipAddress address) {
         return seedNodes.contains(address);
+    }
+
+    /** Returns the seed addresses at which no member is live, in their natural order. */
+    public List<GossipAddress> seedsWithoutLiveMember() {
+        return seedNodes.stream().filter(seed -> !isLiveMember(seed)).sorted().toList();
     }
 
     public void seedNodes(Set<GossipAddress> addresses) {

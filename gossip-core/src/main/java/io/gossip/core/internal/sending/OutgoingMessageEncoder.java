@@ -21,6 +21,7 @@ import io.gossip.core.reconcile.NodeHead;
 import io.gossip.core.reconcile.OverBudgetDeltaEntry;
 import io.gossip.core.state.NodeDelta;
 import io.gossip.core.state.NodeState;
+import io.gossip.core.state.NodeStates;
 import io.gossip.core.wire.DatagramWriter;
 import io.gossip.core.wire.DigestImage;
 import io.gossip.core.wire.MessageType;
@@ -125,6 +126,23 @@ public final class OutgoingMessageEncoder {
         }
         writer.clusterId(members.config().clusterId());
         return writer.finish();
+    }
+
+    /** Encodes a SYN that lists only this node, as if it knew no other member. */
+    public byte[] joiningSyn(ProtocolVersion version) {
+        writer.begin(version, MessageType.SYN);
+        if (version == ProtocolVersion.V2) {
+            writer.compactDigest(compact.ownEntry());
+        } else {
+            writer.digest(V0V1DigestWriter.imageOf(NodeStates.copyOf(List.of(members.self))), 0);
+        }
+        writer.clusterId(members.config().clusterId());
+        return writer.finish();
+    }
+
+    /** Returns whether the last V0 or V1 digest that had a whole datagram omitted members. */
+    public boolean omitsMembers(ProtocolVersion version) {
+        return digest.partEntries(version) > 0;
     }
 
     /** Encodes a V2 SYN that asks only for the receiver's version of this node. The response has the full entry. */

@@ -243,7 +243,7 @@ final class V0V1DigestWriter {
         return NodeStates.copyOf(part);
     }
 
-    private static DigestImage imageOf(NodeStates nodes) {
+    static DigestImage imageOf(NodeStates nodes) {
         DigestImage made = new DigestImage();
         made.layout(nodes.identities());
         fill(made, nodes);

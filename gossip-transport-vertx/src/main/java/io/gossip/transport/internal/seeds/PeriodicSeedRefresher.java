@@ -36,6 +36,9 @@ public final class PeriodicSeedRefresher {
     private static final long FIRST_RETRY_MILLIS = 1_000;
     private static final long MAX_RETRY_MILLIS = 60_000;
 
+    /** Shorter than the time for which the engine relies on an answer, so a request in this pause needs no lookup. */
+    private static final long CONFIRM_PAUSE_MILLIS = 1_000;
+
     /** The addresses of each seed: the literal, or the last successful result for its name. */
     private Map<HostPort, Set<GossipAddress>> known;
 
@@ -49,7 +52,7 @@ public final class PeriodicSeedRefresher {
 
     private Future<List<HostPort>> latestPoll = Future.succeededFuture(List.of());
 
-    /** The names that {@link #confirm} is looking up. */
+    /** The names that {@link #confirm} is looking up, or has just looked up. */
     private final Set<HostPort> confirming = new HashSet<>();
 
     private boolean isConfirmingSource;
@@ -144,18 +147,27 @@ public final class PeriodicSeedRefresher {
         lookedUp = receiver;
     }
 
-    /** Repeats the lookups that returned an address, if there are any, without waiting for slower ones. */
+    /**
+     * Repeats the lookups that returned an address, if there are any, without waiting for slower ones. Each is repeated at
+     * most once a second.
+     */
     public void confirm(GossipAddress address) {
         for (HostPort seed : List.copyOf(known.keySet())) {
             if (stopped || !known.getOrDefault(seed, Set.of()).contains(address)) {
                 continue;
             }
             if (seed.literal().isEmpty() && confirming.add(seed)) {
-                lookUp(lookups, seed).onComplete(done -> confirming.remove(seed));
+                lookUp(lookups, seed).onComplete(done -> afterPause(() -> confirming.remove(seed)));
             } else if (isSupplied(seed) && !isConfirmingSource) {
                 isConfirmingSource = true;
-                poll(lookups).onComplete(done -> isConfirmingSource = false);
+                poll(lookups).onComplete(done -> afterPause(() -> isConfirmingSource = false));
             }
+        }
+    }
+
+    private void afterPause(Runnable action) {
+        if (!stopped) {
+            timers.setTimer(CONFIRM_PAUSE_MILLIS, action);
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +85,29 @@ class PeriodicSeedRefresherTest {
         assertThat(refreshed.succeeded()).isTrue();
         assertThat(reported).last().isEqualTo(Set.of(address("10.0.0.2:5")));
         assertThat(timers.delays()).hasSize(1);
+    }
+
+    @Test
+    void confirmsAnAddressAtMostOnceASecond() {
+        AtomicInteger polls = new AtomicInteger();
+        seedPoller = new FaultTolerantSeedFetcher(
+                () -> {
+                    polls.incrementAndGet();
+                    return Future.succeededFuture(List.of("10.0.0.1:5"));
+                },
+                timers,
+                logger);
+        answer("seed", IP_1);
+        PeriodicSeedRefresher seeds = refresh(60_000, "seed:5");
+        seeds.alone(false);
+        seeds.start(reported::add);
+
+        for (int i = 0; i < 10; i++) {
+            seeds.confirm(address("10.0.0.1:5"));
+        }
+
+        assertThat(List.of(lookups.size(), polls.get())).containsOnly(2);
+        assertThat(timers.delays()).containsExactlyInAnyOrder(60_000L, 1_000L, 1_000L);
     }
 
     @Test
