@@ -284,7 +284,7 @@ public class GossipClusterManager implements ClusterManager {
                 .orElseThrow(() -> new IllegalArgumentException("Cannot find the event bus address of member " + nodeId
                         + ": it has left the cluster, or has not finished joining."
                         + " Retry if getNodes() still lists it"));
-        whileJoined(running -> running.onContext(lookUp), promise);
+        whileJoined(running -> running.requireNoSuccessor(nodeId).compose(same -> running.onContext(lookUp)), promise);
     }
 
     @Override

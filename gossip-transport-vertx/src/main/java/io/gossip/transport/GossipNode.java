@@ -19,6 +19,7 @@ import io.gossip.transport.group.Handover;
 import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.health.NodeHealth;
+import io.gossip.transport.internal.liveness.SuccessorCheck;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.DeprecatedPeerChannelAdapter;
@@ -602,6 +603,13 @@ public final class GossipNode {
         @Override
         public Future<Void> contactSeed(GossipAddress seed) {
             return invoker.whileRunning(() -> driver.contact(seed, null));
+        }
+
+        @Override
+        public Future<Boolean> hasSuccessor(NodeIdentity member) {
+            return invoker.whileRunning(() -> port == null
+                    ? Future.succeededFuture(false)
+                    : SuccessorCheck.run(member, members(), port, context));
         }
 
         @Override

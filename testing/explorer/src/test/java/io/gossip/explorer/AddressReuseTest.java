@@ -7,12 +7,16 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.virtual.Fault;
 import io.gossip.virtual.Host;
 import io.gossip.virtual.Member;
+import io.gossip.virtual.Port;
 import io.gossip.virtual.Simulation;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.shareddata.AsyncMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -139,6 +143,95 @@ class AddressReuseTest {
             simulation.sleep(Duration.ofMillis(1_500));
 
             assertThat(live(simulation, shop1)).isEqualTo(1);
+        });
+    }
+
+    /** No datagram reveals the heir, so its predecessor stays live for some seconds, and gets messages. */
+    @Test
+    void busMapsAndRaftDeliverNothingToTheHeirOfALiveMember() {
+        Simulation.run(5, simulation -> {
+            Application shop = new Application(simulation, "shop");
+            shop.options.setExpectedMembers(3).setSilenceTimeoutMillis(0L);
+            Host reused = simulation.addHost("reused");
+            Member shop1 = shop.start(simulation.addHost("shop1"), true);
+            Member shop2 = shop.start(simulation.addHost("shop2"), true);
+            Member ending = shop.start(reused, true);
+            awaitCluster(simulation, shop1, shop2, ending);
+            List<String> atPredecessor = consume(simulation, ending);
+            assertThat(count(simulation, shop1)).isEqualTo(1);
+            simulation.sleep(Duration.ofMillis(9_500));
+            publish(simulation, shop1);
+            assertThat(atPredecessor).hasSize(1);
+
+            reused.powerOff();
+            shop.records.remove(reused);
+            reused.block(Port.GOSSIP);
+            Application blog = new Application(simulation, "blog");
+            Member heir = blog.start(reused, true);
+            simulation.await(heir.ready());
+            List<String> atHeir = consume(simulation, heir);
+            assertThat(live(simulation, shop1)).isEqualTo(3);
+            assertThat(live(simulation, shop2)).isEqualTo(3);
+            for (int i = 0; i < 5; i++) {
+                publish(simulation, shop1); // connects again
+                publish(simulation, shop2); // connects for the first time
+            }
+            simulation.await(shop1.call(vertx -> sessions(vertx).compose(map -> map.put("user", "admin"))));
+            assertThat(count(simulation, shop1)).isEqualTo(2);
+            simulation.await(heir.call(vertx -> sessions(vertx).compose(map -> map.put("author", "guest"))));
+            simulation.sleep(Duration.ofSeconds(20));
+
+            assertThat(atHeir).isEmpty();
+            assertThat(keys(simulation, heir)).containsExactly("author");
+            assertThat(keys(simulation, shop2)).containsExactly("user");
+        });
+    }
+
+    private static List<String> consume(Simulation simulation, Member member) {
+        List<String> received = new ArrayList<>();
+        simulation.await(member.call(vertx -> vertx.eventBus()
+                .<String>consumer("news", message -> received.add(message.body()))
+                .completion()));
+        return received;
+    }
+
+    private static void publish(Simulation simulation, Member member) {
+        simulation.await(
+                member.call(vertx -> Future.succeededFuture(vertx.eventBus().publish("news", "secret"))));
+        simulation.sleep(Duration.ofMillis(20));
+    }
+
+    private static Future<AsyncMap<String, String>> sessions(Vertx vertx) {
+        return vertx.sharedData().getAsyncMap("sessions");
+    }
+
+    private static Set<String> keys(Simulation simulation, Member member) {
+        return simulation.await(member.call(vertx -> sessions(vertx).compose(AsyncMap::keys)));
+    }
+
+    /** The source fails, so each response of the heir asks for another lookup. */
+    @Test
+    void heirOfASeedCausesAtMostOneLookupASecond() {
+        Simulation.run(6, simulation -> {
+            Host reused = simulation.addHost("reused");
+            Member first = new Application(simulation, "shop").start(reused, false);
+            AtomicInteger calls = new AtomicInteger();
+            Host host = simulation.addHost("other");
+            Member other = host.startNode(new GossipNodeOptions()
+                    .setListenAddress(host.gossipAddress())
+                    .setGossipIntervalMillis(100)
+                    .setSeedSource(vertx -> first.hasEnded()
+                            ? Future.failedFuture("call " + calls.incrementAndGet())
+                            : Future.succeededFuture(List.of(reused.gossipAddress()))));
+            awaitCluster(simulation, first, other);
+            simulation.sleep(Duration.ofSeconds(3));
+            first.kill();
+
+            new Application(simulation, "blog").start(reused, false);
+            simulation.sleep(Duration.ofSeconds(30));
+
+            // Five more are the retries of a member that is alone.
+            assertThat(calls.get()).isBetween(20, 35);
         });
     }
 

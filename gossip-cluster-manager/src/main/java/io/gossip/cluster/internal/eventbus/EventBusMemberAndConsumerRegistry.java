@@ -38,6 +38,9 @@ public final class EventBusMemberAndConsumerRegistry {
     /** A member that has not joined the bus this long after it was listed is assumed to have no cluster manager. */
     private static final long NEW_MEMBER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /** Spares the many connections of a joining member a check of the other end. */
+    private static final long ESTABLISHED_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private static final Member.Key<JoinAcknowledgement> ACKNOWLEDGEMENT = new Member.Key<>(
             EventBusReservedKeys.JOIN_ACKNOWLEDGEMENT,
             value -> value == null ? JoinAcknowledgement.NONE : JoinAcknowledgement.read(value));
@@ -305,6 +308,15 @@ public final class EventBusMemberAndConsumerRegistry {
         localOnly.change(address, number, added);
         changedAddresses.add(address);
         notifyListeners();
+    }
+
+    /** {@return another present member, if it has been listed for long enough to have lost its address since} */
+    public Optional<NodeIdentity> established(String nodeId) {
+        long nowNanos = nanoClock.getAsLong();
+        return others().filter(member -> nodeId.equals(notified.get(member.identity())))
+                .filter(member -> nowNanos - member.listedAtNanos() > ESTABLISHED_NANOS)
+                .map(Member::identity)
+                .findFirst();
     }
 
     /** {@return the event bus address of a member, even one that has just left; empty if it never announced one} */

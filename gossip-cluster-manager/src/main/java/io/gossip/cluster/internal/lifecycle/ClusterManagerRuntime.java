@@ -245,6 +245,21 @@ public final class ClusterManagerRuntime {
         return node.withState(access -> task.get());
     }
 
+    /**
+     * Fails if another process has taken the address of a member that still seems live. Vert.x looks up that address
+     * for each new connection, and would deliver the member's messages to whoever accepts it.
+     */
+    public Future<Void> requireNoSuccessor(String nodeId) {
+        return onContext(() -> members.established(nodeId))
+                .compose(member ->
+                        member.map(NodeInternals.of(node)::hasSuccessor).orElseGet(() -> Future.succeededFuture(false)))
+                .compose(isReplaced -> isReplaced
+                        ? Future.failedFuture(
+                                new IllegalArgumentException("Cannot find the event bus address of member " + nodeId
+                                        + ": it has ended, and another process has its address"))
+                        : Future.succeededFuture());
+    }
+
     /** Writes one of this member's control keys; completes when the other members have acknowledged it. */
     public Future<Void> announce(String key, String value) {
         return runOnNode(access -> announce(access, key, value, announcements));

@@ -2,6 +2,7 @@
 package io.gossip.transport.internal.node;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
 import io.gossip.transport.GossipNode;
@@ -139,6 +140,13 @@ public abstract class NodeInternals {
      * @return completes when the request has been sent; fails if it cannot be sent or the node is closed
      */
     public abstract Future<Void> contactSeed(GossipAddress seed);
+
+    /**
+     * Asks at the peer port of a live member whether another process has taken its address.
+     *
+     * @return false also if the port does not respond at once; fails if the node is closed
+     */
+    public abstract Future<Boolean> hasSuccessor(NodeIdentity member);
 
     /** Registers the node's participation in the Raft group. The node leaves the group before it leaves the cluster. */
     public abstract void registerGroup(GroupPart part);
