@@ -341,6 +341,7 @@ final class ValidatedNodeConfigTest {
                     "ready-timeout",
                     "dead-node-memory",
                     "push-pause",
+                    "silence-timeout",
                     "peer-port",
                     "life-line-port",
                     "max-event-streams",
