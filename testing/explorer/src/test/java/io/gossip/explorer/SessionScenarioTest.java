@@ -45,6 +45,20 @@ class SessionScenarioTest {
     }
 
     @Test
+    void membersThatStartWhileTheOnlySeedIsDownAreNotExpectedToMeet() {
+        Scenario scenario = cluster(2, Seeds.FIRST)
+                .stop(2)
+                .awaitEnd(2)
+                .stop(1)
+                .awaitEnd(1)
+                .start(2)
+                .start(3)
+                .sleep(10_000);
+
+        passes(scenario.stop(2).awaitEnd(2).sleep(40_000), Checker.DURABILITY);
+    }
+
+    @Test
     void aRollingRestartKeepsAllSessions() {
         passes(cluster(3, Seeds.NAME).fill(1, 1_000).restart(1).restart(2).restart(3), Checker.JOIN);
     }

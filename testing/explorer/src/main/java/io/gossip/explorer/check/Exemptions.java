@@ -86,6 +86,9 @@ public final class Exemptions {
     /** The times at which the Raft group may have been lost, or have got a rival. */
     private final TreeSet<Double> risks = new TreeSet<>();
 
+    /** The members that started alone because no seed node ran, and the end of that partition. */
+    private final Map<Life, Double> stranded = new HashMap<>();
+
     /** The voters of a group of two that have ended and come back. The group has no quorum in between. */
     private final List<Life> halved = new ArrayList<>();
 
@@ -97,6 +100,7 @@ public final class Exemptions {
 
     public Exemptions(History history) {
         this.history = history;
+        history.lives.forEach(this::noteIfStranded);
         for (Operation operation : history.operations) {
             if (operation.group != null && operation.hasSucceeded()) {
                 births.merge(operation.group, operation.returned, Math::min);
@@ -259,7 +263,20 @@ public final class Exemptions {
 
     private boolean isSettled(double from, double to) {
         return history.isFaultless(from - SETTLE_MILLIS, to)
-                && crashes(from - SETTLE_MILLIS, to).isEmpty();
+                && crashes(from - SETTLE_MILLIS, to).isEmpty()
+                && stranded.entrySet().stream()
+                        .noneMatch(life -> life.getKey().ready <= to && life.getValue() >= from - SETTLE_MILLIS);
+    }
+
+    /** Records a member that became ready while no seed node ran, and until when it therefore could not find the others. */
+    private void noteIfStranded(Life life) {
+        double found = history.lives.stream()
+                .filter(seed -> history.seedAddresses.contains(seed.address) && seed.ended > life.started)
+                .mapToDouble(seed -> seed.started)
+                .reduce(life.ended, Math::min);
+        if (!history.seedAddresses.isEmpty() && found > life.ready) {
+            stranded.put(life, found);
+        }
     }
 
     private boolean hasStart(double from, double to) {
