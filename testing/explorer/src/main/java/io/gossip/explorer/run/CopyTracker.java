@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.run;
 
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.run.Clients.Session;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -50,7 +53,9 @@ final class CopyTracker {
     }
 
     private void recordLastCopies(Application ended) {
-        List<Application> others = cluster.running();
+        List<Application> others = cluster.running().stream()
+                .filter(other -> !hasHandedOver(other))
+                .toList();
         for (Session session : sessions) {
             int last = session.writes.size() - 1;
             while (last >= 0 && !session.writes.get(last).hasSucceeded()) {
@@ -70,6 +75,12 @@ final class CopyTracker {
                         .forEach(write -> recordIfLast(ended, others, session, List.of(write)));
             }
         }
+    }
+
+    /** A member that has announced its leave may still run for seconds, but can no longer pass its copy on. */
+    private static boolean hasHandedOver(Application application) {
+        GossipNode node = application.replica().node();
+        return node != null && NodeInternals.of(node).members().self().announces(ReservedKeys.STATE);
     }
 
     private void recordIfLast(Application ended, List<Application> others, Session session, List<Operation> writes) {

@@ -8,6 +8,7 @@ import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
+import io.gossip.transport.GossipNode;
 import java.lang.reflect.Field;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Replica {
     private final GossipClusterManager manager;
     private @Nullable LocalMapEntryStore store;
+    private @Nullable GossipNode node;
 
     Replica(GossipClusterManager manager) {
         this.manager = manager;
@@ -30,7 +32,15 @@ final class Replica {
                 && read(GossipClusterManager.class, "runtime", manager) instanceof ClusterManagerRuntime runtime) {
             store = ((MapReplicationRuntime) Objects.requireNonNull(read(ClusterManagerRuntime.class, "maps", runtime)))
                     .store();
+            node = (GossipNode) read(ClusterManagerRuntime.class, "node", runtime);
         }
+    }
+
+    /** {@return the member's node, also while it leaves; null before it has started} */
+    @Nullable
+    GossipNode node() {
+        attach();
+        return node;
     }
 
     private static @Nullable Object read(Class<?> type, String name, Object owner) {
