@@ -9,9 +9,14 @@ import io.gossip.virtual.Member;
 import io.gossip.virtual.Simulation;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.Message;
+import io.vertx.core.shareddata.AsyncMap;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,10 +37,49 @@ class SimultaneousStartTest {
         }
     }
 
-    private static List<String> askEachOther(Simulation simulation, int size) {
-        List<Host> hosts = IntStream.range(0, size)
+    /** The others may relay its heartbeat before any of them has its keys, which say that it is a cluster manager. */
+    @Test
+    void noneIsReadyWithoutTheSeedThatWasRunningBefore() {
+        for (int round = 350; round < 350 + ROUNDS; round++) { // about one in 400 has that order
+            List<String> values = Simulation.call(round, SimultaneousStartTest::readAtOnce);
+
+            assertThat(values).as("the values with seed %s", round).hasSize(3).containsOnly("value");
+        }
+    }
+
+    private static List<String> readAtOnce(Simulation simulation) {
+        List<Host> hosts = addHosts(simulation, 4);
+        GossipNodeOptions options = new GossipNodeOptions()
+                .setSeedNodes(hosts.stream().map(Host::gossipAddress).toList());
+        Member first = hosts.get(0).start(options);
+        simulation.await(withMap(first, map -> map.put("key", "value")));
+        simulation.sleep(Duration.ofSeconds(2));
+        SplittableRandom random = simulation.random("latency");
+        hosts.forEach(
+                host -> simulation.network().delay(host, Duration.ofMillis(random.nextInt(3) * random.nextInt(20))));
+        return simulation
+                .await(Future.all(hosts.stream()
+                        .skip(1)
+                        .map(host -> withMap(
+                                host.start(options), map -> map.get("key").map(String::valueOf)))
+                        .toList()))
+                .list();
+    }
+
+    private static <T> Future<T> withMap(Member member, Function<AsyncMap<String, String>, Future<T>> action) {
+        return member.ready()
+                .compose(ready -> member.call(vertx ->
+                        vertx.sharedData().<String, String>getAsyncMap("map").compose(action)));
+    }
+
+    private static List<Host> addHosts(Simulation simulation, int count) {
+        return IntStream.range(0, count)
                 .mapToObj(number -> simulation.addHost("m" + number))
                 .toList();
+    }
+
+    private static List<String> askEachOther(Simulation simulation, int size) {
+        List<Host> hosts = addHosts(simulation, size);
         GossipNodeOptions options = new GossipNodeOptions()
                 .setSeedNodes(hosts.stream().map(Host::gossipAddress).toList());
         List<Member> members = hosts.stream().map(host -> host.start(options)).toList();

@@ -2,6 +2,7 @@
 package io.gossip.cluster.internal.lifecycle;
 
 import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
@@ -25,10 +26,17 @@ final class SeedProbe {
         this.node = node;
     }
 
-    /** Probes at every tenth call; {@return whether a seed node is silent} */
+    /** Probes at every tenth call; {@return whether a seed node is silent, or the keys of a live member have not arrived} */
     boolean poll(ClusterAccess access) {
         Set<GossipAddress> silent = new LinkedHashSet<>(access.seedAddresses());
         access.liveNodes().forEach(member -> silent.remove(member.gossipAddress()));
+        // Its heartbeat may have been relayed before its keys. A Rust member has none of these, and merely costs the
+        // wait.
+        NodeInternals.of(node)
+                .members()
+                .others(true)
+                .filter(member -> member.isLive() && !member.announces(ReservedKeys.CAN))
+                .forEach(member -> silent.add(member.identity().gossipAddress()));
         if (polls++ % POLLS_BETWEEN_PROBES == 0) {
             silent.stream().limit(MAX_PROBED_SEEDS).forEach(NodeInternals.of(node)::contactSeed);
         }
