@@ -32,4 +32,22 @@ class RemovalScenarioTest {
     void aLogoutSurvivesAtAMemberThatStartedInALongPartitionAndKnowsNobody() {
         passes(partition(660_000).kill(2).start(2), Checker.REMOVAL);
     }
+
+    @Test
+    void aLeavingMemberHandsEarlierLogoutsOverThroughTheGossipFallback() {
+        Scenario scenario =
+                partition(90_000).sleep(20_000).blockPeerPort(1, 60_000).blockPeerPort(3, 60_000);
+
+        passes(scenario.start(3).awaitReady(3).stop(1).awaitEnd(1), Checker.REMOVAL);
+    }
+
+    @Test
+    void aLogoutSurvivesAtTheOnlySeedNodeThatRestartedInALongPartition() {
+        Scenario scenario = Scenario.of(1, 2, Seeds.FIRST)
+                .withoutConsistentData()
+                .startAll()
+                .sleep(10_000);
+
+        passes(scenario.kill(1).isolate(1, 660_000).sleep(5_000).start(1).sleep(60_000), Checker.REMOVAL);
+    }
 }

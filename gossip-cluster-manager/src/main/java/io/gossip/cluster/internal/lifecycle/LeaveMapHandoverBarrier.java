@@ -86,6 +86,7 @@ final class LeaveMapHandoverBarrier {
             Context context, GossipNode node, MapReplicationRuntime maps, ClusterManagerStatusRecorder statusRecorder) {
         LeaveMapHandoverBarrier barrier = new LeaveMapHandoverBarrier(context, node, maps, statusRecorder);
         maps.replica().markLeaving();
+        maps.fallback().markLeaving();
         barrier.poll();
         return barrier.passed.future();
     }

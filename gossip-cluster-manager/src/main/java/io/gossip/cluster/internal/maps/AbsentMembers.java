@@ -18,14 +18,14 @@ final class AbsentMembers {
     private static final long FALLBACK_CATCH_UP_MILLIS = 60_000;
 
     private final Collection<GossipedReplicationPeerInfo> others;
-    private final boolean hasSeeds;
+
     private final long deadNodeGraceMillis;
     private List<GossipedReplicationPeerInfo> absent = List.of();
 
     /** {@code others} is a live view. */
-    AbsentMembers(Collection<GossipedReplicationPeerInfo> others, boolean hasSeeds, long deadNodeGraceMillis) {
+    AbsentMembers(Collection<GossipedReplicationPeerInfo> others, long deadNodeGraceMillis) {
         this.others = others;
-        this.hasSeeds = hasSeeds;
+
         this.deadNodeGraceMillis = deadNodeGraceMillis;
     }
 
@@ -44,10 +44,9 @@ final class AbsentMembers {
         return !absent.isEmpty() || mayHaveStartedInPartition(nowMillis);
     }
 
-    /** The members behind the seed nodes are then unknown, and count as absent for as long as a dead member would. */
+    /** The other members are then unknown, and count as absent for as long as a dead one would. A seed node can be cut off too. */
     private boolean mayHaveStartedInPartition(long nowMillis) {
-        return hasSeeds
-                && nowMillis < deadNodeGraceMillis
+        return nowMillis < deadNodeGraceMillis
                 && others.stream().noneMatch(member -> member.replicates() || member.isReady());
     }
 

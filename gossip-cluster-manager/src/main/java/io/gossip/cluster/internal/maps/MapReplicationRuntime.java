@@ -86,7 +86,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         this.onTick = onTick;
         this.startNanos = environment.nanoTime();
         GossipNodeOptions options = node.options();
-        absent = new AbsentMembers(others, options.hasSeeds(), options.getDeadNodeGraceMillis());
+        absent = new AbsentMembers(others, options.getDeadNodeGraceMillis());
         boolean usesSignatures =
                 options.getIdentityKey() != null || !options.getTrustedSigners().isEmpty();
         KeyPair keys = usesSignatures ? ReplicationMessageAuthenticator.newKeyPair() : null;

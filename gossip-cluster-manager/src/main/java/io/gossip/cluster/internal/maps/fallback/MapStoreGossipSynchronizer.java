@@ -62,7 +62,7 @@ final class MapStoreGossipSynchronizer {
     private final Set<QualifiedMapKey> contradicted = new HashSet<>();
 
     private boolean hasRejectedImport;
-    private boolean hasReturnedReader;
+    private boolean publishesRemovals;
 
     MapStoreGossipSynchronizer(
             GossipedReplicationPeerInfo self,
@@ -108,11 +108,11 @@ final class MapStoreGossipSynchronizer {
     }
 
     /**
-     * Sets whether a reader has been away. It may still have values whose copies are gone, and
-     * release 0.2 serves those for up to a minute, so recent removals are published as far as they fit.
+     * Sets whether recent removals are published, as far as they fit, although they hide no published value. A reader that
+     * has been away may still have values whose copies are gone, and release 0.2 serves those for up to a minute.
      */
-    void setReturnedReader(boolean hasReturned) {
-        hasReturnedReader = hasReturned;
+    void setPublishesRemovals(boolean value) {
+        publishesRemovals = value;
     }
 
     void importAll(GossipedReplicationPeerInfo publisher) {
@@ -342,7 +342,7 @@ final class MapStoreGossipSynchronizer {
         // Older tombstones are kept for absent members without a time limit, and would fill the gossip state.
         boolean isRecent = tombstone != null
                 && clock.nowMillis() - tombstone.expiresAtMillis() < LocalMapEntryStore.TOMBSTONE_MILLIS;
-        if (isRecent && tombstone != null && tombstone.isRemoval() && hasReturnedReader) {
+        if (isRecent && tombstone != null && tombstone.isRemoval() && publishesRemovals) {
             GossipEncodedMapEntry removal = GossipEncodedMapEntry.removal(tombstone.timestamp());
             if (!isPublished(copiesSince(key, removal)) && (own != null || fitsOptionalRemoval(key, removal))) {
                 try {

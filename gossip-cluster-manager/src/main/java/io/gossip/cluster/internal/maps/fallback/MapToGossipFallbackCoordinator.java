@@ -62,6 +62,7 @@ public final class MapToGossipFallbackCoordinator {
     private int cursor;
     private long omittedInScan;
     private boolean hasProgress;
+    private boolean isLeaving;
 
     /**
      * Creates an inactive fallback.
@@ -146,11 +147,20 @@ public final class MapToGossipFallbackCoordinator {
             formerReaders.retainAll(
                     others.stream().map(GossipedReplicationPeerInfo::identity).collect(Collectors.toSet()));
         }
-        entries.setReturnedReader(nowReaders.stream().anyMatch(formerReaders::contains));
+        entries.setPublishesRemovals(isLeaving || nowReaders.stream().anyMatch(formerReaders::contains));
         readers = nowReaders;
         present = nowPresent;
         if (entries.retryRejectedImports()) {
             others.stream().filter(GossipedReplicationPeerInfo::isPresent).forEach(entries::importAll);
+        }
+    }
+
+    /** Publishes the recent removals too, because the readers need them against the values of members that are absent. */
+    public void markLeaving() {
+        isLeaving = true;
+        entries.setPublishesRemovals(true);
+        if (isActive()) {
+            startScan();
         }
     }
 
