@@ -34,7 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeriodicSeedRefresher {
     private static final long FIRST_RETRY_MILLIS = 1_000;
-    private static final long MAX_RETRY_MILLIS = 60_000;
+
+    /** Members that are alone accept writes, so they should meet soon after an outage of DNS. */
+    private static final long MAX_RETRY_MILLIS = 8_000;
 
     /** Shorter than the time for which the engine relies on an answer, so a request in this pause needs no lookup. */
     private static final long CONFIRM_PAUSE_MILLIS = 1_000;

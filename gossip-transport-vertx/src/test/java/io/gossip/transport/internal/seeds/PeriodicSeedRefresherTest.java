@@ -176,10 +176,10 @@ class PeriodicSeedRefresherTest {
     }
 
     @Test
-    void backsOffFromOneSecondToOneMinuteWhileAlone() {
+    void backsOffFromOneSecondToEightWhileAlone() {
         unknown("seed");
         refresh(60_000, "seed:5").start(reported::add);
-        assertThat(delaysOfNext(8)).containsExactly(1_000L, 2_000L, 4_000L, 8_000L, 16_000L, 32_000L, 60_000L, 60_000L);
+        assertThat(delaysOfNext(5)).containsExactly(1_000L, 2_000L, 4_000L, 8_000L, 8_000L);
     }
 
     @Test
