@@ -59,6 +59,22 @@ class SessionScenarioTest {
     }
 
     @Test
+    void membersThatStartedDuringALongDnsOutageMeetSoonAfterIt() {
+        Scenario scenario = Scenario.of(1, 2, Seeds.NAME).withoutConsistentData();
+
+        passes(scenario.failLookups(1, 70_000).startAll(), Checker.RECOVERY);
+    }
+
+    /** The wait for a seed node is only 200 ms once any ready member has responded, even one that is alone. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void aJoiningMemberContactsAllAddressesOfANameAtOnce(long randomSeed) {
+        Outcome outcome = passes(cluster(randomSeed, 3, Seeds.NAME).sleep(5_000).start(4), Checker.JOIN);
+
+        assertThat(startMillis(life(outcome, 4))).isLessThan(200);
+    }
+
+    @Test
     void aRollingRestartKeepsAllSessions() {
         passes(cluster(3, Seeds.NAME).fill(1, 1_000).restart(1).restart(2).restart(3), Checker.JOIN);
     }
