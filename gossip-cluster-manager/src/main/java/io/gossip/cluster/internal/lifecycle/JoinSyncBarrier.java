@@ -143,7 +143,8 @@ final class JoinSyncBarrier {
             lastProgressMillis = now;
         }
         maxPresent = Math.max(present, maxPresent);
-        lastAloneMillis = live.size() > 1 ? lastAloneMillis : now;
+        // On a slow link, map entries can keep the keys of a live cluster manager waiting for seconds.
+        lastAloneMillis = live.size() > 1 && !hasNewEntries ? lastAloneMillis : now;
         boolean knowsReadyMember = maps.others().stream().anyMatch(member -> member.isPresent() && member.isReady());
         boolean isLookingUp = now - startMillis < LOOKUP_TIMEOUT_MILLIS
                 && !NodeInternals.of(node).hasLookedUpSeeds()
