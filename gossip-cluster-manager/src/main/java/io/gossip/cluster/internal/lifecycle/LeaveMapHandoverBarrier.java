@@ -198,8 +198,8 @@ final class LeaveMapHandoverBarrier {
                     + " (peer-port), and stop members one at a time");
             return;
         }
-        if (maps.store().bytes() > 0
-                || (!staying.isEmpty() && !maps.store().seen().isEmpty())) {
+        boolean mayNeedRemovals = !staying.isEmpty() || maps.store().isMemberAbsent();
+        if (maps.store().bytes() > 0 || (mayNeedRemovals && !maps.store().seen().isEmpty())) {
             warn("it knows no reachable member that stays. This is normal when the whole cluster stops;"
                     + " otherwise stop a member only while another one is ready");
         }

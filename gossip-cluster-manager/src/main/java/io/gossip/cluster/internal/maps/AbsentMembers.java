@@ -18,14 +18,12 @@ final class AbsentMembers {
     private static final long FALLBACK_CATCH_UP_MILLIS = 60_000;
 
     private final Collection<GossipedReplicationPeerInfo> others;
-
     private final long deadNodeGraceMillis;
     private List<GossipedReplicationPeerInfo> absent = List.of();
 
     /** {@code others} is a live view. */
     AbsentMembers(Collection<GossipedReplicationPeerInfo> others, long deadNodeGraceMillis) {
         this.others = others;
-
         this.deadNodeGraceMillis = deadNodeGraceMillis;
     }
 
