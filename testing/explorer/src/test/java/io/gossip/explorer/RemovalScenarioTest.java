@@ -2,8 +2,11 @@
 package io.gossip.explorer;
 
 import static io.gossip.explorer.Expect.passes;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.run.Outcome;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import org.junit.jupiter.api.Test;
@@ -16,6 +19,19 @@ class RemovalScenarioTest {
                 .startAll()
                 .sleep(5_000)
                 .isolate(2, millis);
+    }
+
+    @Test
+    void aLogoutMayBeUndoneByAWriterThatNoRunningMemberHasHeardOf() {
+        Scenario scenario = Scenario.of(1, 2, Seeds.ALL)
+                .withoutConsistentData()
+                .start(1)
+                .awaitReady(1)
+                .sleep(1_000);
+
+        Outcome outcome = passes(scenario.isolate(1, 660_000).start(2).start(3).sleep(60_000), Checker.REMOVAL);
+
+        assertThat(outcome.exemptions()).contains(Reason.UNKNOWN_WRITER);
     }
 
     @Test

@@ -38,7 +38,7 @@ public final class Exemptions {
         LOSS_REPORTED,
         /** Wall clocks order the writes that have not seen each other, so a wrong clock can make an earlier one win. */
         WRONG_CLOCK,
-        /** A member that starts in a partition is unknown to the other side, which keeps its removals for it no longer than usual. */
+        /** If one side of a partition has started during it, the sides do not know each other, and keep removals no longer than usual. */
         UNKNOWN_WRITER,
         /** Sessions and the event bus are eventually consistent. During a fault, and until it has settled, operations may fail or be stale. */
         NOT_SETTLED,
@@ -174,10 +174,22 @@ public final class Exemptions {
                 .filter(life -> life.equals(removal.life) || history.seedAddresses.contains(life.address))
                 .toList();
         return history.disturbances.stream()
-                .anyMatch(fault -> fault.from() <= writer.started
-                        && fault.to() >= removal.invoked + TOMBSTONE_MILLIS
-                        && (fault.step().action() == Action.FAIL_LOOKUPS
-                                || contacts.stream().anyMatch(contact -> separates(fault, writer, contact))));
+                .filter(fault -> fault.to() >= removal.invoked + TOMBSTONE_MILLIS)
+                .anyMatch(fault -> hasOnlyNewcomers(fault, removal, writer)
+                        || (fault.from() <= writer.started
+                                && (fault.step().action() == Action.FAIL_LOOKUPS
+                                        || contacts.stream().anyMatch(contact -> separates(fault, writer, contact)))));
+    }
+
+    /** {@return whether all members on the remover's side of a fault have started during it} */
+    private boolean hasOnlyNewcomers(Disturbance fault, Operation removal, Life writer) {
+        return separates(fault, writer, removal.life)
+                && history.lives.stream()
+                        .filter(life -> !life.equals(writer)
+                                && life.ended >= removal.invoked
+                                && !separates(fault, life, removal.life))
+                        .allMatch(life -> life.started >= fault.from())
+                && removal.life.started >= fault.from();
     }
 
     private boolean mayBeGone(Operation write, Operation read) {
@@ -234,11 +246,22 @@ public final class Exemptions {
 
     /** A member that has found a ready one does not wait for a slow name, although the two sides of a partition have different data. */
     private boolean hasFoundOtherSide(History.Join join) {
+        double from = join.life().started - SETTLE_MILLIS;
         double ready = join.life().ready;
+
         return history.lives.stream()
                 .filter(other -> !other.equals(join.life()) && !other.equals(join.seed()) && other.serves(ready, ready))
-                .anyMatch(other -> areSeparated(other, join.seed(), join.life().started - SETTLE_MILLIS, ready)
-                        && !areSeparated(other, join.life(), Math.nextDown(ready), Math.nextDown(ready)));
+                .filter(other -> !areSeparated(other, join.life(), Math.nextDown(ready), Math.nextDown(ready)))
+                .anyMatch(other -> areSeparated(other, join.seed(), from, ready) || lackedLookups(other, from, ready));
+    }
+
+    /** {@return whether a member may have started alone because of a fault of DNS that reaches into the interval} */
+    private boolean lackedLookups(Life life, double from, double to) {
+        return history.disturbances.stream()
+                .filter(fault -> fault.overlaps(life.started, life.ready) && fault.overlaps(from, to))
+                .map(Disturbance::step)
+                .anyMatch(step -> step.action() == Action.FAIL_LOOKUPS
+                        || (step.action() == Action.DELAY_LOOKUPS && life.ready - life.started >= LOOKUP_MILLIS));
     }
 
     private boolean areSeparated(Life one, Life other, double from, double to) {
