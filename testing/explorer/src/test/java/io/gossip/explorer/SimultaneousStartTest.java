@@ -55,8 +55,8 @@ class SimultaneousStartTest {
         simulation.await(withMap(first, map -> map.put("key", "value")));
         simulation.sleep(Duration.ofSeconds(2));
         SplittableRandom random = simulation.random("latency");
-        hosts.forEach(
-                host -> simulation.network().delay(host, Duration.ofMillis(random.nextInt(3) * random.nextInt(20))));
+        hosts.forEach(host ->
+                simulation.network().delay(host, Duration.ofMillis(random.nextInt(3) * (long) random.nextInt(20))));
         return simulation
                 .await(Future.all(hosts.stream()
                         .skip(1)
