@@ -41,6 +41,23 @@ class GroupScenarioTest {
     }
 
     @Test
+    void theLastVoterHandsTheGroupToASeedNodeThatItDoesNotKnowYet() {
+        Scenario scenario = cluster(2, Seeds.FIRST).restart(1).stop(2).awaitEnd(2);
+
+        passesWithSeveralSeeds(scenario, Checker.LINEARIZABILITY)
+                .forEach(outcome -> assertThat(outcome.exemptions()).doesNotContain(Exemptions.Reason.GROUP_AT_RISK));
+    }
+
+    @Test
+    void aMemberThatStartedWithoutItsSeedNodeCannotTakeTheGroup() {
+        Scenario scenario = cluster(2, Seeds.FIRST).stop(1).awaitEnd(1).start(3).awaitReady(3);
+
+        Outcome outcome = passes(scenario.stop(2).awaitEnd(2).start(1).sleep(10_000), Checker.LINEARIZABILITY);
+
+        assertThat(outcome.toString()).contains("m2#1 WARNING This member leaves although consistent maps");
+    }
+
+    @Test
     void oneOfThreeMembersMayCrash() {
         passes(cluster(3, Seeds.ALL).powerOff(1).sleep(15_000), Checker.QUORUM);
     }

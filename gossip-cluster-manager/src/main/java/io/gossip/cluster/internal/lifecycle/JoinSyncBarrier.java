@@ -16,6 +16,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.node.SeedProbe;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

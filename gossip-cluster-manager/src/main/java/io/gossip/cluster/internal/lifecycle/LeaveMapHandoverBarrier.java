@@ -12,7 +12,7 @@ import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.node.SeedSearch;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Holds a leaving member back until a member that is ready and stays has its map entries.
@@ -39,8 +38,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> confined to the context of the node.
  */
 final class LeaveMapHandoverBarrier {
-    private static final long POLL_MILLIS = 10;
-
     /** The wait without progress. It outlasts the switch to the gossip fallback. */
     private static final long STALL_TIMEOUT_MILLIS = 10_000;
 
@@ -53,11 +50,6 @@ final class LeaveMapHandoverBarrier {
     /** The time that a newly listed member has to become live. Otherwise it was dead before this member heard of it. */
     private static final long NEWLY_LISTED_MILLIS = 3_000;
 
-    /** The wait for a response from the seed nodes, after their names have been looked up again. */
-    private static final long SEED_TIMEOUT_MILLIS = 500;
-
-    private static final long LOOKUP_TIMEOUT_MILLIS = 1_500;
-
     private static final Duration CONFIRMATION_ROUND = Duration.ofSeconds(1);
 
     private final Context context;
@@ -65,11 +57,8 @@ final class LeaveMapHandoverBarrier {
     private final MapReplicationRuntime maps;
     private final ClusterManagerStatusRecorder statusRecorder;
     private final Promise<Void> passed = Promise.promise();
-    private final SeedProbe seeds;
+    private final SeedSearch seeds;
     private final long startMillis;
-    private @Nullable Future<Void> lookup;
-    private long lookupDeadlineMillis;
-    private long lastLookupMillis;
 
     private LeaveMapHandoverBarrier(
             Context context, GossipNode node, MapReplicationRuntime maps, ClusterManagerStatusRecorder statusRecorder) {
@@ -78,7 +67,7 @@ final class LeaveMapHandoverBarrier {
         this.maps = maps;
         this.statusRecorder = statusRecorder;
         this.startMillis = maps.replica().runningMillis();
-        this.seeds = new SeedProbe(node);
+        this.seeds = new SeedSearch(node);
     }
 
     /** {@return completes when the member may stop; fails with a {@link TimeoutException} as described above} */
@@ -113,7 +102,8 @@ final class LeaveMapHandoverBarrier {
             return;
         }
         long now = replica.runningMillis();
-        boolean isAskingSeeds = askSeeds(access, staying, now);
+        boolean isAskingSeeds =
+                seeds.poll(access, staying.stream().noneMatch(GossipedReplicationPeerInfo::isLive), now);
         Set<NodeIdentity> readers = staying.stream()
                 .filter(GossipedReplicationPeerInfo::isReady)
                 .map(GossipedReplicationPeerInfo::identity)
@@ -133,19 +123,7 @@ final class LeaveMapHandoverBarrier {
     }
 
     private void pollLater() {
-        TimerHandleFactory.setTimer(context, POLL_MILLIS, this::poll);
-    }
-
-    /** {@return whether a seed node may still respond} */
-    private boolean askSeeds(ClusterAccess access, List<GossipedReplicationPeerInfo> staying, long now) {
-        if (lookup == null && staying.stream().noneMatch(GossipedReplicationPeerInfo::isLive)) {
-            lookup = NodeInternals.of(node).refreshSeeds();
-            lookupDeadlineMillis = now + LOOKUP_TIMEOUT_MILLIS;
-            lastLookupMillis = now;
-        }
-        boolean isLookingUp = lookup != null && !lookup.isComplete() && now < lookupDeadlineMillis;
-        lastLookupMillis = isLookingUp ? now : lastLookupMillis;
-        return (seeds.poll(access) && now - lastLookupMillis < SEED_TIMEOUT_MILLIS) || isLookingUp;
+        TimerHandleFactory.setTimer(context, SeedSearch.POLL_MILLIS, this::poll);
     }
 
     /** {@return the other members with a cluster manager that are neither leaving nor gone} */

@@ -3,6 +3,7 @@ package io.gossip.consistent.internal.group;
 
 import io.gossip.transport.internal.timer.TimerScheduler;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,11 @@ public interface RaftMemberEnvironment extends TimerScheduler {
     /** {@return the last announcement of each member that is not live, but has neither left nor been restarted} */
     default Map<String, String> unreachableMembers() {
         return Map.of();
+    }
+
+    /** Asks the seed nodes for members that this one does not know yet; {@return completes when no more are expected} */
+    default CompletableFuture<Void> findMembers() {
+        return CompletableFuture.completedFuture(null);
     }
 
     /** {@return whether gossip about an existing group may still arrive, so that it is too early to bootstrap one} */

@@ -86,6 +86,7 @@ public final class RaftGroupMember {
     private int unavailableTicks;
     private TimerHandle timer = TimerHandle.NONE;
     private @Nullable LocalGracefulLeaveProgress gracefulLeave;
+    private @Nullable CompletableFuture<Void> memberSearch;
     private @Nullable VoterRollCall rollCall;
     private boolean isStopped;
     private boolean hasLeaveTimedOut;
@@ -450,18 +451,37 @@ public final class RaftGroupMember {
     }
 
     private void stopIfReleased() {
-        if (gracefulLeave == null) {
+        if (gracefulLeave == null || isStopped) {
             return;
         }
-        boolean isReleased = (voter == null || candidates().size() == 1) && client.session() == 0;
+        boolean isReleased = (voter == null || isLastMember(voter)) && client.session() == 0;
+
         if (isReleased || gracefulLeave.isOverdue(environment.nanoTime(), client)) {
             hasLeaveTimedOut = !isReleased;
             boolean hasNoSuccessor = candidates().size() == 1 || !groups.hasLeader();
             if (hasNoSuccessor && !groups.rivals().isEmpty()) {
                 logDiscardedState("because it stopped, while other members belong to " + groups.rivals());
+            } else if (candidates().size() == 1 && voter != null && voter.hasData()) {
+                environment.warn("This member leaves although consistent maps and counters may be lost: it knows no"
+                        + " reachable member that can take its vote. This is normal when the whole cluster stops;"
+                        + " otherwise stop a member only while another one is ready");
             }
             stop();
         }
+    }
+
+    /** A voter with state first asks the seed nodes, because one that has just restarted can be ready and still unknown. */
+    private boolean isLastMember(RaftReplicaServer node) {
+        if (candidates().size() > 1) {
+            return false;
+        }
+        if (memberSearch == null && node.hasState()) {
+            memberSearch = environment.findMembers();
+            if (!memberSearch.isDone()) {
+                memberSearch.thenRun(this::stopIfReleased);
+            }
+        }
+        return memberSearch == null || memberSearch.isDone();
     }
 
     /** {@return whether this member stopped before the group had confirmed that it left} */

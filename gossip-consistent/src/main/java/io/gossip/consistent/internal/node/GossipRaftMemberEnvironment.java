@@ -20,6 +20,7 @@ import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.node.SeedSearch;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
@@ -226,6 +227,23 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     @Override
     public boolean isDiscoveringGroup() {
         return seedless != null && seedless.mustWait();
+    }
+
+    @Override
+    public CompletableFuture<Void> findMembers() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        pollSeeds(new SeedSearch(node), 0, done);
+        return done;
+    }
+
+    private void pollSeeds(SeedSearch search, long elapsedMillis, CompletableFuture<Void> done) {
+        node.withState(access -> search.poll(access, true, elapsedMillis)).onComplete(mayRespond -> {
+            if (mayRespond.succeeded() && mayRespond.result()) {
+                setTimer(SeedSearch.POLL_MILLIS, () -> pollSeeds(search, elapsedMillis + SeedSearch.POLL_MILLIS, done));
+            } else {
+                done.complete(null);
+            }
+        });
     }
 
     private void membersChanged(List<MemberEvent> events) {

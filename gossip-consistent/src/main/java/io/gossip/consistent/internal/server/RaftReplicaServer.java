@@ -150,6 +150,11 @@ public final class RaftReplicaServer {
         return state.highestToken() != 0;
     }
 
+    /** {@return whether it has map entries or counters} */
+    public boolean hasData() {
+        return state.bytes() > 0;
+    }
+
     /** {@return whether it knows that it was removed} */
     public boolean isRemoved() {
         return raft.node().getStatus() == RaftNodeStatus.TERMINATED;

@@ -445,11 +445,11 @@ public final class Exemptions {
     }
 
     private boolean isSafeStop(Life life) {
-        return life.ending == Ending.STOPPED && staying(life) >= 1 && isGroupWhole(life);
+        return life.ending == Ending.STOPPED && stayingVoters(life) >= 1 && isGroupWhole(life);
     }
 
     private boolean isSingleCrash(Life life) {
-        return life.ending != Ending.STOPPED && staying(life) >= 2 && isGroupWhole(life);
+        return life.ending != Ending.STOPPED && stayingVoters(life) >= 2 && isGroupWhole(life);
     }
 
     /** The manual promises a recovery without loss if one of two members comes back at its address. */
@@ -524,6 +524,14 @@ public final class Exemptions {
     }
 
     /** {@return the number of members that were ready when one began to leave, and stayed until it had ended} */
+    /** A member that has not been able to find the others cannot vote. */
+    private long stayingVoters(Life leaving) {
+        return history.lives.stream()
+                .filter(life -> life.serves(leaving.leaving, leaving.ended))
+                .filter(life -> stranded.getOrDefault(life, 0.0) <= leaving.leaving)
+                .count();
+    }
+
     private long staying(Life leaving) {
         return history.lives.stream()
                 .filter(life -> life.serves(leaving.leaving, leaving.ended))

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.cluster.internal.lifecycle;
+package io.gossip.transport.internal.node;
 
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.node.NodeInternals;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -16,7 +15,7 @@ import java.util.Set;
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
-final class SeedProbe {
+public final class SeedProbe {
     private static final int POLLS_BETWEEN_PROBES = 10;
     private static final int MAX_PROBED_SEEDS = 8;
 
@@ -24,12 +23,12 @@ final class SeedProbe {
     private final Set<GossipAddress> probed = new HashSet<>();
     private int polls;
 
-    SeedProbe(GossipNode node) {
+    public SeedProbe(GossipNode node) {
         this.node = node;
     }
 
     /** Probes new addresses at once, and all at every tenth call; {@return whether a seed node is silent, or the keys of a live member have not arrived} */
-    boolean poll(ClusterAccess access) {
+    public boolean poll(ClusterAccess access) {
         Set<GossipAddress> silent = new LinkedHashSet<>(access.seedAddresses());
         access.liveNodes().forEach(member -> silent.remove(member.gossipAddress()));
         // Its heartbeat may have been relayed before its keys. A Rust member has none, and costs the wait.
