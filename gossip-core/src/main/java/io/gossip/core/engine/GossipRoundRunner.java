@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  * stops too, which nobody can observe. The mode that imitates chitchat never stops.
  */
 final class GossipRoundRunner {
+    /** More than a round contacts, because in a scale-down the targets may leave too, and then tell nobody. */
+    private static final int LEAVE_FANOUT = 8;
+
     private static final int MAX_ACK_BEATS_PER_ROUND = 128;
 
     /** The first rounds run ten times as fast, because they mostly serve to discover the members. */
@@ -231,9 +234,9 @@ final class GossipRoundRunner {
         liveNodes.begin();
     }
 
-    /** Announces the graceful leave to as many members as a round would contact. */
     void announceLeave(long nowNanos) {
-        PeerSelection targets = selector.select(peers(), members.config().fanout(), random);
+        PeerSelection targets =
+                selector.select(peers(), Math.max(members.config().fanout(), LEAVE_FANOUT), random);
         syns.clear();
         for (GossipAddress target : targets.live()) {
             ProtocolVersion version = versions.towards(target);
