@@ -279,12 +279,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void getNodeInfo(String nodeId, Completable<NodeInfo> promise) {
-        Supplier<NodeInfo> lookUp = () -> registry()
-                .info(nodeId)
-                .orElseThrow(() -> new IllegalArgumentException("Cannot find the event bus address of member " + nodeId
-                        + ": it has left the cluster, or has not finished joining."
-                        + " Retry if getNodes() still lists it"));
-        whileJoined(running -> running.requireNoSuccessor(nodeId).compose(same -> running.onContext(lookUp)), promise);
+        whileJoined(running -> running.requireNoSuccessor(nodeId).compose(same -> running.nodeInfo(nodeId)), promise);
     }
 
     @Override

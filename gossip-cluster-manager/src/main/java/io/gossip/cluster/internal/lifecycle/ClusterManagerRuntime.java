@@ -36,6 +36,7 @@ import io.vertx.core.Closeable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.time.Duration;
 import java.util.List;
@@ -65,6 +66,11 @@ public final class ClusterManagerRuntime {
 
     /** The time to wait for messages that were sent before their senders knew that this member is closing. */
     private static final long DRAIN_MILLIS = 20;
+
+    /** Two gossip rounds. A request can arrive before the keys of its sender, and the reply needs that address. */
+    private static final long ADDRESS_TIMEOUT_MILLIS = 2_000;
+
+    private static final long ADDRESS_POLL_MILLIS = 20;
 
     private final Vertx vertx;
     private final DedicatedEventLoop loop;
@@ -258,6 +264,26 @@ public final class ClusterManagerRuntime {
                                 new IllegalArgumentException("Cannot find the event bus address of member " + nodeId
                                         + ": it has ended, and another process has its address"))
                         : Future.succeededFuture());
+    }
+
+    /** {@return the event bus address of a member, after a short wait if it is not known yet} */
+    public Future<NodeInfo> nodeInfo(String nodeId) {
+        return nodeInfo(nodeId, ADDRESS_TIMEOUT_MILLIS);
+    }
+
+    private Future<NodeInfo> nodeInfo(String nodeId, long remainingMillis) {
+        return onContext(() -> members.info(nodeId)).compose(info -> {
+            if (info.isPresent()) {
+                return Future.succeededFuture(info.get());
+            }
+            return remainingMillis > 0
+                    ? vertx.timer(ADDRESS_POLL_MILLIS)
+                            .compose(later -> nodeInfo(nodeId, remainingMillis - ADDRESS_POLL_MILLIS))
+                    : Future.failedFuture(
+                            new IllegalArgumentException("Cannot find the event bus address of member " + nodeId
+                                    + ": it has left the cluster, or has not finished joining."
+                                    + " Retry if getNodes() still lists it"));
+        });
     }
 
     /** Writes one of this member's control keys; completes when the other members have acknowledged it. */
