@@ -75,6 +75,17 @@ class SessionScenarioTest {
     }
 
     @Test
+    void membersThatNeverReachedTheOnlySeedBeforeItWasLostAreNotExpectedToMeet() {
+        Scenario scenario = Scenario.of(1, 3, Seeds.FIRST)
+                .withoutConsistentData()
+                .start(1)
+                .awaitReady(1)
+                .isolate(1, 20_000);
+
+        passes(scenario.start(2).start(3).sleep(10_000).powerOff(1).sleep(60_000), Checker.DURABILITY);
+    }
+
+    @Test
     void aRollingRestartKeepsAllSessions() {
         passes(cluster(3, Seeds.NAME).fill(1, 1_000).restart(1).restart(2).restart(3), Checker.JOIN);
     }

@@ -62,6 +62,9 @@ public final class Exemptions {
     /** The time limit of a DNS lookup, beyond which the name counts as unavailable. */
     private static final long LOOKUP_MILLIS = 5_000;
 
+    /** The time for which a starting member waits for a seed node before it starts alone. */
+    private static final long ALONE_MILLIS = 3_000;
+
     /** From these values on, a fault can hide a seed node for the few seconds that a start waits. */
     private static final long HIDING_LOSS_PERCENT = 20;
 
@@ -291,15 +294,26 @@ public final class Exemptions {
                         .noneMatch(life -> life.getKey().ready <= to && life.getValue() >= from - SETTLE_MILLIS);
     }
 
-    /** Records a member that became ready while no seed node ran, and until when it therefore could not find the others. */
+    /** Records a member that became ready without a seed node, and until when it therefore could not find the others. */
     private void noteIfStranded(Life life) {
+        double hiddenUntil = life.ready - life.started < ALONE_MILLIS ? life.started : endOfFaults(life.ready);
+
         double found = history.lives.stream()
-                .filter(seed -> history.seedAddresses.contains(seed.address) && seed.ended > life.started)
+                .filter(seed -> history.seedAddresses.contains(seed.address) && seed.ended > hiddenUntil)
                 .mapToDouble(seed -> seed.started)
                 .reduce(life.ended, Math::min);
         if (!history.seedAddresses.isEmpty() && found > life.ready) {
             stranded.put(life, found);
         }
+    }
+
+    /** {@return the first time from the given one on at which no fault is active} */
+    private double endOfFaults(double time) {
+        double end = history.disturbances.stream()
+                .filter(fault -> fault.from() <= time)
+                .mapToDouble(Disturbance::to)
+                .reduce(time, Math::max);
+        return end > time ? endOfFaults(end) : time;
     }
 
     private boolean hasStart(double from, double to) {
