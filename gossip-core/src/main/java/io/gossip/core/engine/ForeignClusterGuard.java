@@ -50,6 +50,8 @@ final class ForeignClusterGuard {
     /** A SYN in return is sent right after the response. */
     private static final long SYN_IN_RETURN_NANOS = 200_000_000;
 
+    private static final long ROUND_TRIP_NANOS = 1_000_000_000;
+
     /** What to do with a received digest. */
     enum Verdict {
         /** Process it. */
@@ -133,7 +135,12 @@ final class ForeignClusterGuard {
     boolean tryProbe(GossipAddress target, long nowNanos) {
         Contact contact = contact(target, nowNanos);
         contact.isProbed = true;
-        return members.trust.isSeed(target) || !isBefore(nowNanos, contact.pausedNanos);
+        boolean isDue = members.trust.isSeed(target) || !isBefore(nowNanos, contact.pausedNanos);
+        if (isDue && contact.wasPaused) {
+            // The response may be lost or overtaken, and the probes go on for a day.
+            contact.synInReturnNanos = nowNanos + ROUND_TRIP_NANOS;
+        }
+        return isDue;
     }
 
     /** Judges a SYN. {@code resolved} is null for V0 and V1. */

@@ -35,6 +35,7 @@ class ForeignClusterTest {
     private final VirtualCluster cluster = new VirtualCluster(7);
     private final ProtocolChoice protocol;
     private long generation;
+    private Duration grace = GRACE;
 
     ForeignClusterTest(ProtocolChoice protocol) {
         this.protocol = protocol;
@@ -46,7 +47,7 @@ class ForeignClusterTest {
                 ++generation,
                 port,
                 Map.of("name", id),
-                b -> b.quickStart(true).protocolVersion(protocol).deadNodeGrace(GRACE),
+                b -> b.quickStart(true).protocolVersion(protocol).deadNodeGrace(grace),
                 seeds);
     }
 
@@ -136,6 +137,26 @@ class ForeignClusterTest {
 
         assertKnowsOnly(a1, "a");
         assertThat(heir.inbox).isEmpty();
+    }
+
+    @Test
+    void ignoresTheSynInReturnOfAKnownHeirWhoseResponseIsLost() {
+        grace = Duration.ofHours(1);
+        Node a1 = survivor();
+        rounds(50);
+        VirtualCluster.ScriptedPeer heir = cluster.scriptedPeer(2);
+        rounds(2);
+        Digest own = Digest.of(List.of(entry(heir.identity("b1", 9), 5)));
+        heir.send(a1, new Message.SynAck(own, new Delta(List.of())));
+        heir.inbox.clear();
+        for (int round = 0; round < 1_000 && heir.inbox.isEmpty(); round++) {
+            rounds(1);
+        }
+        assertThat(heir.inbox).as("the next probe").isNotEmpty();
+
+        heir.send(a1, new Message.Syn(own, "test"));
+
+        assertKnowsOnly(a1, "a");
     }
 
     @Test
