@@ -20,6 +20,7 @@ final class AbsentMembers {
     private final Collection<GossipedReplicationPeerInfo> others;
     private final long deadNodeGraceMillis;
     private List<GossipedReplicationPeerInfo> absent = List.of();
+    private long unknownUntilMillis = -1;
 
     /** {@code others} is a live view. */
     AbsentMembers(Collection<GossipedReplicationPeerInfo> others, long deadNodeGraceMillis) {
@@ -39,7 +40,12 @@ final class AbsentMembers {
 
     /** {@return whether a member is absent, or one that is not known may be} The time counts from the start. */
     boolean mayExist(long nowMillis) {
-        return !absent.isEmpty() || mayHaveStartedInPartition(nowMillis);
+        if (mayHaveStartedInPartition(nowMillis)) {
+            // The first keys to arrive may be those of a member that has ended. A short time alone is an ordinary
+            // start.
+            unknownUntilMillis = nowMillis + Math.min(nowMillis, FALLBACK_CATCH_UP_MILLIS);
+        }
+        return !absent.isEmpty() || nowMillis <= Math.min(unknownUntilMillis, deadNodeGraceMillis - 1);
     }
 
     /** The other members are then unknown, and count as absent for as long as a dead one would. A seed node can be cut off too. */
