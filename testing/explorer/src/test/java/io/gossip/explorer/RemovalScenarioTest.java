@@ -46,7 +46,9 @@ class RemovalScenarioTest {
 
     @Test
     void aLogoutSurvivesAtAMemberThatStartedInALongPartitionAndKnowsNobody() {
-        passes(partition(660_000).kill(2).start(2), Checker.REMOVAL);
+        Outcome outcome = passes(partition(660_000).kill(2).start(2), Checker.REMOVAL);
+
+        assertThat(outcome.exemptions()).doesNotContain(Reason.UNKNOWN_WRITER);
     }
 
     @Test
@@ -64,6 +66,9 @@ class RemovalScenarioTest {
                 .startAll()
                 .sleep(10_000);
 
-        passes(scenario.kill(1).isolate(1, 660_000).sleep(5_000).start(1).sleep(60_000), Checker.REMOVAL);
+        Outcome outcome = passes(
+                scenario.kill(1).isolate(1, 660_000).sleep(5_000).start(1).sleep(60_000), Checker.REMOVAL);
+
+        assertThat(outcome.exemptions()).doesNotContain(Reason.UNKNOWN_WRITER);
     }
 }

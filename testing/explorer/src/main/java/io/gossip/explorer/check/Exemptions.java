@@ -62,9 +62,6 @@ public final class Exemptions {
     /** The time limit of a DNS lookup, beyond which the name counts as unavailable. */
     private static final long LOOKUP_MILLIS = 5_000;
 
-    /** The time for which a starting member waits for a seed node before it starts alone. */
-    private static final long ALONE_MILLIS = 3_000;
-
     /** From these values on, a fault can hide a seed node for the few seconds that a start waits. */
     private static final long HIDING_LOSS_PERCENT = 20;
 
@@ -184,15 +181,19 @@ public final class Exemptions {
                                         || contacts.stream().anyMatch(contact -> separates(fault, writer, contact)))));
     }
 
-    /** {@return whether all members on the remover's side of a fault have started during it} */
+    /** {@return whether the remover has met others, and all members on its side of a partition have started during it} */
     private boolean hasOnlyNewcomers(Disturbance fault, Operation removal, Life writer) {
-        return separates(fault, writer, removal.life)
-                && history.lives.stream()
-                        .filter(life -> !life.equals(writer)
-                                && life.ended >= removal.invoked
-                                && !separates(fault, life, removal.life))
-                        .allMatch(life -> life.started >= fault.from())
-                && removal.life.started >= fault.from();
+        List<Life> side = history.lives.stream()
+                .filter(life -> !life.equals(writer) && !life.equals(removal.life))
+                .filter(life -> life.ended >= removal.invoked && life.started < fault.to())
+                .filter(life -> !separates(fault, life, removal.life))
+                .toList();
+        return EnumSet.of(Action.ISOLATE, Action.ISOLATE_PAIR, Action.BLOCK_GOSSIP)
+                        .contains(fault.step().action())
+                && separates(fault, writer, removal.life)
+                && removal.life.started >= fault.from()
+                && !side.isEmpty()
+                && side.stream().allMatch(life -> life.started >= fault.from());
     }
 
     private boolean mayBeGone(Operation write, Operation read) {
@@ -296,10 +297,10 @@ public final class Exemptions {
 
     /** Records a member that became ready without a seed node, and until when it therefore could not find the others. */
     private void noteIfStranded(Life life) {
-        double hiddenUntil = life.ready - life.started < ALONE_MILLIS ? life.started : endOfFaults(life.ready);
 
         double found = history.lives.stream()
-                .filter(seed -> history.seedAddresses.contains(seed.address) && seed.ended > hiddenUntil)
+                .filter(seed -> history.seedAddresses.contains(seed.address)
+                        && seed.ended > firstContact(life, seed, life.started))
                 .mapToDouble(seed -> seed.started)
                 .reduce(life.ended, Math::min);
         if (!history.seedAddresses.isEmpty() && found > life.ready) {
@@ -307,13 +308,13 @@ public final class Exemptions {
         }
     }
 
-    /** {@return the first time from the given one on at which no fault is active} */
-    private double endOfFaults(double time) {
+    /** {@return the first time from the given one on at which no fault separates two members} */
+    private double firstContact(Life one, Life other, double time) {
         double end = history.disturbances.stream()
-                .filter(fault -> fault.from() <= time)
+                .filter(fault -> fault.from() <= time && !one.equals(other) && separates(fault, one, other))
                 .mapToDouble(Disturbance::to)
                 .reduce(time, Math::max);
-        return end > time ? endOfFaults(end) : time;
+        return end > time ? firstContact(one, other, end) : time;
     }
 
     private boolean hasStart(double from, double to) {
