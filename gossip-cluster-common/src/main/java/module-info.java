@@ -13,6 +13,9 @@ module io.gossip.common {
             io.gossip.eventbus;
     exports io.gossip.common.internal.module to
             io.gossip.consistent;
+    exports io.gossip.common.internal.seeds to
+            io.gossip.cluster,
+            io.gossip.consistent;
     exports io.gossip.common.internal.serialization to
             io.gossip.cluster,
             io.gossip.consistent;

@@ -22,6 +22,7 @@ module io.gossip.core {
             io.gossip.transport;
     exports io.gossip.core.internal.table to
             io.gossip.cluster,
+            io.gossip.common,
             io.gossip.consistent,
             io.gossip.transport;
 }

@@ -2,6 +2,7 @@
 package io.gossip.consistent.internal.node;
 
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
+import io.gossip.common.internal.seeds.SeedSearch;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
@@ -20,7 +21,6 @@ import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.node.SeedSearch;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport.internal.node;
+package io.gossip.common.internal.seeds;
 
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import org.jspecify.annotations.Nullable;
 

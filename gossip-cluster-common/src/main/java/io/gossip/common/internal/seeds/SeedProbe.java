@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport.internal.node;
+package io.gossip.common.internal.seeds;
 
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
