@@ -135,4 +135,17 @@ class VoterLossScenarioTest {
         Checker.RECOVERY.check(outcome.history(), exemptions);
         assertThat(exemptions.used()).isEmpty();
     }
+
+    @Test
+    void theGroupSurvivesALeaveAfterTheLossOfAMachine() {
+        Scenario scenario = Scenario.of(1, 3, Seeds.ALL)
+                .startAll()
+                .sleep(10_000)
+                .powerOff(3)
+                .sleep(40_000);
+
+        Outcome outcome = passes(scenario.stop(1).awaitEnd(1).sleep(40_000), Checker.AVAILABILITY);
+
+        assertThat(groups(outcome)).hasSize(1);
+    }
 }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <li>A new member is a learner first. It is promoted when it has the state, and only then is the voter that it
  * replaces removed. In the other order, two failures within seconds would cost the quorum.
  * <li>Nothing changes unless a quorum of the voters responds, before and after the change.
- * <li>An unreachable voter stays until it can be replaced, because it may come back. A voter that is known to be gone
- * is removed.
+ * <li>An unreachable voter stays until it can be replaced, because it may come back.  A voter that is known to be gone
+ * is removed. So is one that has long been silent when another voter leaves, because those that stay would have no quorum.
  * <li>One of two voters is removed only at its own request. Otherwise the other could commit alone without its
  * knowledge, and lossless quorum recovery could not trust its log.
  * </ul>
@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 public final class VoterChangePlanner {
     /** A voter is replaced after this silence, even if gossip still hears from it. */
     static final long SILENCE_MILLIS = 5_000;
+
+    /** A voter that prevents a leave is removed after this silence. It ends before the 25 s that the leave waits. */
+    static final long BLOCKING_MILLIS = 20_000;
 
     /** A voter that has responded within this time counts towards a quorum. */
     static final long RESPONSE_MILLIS = 1_000;
@@ -134,7 +137,7 @@ public final class VoterChangePlanner {
 
     private Change removal(List<ReplicaStatus> voters, List<String> liveVoters, Members members) {
         return voters.stream()
-                .filter(voter -> isRemovable(voter, voters.size(), liveVoters.size(), members))
+                .filter(voter -> isRemovable(voter, voters, liveVoters.size(), members))
                 .filter(voter -> hasQuorumWithout(voter, voters, members))
                 .min(Comparator.comparing(members::isLive)
                         .thenComparing(ReplicaStatus::responds)
@@ -156,11 +159,16 @@ public final class VoterChangePlanner {
         return 2 * working > voters.size() - 1;
     }
 
-    private boolean isRemovable(ReplicaStatus voter, int voters, int liveVoters, Members members) {
+    private boolean isRemovable(ReplicaStatus voter, List<ReplicaStatus> voters, int liveVoters, Members members) {
         if (liveVoters > wanted || members.leaving.contains(voter.member())) {
             return true;
         }
-        return voters > 2 && !members.isLive(voter) && (liveVoters == wanted || members.gone.contains(voter.member()));
+        boolean blocksLeave = voter.silentMillis >= BLOCKING_MILLIS
+                && liveVoters > 0
+                && voters.stream().anyMatch(other -> members.leaving.contains(other.member()));
+        return voters.size() > 2
+                && !members.isLive(voter)
+                && (liveVoters == wanted || members.gone.contains(voter.member()) || blocksLeave);
     }
 
     /** {@return whether more than half of the voters have responded recently} */

@@ -62,6 +62,19 @@ class VoterChangePlannerTest {
     }
 
     @Test
+    void removesALongSilentVoterOnlyForALeaveAfterWhichAVoterStays() {
+        votes("b", 0);
+        votes("c", VoterChangePlanner.BLOCKING_MILLIS - 1);
+        assertThat(next(Set.of("a"), Set.of(), Set.of("b"))).isEqualTo(Change.NOTHING);
+        group.remove(2);
+        votes("c", VoterChangePlanner.BLOCKING_MILLIS);
+
+        assertThat(next(Set.of("a", "b"), Set.of())).isEqualTo(Change.NOTHING);
+        assertThat(next(Set.of(), Set.of(), Set.of("a", "b"))).isEqualTo(Change.NOTHING);
+        assertThat(next(Set.of("a"), Set.of(), Set.of("b"))).isEqualTo(new Change(Step.REMOVE, new VoterId("c", 0)));
+    }
+
+    @Test
     void replacesALostVoterBeforeItIsRemoved() {
         votes("b", 0);
         votes("c", 10_000);
