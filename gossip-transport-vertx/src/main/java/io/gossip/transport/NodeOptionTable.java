@@ -79,7 +79,9 @@ public final class NodeOptionTable {
             .placeholder("ID")
             .defaultValue(DEFAULT_CLUSTER_ID)
             .description("The name of the cluster. Members with different cluster ids reject each other.")
-            .guidance("It keeps clusters from merging by accident, but it is not authentication.")
+            .guidance(
+                    "It keeps clusters from merging by accident, but it is not authentication."
+                            + " Give each new cluster its own id. Changing the id of a running cluster forms a separate, empty one.")
             .fixed();
 
     static final Option<String> ZONE = OPTIONS.define(IDENTITY, "zone", Form.text(NodeOptionTable::checkZone))
@@ -374,8 +376,8 @@ public final class NodeOptionTable {
             .description(
                     "Whether this member keeps TCP liveness connections (the life line), which reveal at once that a "
                             + "member's process has ended.")
-            .guidance("Without them, a crash is detected only from missing heartbeats, which takes several gossip "
-                    + "intervals.")
+            .guidance("Without them, a crash or a lost machine is detected only from missing heartbeats, which takes "
+                    + "several gossip intervals.")
             .fixed();
 
     static final Option<Long> SILENCE_TIMEOUT = OPTIONS.define(
@@ -522,8 +524,9 @@ public final class NodeOptionTable {
     static final Option<Long> SEED_REFRESH = OPTIONS.define(NETWORK, "seedRefreshMillis", Form.millis(1, 24 * HOUR))
             .defaultValue(DEFAULT_SEED_REFRESH_MILLIS)
             .description("The time between two DNS lookups of the seed nodes' names.")
-            .guidance("A shorter time notices new addresses sooner, but sends more DNS queries. A member that is alone "
-                    + "looks the names up sooner in any case.")
+            .guidance(
+                    "A shorter time notices new addresses sooner, but sends more DNS queries. A member that is alone "
+                            + "looks the names up sooner in any case, and so does one that sees the member at a seed's address end.")
             .live();
 
     private NodeOptionTable() {}
