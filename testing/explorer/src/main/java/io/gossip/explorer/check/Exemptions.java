@@ -71,6 +71,9 @@ public final class Exemptions {
     /** The time for which a removal is remembered while no known member is absent. */
     private static final long TOMBSTONE_MILLIS = 600_000;
 
+    /** The time that members which do not know each other get to meet after a fault. */
+    private static final long MEETING_MILLIS = 5_000;
+
     /** The time that a member gets after a freeze to notice what has happened. */
     private static final long THAW_MILLIS = 1_000;
 
@@ -174,7 +177,7 @@ public final class Exemptions {
                 .filter(life -> life.equals(removal.life) || history.seedAddresses.contains(life.address))
                 .toList();
         return history.disturbances.stream()
-                .filter(fault -> fault.to() >= removal.invoked + TOMBSTONE_MILLIS)
+                .filter(fault -> fault.to() + MEETING_MILLIS >= removal.invoked + TOMBSTONE_MILLIS)
                 .anyMatch(fault -> hasOnlyNewcomers(fault, removal, writer)
                         || (fault.from() <= writer.started
                                 && (fault.step().action() == Action.FAIL_LOOKUPS
@@ -538,7 +541,6 @@ public final class Exemptions {
                 .toList();
     }
 
-    /** {@return the number of members that were ready when one began to leave, and stayed until it had ended} */
     /** A member that has not been able to find the others cannot vote. */
     private long stayingVoters(Life leaving) {
         return history.lives.stream()
@@ -547,6 +549,7 @@ public final class Exemptions {
                 .count();
     }
 
+    /** {@return the number of members that were ready when one began to leave, and stayed until it had ended} */
     private long staying(Life leaving) {
         return history.lives.stream()
                 .filter(life -> life.serves(leaving.leaving, leaving.ended))
