@@ -8,6 +8,7 @@ import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.run.Outcome;
+import io.gossip.explorer.run.Runner;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import org.junit.jupiter.api.Test;
@@ -279,5 +280,46 @@ class SessionScenarioTest {
                 Checker.LATENCY);
         assertThat(outcome.history().operations)
                 .anyMatch(operation -> operation.failure != null && operation.failure.contains("has not caught up"));
+    }
+
+    @Test
+    void membersThatStartTogetherWaitForTheKeysOfALiveMember() {
+        // The keys of the crashed members take many small datagrams, which delays those of member 3.
+        Scenario scenario = cluster(2, 3, Seeds.ALL).fill(3, 50);
+        for (int i = 0; i < 25; i++) {
+            scenario = scenario.kill(1)
+                    .kill(2)
+                    .start(1)
+                    .start(2)
+                    .awaitReady(1)
+                    .awaitReady(2)
+                    .sleep(200);
+        }
+        passes(Runner.run(scenario, (member, options) -> options.setMaxDatagramBytes(1_200)), Checker.JOIN);
+    }
+
+    @Test
+    void aLeavingMemberLeavesNoShareOfTheFallbackToALaggingOne() {
+        Scenario scenario = cluster(2, Seeds.PLAIN_NODE).sleep(10_000);
+        for (int member = 1; member <= 3; member++) {
+            scenario = scenario.blockPeerPort(member, 15_000);
+        }
+        scenario = scenario.start(3).sleep(2_000).fill(1, 100).awaitReady(3);
+
+        assertNothingIsLost(passes(scenario.stop(1).awaitEnd(1).startElsewhere(1), Checker.DURABILITY));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2, 4})
+    void theEntriesOfALeavingMemberReachThoseThatItNeverMet(long randomSeed) {
+        Scenario scenario = cluster(randomSeed, 2, Seeds.PLAIN_NODE)
+                .sleep(5_000)
+                .isolate(1, 40_000)
+                .sleep(15_000);
+        for (int member = 3; member <= 7; member++) {
+            scenario = scenario.start(member);
+        }
+
+        passes(scenario.sleep(5_000).stop(2).sleep(15_000).stop(1).awaitEnd(1), Checker.DURABILITY);
     }
 }

@@ -82,7 +82,7 @@ final class JoinSyncBarrier {
     private long startMillis;
     private long lastProgressMillis;
     private long lastArrivalMillis;
-    private long lastAloneMillis;
+    private long discoveryStartMillis;
     private long lastLookupMillis;
     private int maxPresent;
     private boolean isAlone;
@@ -107,7 +107,7 @@ final class JoinSyncBarrier {
     Future<Void> await() {
         startMillis = now();
         lastProgressMillis = startMillis;
-        lastAloneMillis = startMillis;
+        discoveryStartMillis = startMillis;
         lastLookupMillis = startMillis;
         local.start().onSuccess(checked -> poll()).onFailure(passed::tryFail);
         return passed.future();
@@ -144,8 +144,8 @@ final class JoinSyncBarrier {
             lastProgressMillis = now;
         }
         maxPresent = Math.max(present, maxPresent);
-        // On a slow link, map entries can keep the keys of a live cluster manager waiting for seconds.
-        lastAloneMillis = live.size() > 1 && !hasNewEntries ? lastAloneMillis : now;
+        // A live member may be a cluster manager whose keys have not arrived. On a slow link, map entries delay them.
+        discoveryStartMillis = live.size() > present && !hasNewEntries ? discoveryStartMillis : now;
         boolean knowsReadyMember = maps.others().stream().anyMatch(member -> member.isPresent() && member.isReady());
         boolean isLookingUp = now - startMillis < LOOKUP_TIMEOUT_MILLIS
                 && !NodeInternals.of(node).hasLookedUpSeeds()
@@ -169,8 +169,13 @@ final class JoinSyncBarrier {
         return hasRegistrations(stalledMillis)
                 && hasEntries(stalledMillis)
                 && !isLookingUp
+                && (knowsReadyMember || live.size() <= present || !isDiscovering(now))
                 && (!(hasSilentSeeds || local.hasSilentPorts()) || now - lastLookupMillis > seedTimeoutMillis)
                 && knowsAllMembers(now - lastArrivalMillis);
+    }
+
+    private boolean isDiscovering(long now) {
+        return now - discoveryStartMillis <= BUS_TIMEOUT_MILLIS && now - lastProgressMillis <= DISCOVERY_TIMEOUT_MILLIS;
     }
 
     private boolean mayStartAlone(long now) {
@@ -178,9 +183,7 @@ final class JoinSyncBarrier {
         if (!hasSeeds && !local.hasNeighbours()) {
             return true;
         }
-        boolean isDiscovering =
-                now - lastAloneMillis <= BUS_TIMEOUT_MILLIS && now - lastProgressMillis <= DISCOVERY_TIMEOUT_MILLIS;
-        if (isDiscovering || (hasSeeds && now - lastLookupMillis <= BUS_TIMEOUT_MILLIS)) {
+        if (isDiscovering(now) || (hasSeeds && now - lastLookupMillis <= BUS_TIMEOUT_MILLIS)) {
             return false;
         }
         requireOfferedEntries();

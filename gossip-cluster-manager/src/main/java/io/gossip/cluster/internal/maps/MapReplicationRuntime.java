@@ -136,6 +136,9 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
             if (!state.wasEverLive() && member.wasLive()) {
                 fallback.importAll(member);
             }
+            if (!state.wasLive() && state.member().hasLeft()) {
+                replica.synchronizeAgain(); // only the member that it reached has its entries
+            }
         } else { // removed, or no longer trusted
             fallback.forget(member);
             replica.disconnect(member.identity());

@@ -245,8 +245,10 @@ public final class MapToGossipFallbackCoordinator {
      */
     public void step(GossipKeyWriter gossip, boolean isComplete) {
         entries.dropRedundantCopies(gossip);
-        OrphanedEntryPublisherSelector selector =
-                new OrphanedEntryPublisherSelector(self.identity(), others, publishingPeers());
+        // A leaving member leaves no share to the others, because it cannot tell whether they have its entries.
+        OrphanedEntryPublisherSelector selector = isLeaving
+                ? new OrphanedEntryPublisherSelector(self.identity(), List.of(), List.of())
+                : new OrphanedEntryPublisherSelector(self.identity(), others, publishingPeers());
         for (QualifiedMapKey key : entries.takeContradictedKeys()) {
             if (isActive()) {
                 entries.reconcile(key, selector, isComplete, gossip);
@@ -282,7 +284,9 @@ public final class MapToGossipFallbackCoordinator {
         Set<GossipedReplicationPeerInfo> served = others.stream()
                 .filter(member -> readers.contains(member.identity()))
                 .collect(Collectors.toSet());
+        List<NodeIdentity> lagging = replicator.status().laggingPeers();
         return replicator.status().synchronizedPeers().stream()
+                .filter(peer -> !lagging.contains(peer))
                 .filter(peer -> served.stream().anyMatch(reader -> !reader.replicates() || reader.cannotReach(peer)))
                 .toList();
     }

@@ -201,9 +201,13 @@ public final class MapReplicator {
             }
         } else if (peer.link() == null) {
             peers.remove(peer.identity());
-            // Its last writes may have reached only some of the others.
-            status.links().forEach(ReplicationProtocolHandler::requestSync);
+            synchronizeAgain(); // its last writes may have reached only some of the others
         }
+    }
+
+    /** Pulls from every connected peer. Peers forward only their own writes, so this finds those of a member that has gone. */
+    public void synchronizeAgain() {
+        status.links().forEach(ReplicationProtocolHandler::requestSync);
     }
 
     /** Takes a connection that this member or the peer opened. It is closed if it is not needed. */
