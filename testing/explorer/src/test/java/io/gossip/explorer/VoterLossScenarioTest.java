@@ -148,4 +148,20 @@ class VoterLossScenarioTest {
 
         assertThat(groups(outcome)).hasSize(1);
     }
+
+    @Test
+    void theGroupSurvivesALeaveWhileThePeerPortOfAVoterIsBlocked() {
+        Scenario scenario = Scenario.of(1, 3, Seeds.ALL)
+                .startAll()
+                .sleep(10_000)
+                .blockPeerPort(3, 45_000)
+                .sleep(25_000);
+
+        Outcome outcome = passes(scenario.stop(1).awaitEnd(1).sleep(60_000), Checker.AVAILABILITY);
+        assertThat(outcome.history().lives.get(0).ended
+                        - outcome.history().lives.get(0).leaving)
+                .isLessThan(3_000);
+
+        assertThat(groups(outcome)).hasSize(1);
+    }
 }

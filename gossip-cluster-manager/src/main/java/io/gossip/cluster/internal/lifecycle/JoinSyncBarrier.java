@@ -175,7 +175,8 @@ final class JoinSyncBarrier {
     }
 
     private boolean isDiscovering(long now) {
-        return now - discoveryStartMillis <= BUS_TIMEOUT_MILLIS && now - lastProgressMillis <= DISCOVERY_TIMEOUT_MILLIS;
+        return now - discoveryStartMillis <= BUS_TIMEOUT_MILLIS
+                && now - Math.max(lastProgressMillis, lastLookupMillis) <= DISCOVERY_TIMEOUT_MILLIS;
     }
 
     private boolean mayStartAlone(long now) {

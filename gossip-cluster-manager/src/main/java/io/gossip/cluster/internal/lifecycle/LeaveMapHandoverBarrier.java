@@ -153,9 +153,11 @@ final class LeaveMapHandoverBarrier {
                             .filter(reader -> !late.contains(reader)
                                     && maps.fallback().readers().contains(reader))
                             .toList();
-                    if (!isTaken(holders)) {
-                        pollLater();
-                    } else if (maps.fallback().omitted() > 0) {
+                    boolean isPartial = maps.fallback().omitted() > 0;
+                    if (!isTaken(holders)
+                            || (isPartial && isTaken(maps.replica().status().synchronizedPeers()))) {
+                        pollLater(); // a connected peer can still take all entries
+                    } else if (isPartial) {
                         fail(maps.fallback().omitted()
                                 + " entries are not handed over, because they exceed the size limits of the gossip fallback. "
                                 + MapHealthCheck.fallbackReason(maps));

@@ -136,8 +136,8 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
             if (!state.wasEverLive() && member.wasLive()) {
                 fallback.importAll(member);
             }
-            if (!state.wasLive() && state.member().hasLeft()) {
-                replica.synchronizeAgain(); // only the member that it reached has its entries
+            if (state.member().hasLeft()) {
+                replica.synchronizeAgain(); // it may have reached only the member that took its entries
             }
         } else { // removed, or no longer trusted
             fallback.forget(member);

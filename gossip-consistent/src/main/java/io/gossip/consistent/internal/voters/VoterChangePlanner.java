@@ -105,11 +105,20 @@ public final class VoterChangePlanner {
             }
         }
         List<String> candidates = placement.best(liveVoters, candidates(voters, liveVoters, members));
-        if (!candidates.isEmpty()) {
-            String candidate = candidates.get((int) (admission % candidates.size()));
-            return new Change(Step.ADD_LEARNER, new VoterId(candidate, admission));
+        Change removal = removal(voters, liveVoters, members);
+        // Retrying an unreachable candidate would outlast the wait of a leaving voter.
+        boolean isFutile =
+                members.unreachable.containsAll(candidates) && isLeaveDue(voters, liveVoters.size(), members);
+        if (candidates.isEmpty() || (isFutile && removal.step == Step.REMOVE)) {
+            return removal;
         }
-        return removal(voters, liveVoters, members);
+        String candidate = candidates.get((int) (admission % candidates.size()));
+        return new Change(Step.ADD_LEARNER, new VoterId(candidate, admission));
+    }
+
+    /** {@return whether a voter leaves while another one stays} */
+    private static boolean isLeaveDue(List<ReplicaStatus> voters, int liveVoters, Members members) {
+        return liveVoters > 0 && voters.stream().anyMatch(voter -> members.leaving.contains(voter.member()));
     }
 
     private boolean isWanted(String candidate, List<String> liveVoters) {
@@ -163,9 +172,7 @@ public final class VoterChangePlanner {
         if (liveVoters > wanted || members.leaving.contains(voter.member())) {
             return true;
         }
-        boolean blocksLeave = voter.silentMillis >= BLOCKING_MILLIS
-                && liveVoters > 0
-                && voters.stream().anyMatch(other -> members.leaving.contains(other.member()));
+        boolean blocksLeave = voter.silentMillis >= BLOCKING_MILLIS && isLeaveDue(voters, liveVoters, members);
         return voters.size() > 2
                 && !members.isLive(voter)
                 && (liveVoters == wanted || members.gone.contains(voter.member()) || blocksLeave);
