@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * <p>By default the JVM caches a result for 30 s and a failure for 10 s. A member that is alone retries its seed names
  * after 1 s, 2 s, 4 s and so on, and would get the cached result each time. The cache settings belong to the
  * application. But the cache is keyed by the exact spelling, whereas DNS ignores case (RFC 4343). A retry therefore
- * also asks for the name with some letters in the other case. The configured spelling is always asked for too, and its
- * addresses come first, so a name service that does distinguish case loses nothing but speed. The JDK's own hosts file
+ * asks for the name with some letters in the other case, and its answer replaces the cached one, whose addresses may
+ * have passed to another cluster. The configured spelling is asked for if that fails, and whenever its cache entry has
+ * expired, so a name service that does distinguish case loses nothing but speed. The JDK's own hosts file
  * ({@code -Djdk.net.hosts.file}) is such a service, so a retry reads that file directly.
  *
  * <p><b>Threads:</b> thread-safe. Lookups block.
@@ -32,8 +32,8 @@ final class CacheBypassingHostResolver {
     /** The system property that makes the JDK use a file as its only name service. */
     static final String HOSTS_FILE = "jdk.net.hosts.file";
 
-    /** The JVM's default for {@code networkaddress.cache.ttl}. */
-    private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** The JVM's default for {@code networkaddress.cache.ttl}, and 10 s for the lookup that filled the cache. */
+    private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(40);
 
     /** Allows 127 other spellings, which bounds the entries that one name adds to the JVM's cache. */
     private static final int MAX_VARIED_LETTERS = 7;
@@ -41,7 +41,7 @@ final class CacheBypassingHostResolver {
     /** Shared by all nodes of the JVM, as its cache is. */
     private static final AtomicInteger SPELLINGS = new AtomicInteger();
 
-    /** Has one entry for each configured name. */
+    /** When each configured name was last asked for in its own spelling, after its cache entry had expired. */
     private final Map<String, Long> lastLookupNanos = new ConcurrentHashMap<>();
 
     private final @Nullable String hostsFile;
@@ -53,21 +53,15 @@ final class CacheBypassingHostResolver {
 
     /** {@return all addresses of the host, at least one} */
     List<byte[]> resolve(String host, long nowNanos) throws UnknownHostException {
-        Long last = lastLookupNanos.put(host, nowNanos);
-        boolean mayBeCached = last != null && nowNanos - last < CACHE_NANOS;
-        List<InetAddress> fresh = mayBeCached ? resolveUncached(host) : List.of();
-        List<InetAddress> usual = List.of();
-        try {
-            usual = Arrays.asList(InetAddress.getAllByName(host));
-        } catch (UnknownHostException unknown) {
-            if (fresh.isEmpty()) {
-                throw unknown;
-            }
+        Long last = lastLookupNanos.get(host);
+        List<InetAddress> found = List.of();
+        if (last != null && nowNanos - last < CACHE_NANOS) {
+            found = resolveUncached(host);
+        } else {
+            lastLookupNanos.put(host, nowNanos);
         }
-        return Stream.concat(usual.stream(), fresh.stream())
-                .distinct()
-                .map(InetAddress::getAddress)
-                .toList();
+        return (found.isEmpty() ? Arrays.asList(InetAddress.getAllByName(host)) : found)
+                .stream().distinct().map(InetAddress::getAddress).toList();
     }
 
     private List<InetAddress> resolveUncached(String host) {

@@ -76,7 +76,12 @@ class CacheBypassingHostResolverTest {
         Files.writeString(
                 hosts, "127.0.0.2 %1$s%n127.0.0.1 %1$s%n127.0.0.3\t%2$s%n".formatted(growing, names("late", isDns)));
         assertThat(resolver.resolve("late", 2)).containsExactly(loopback(3));
-        assertThat(resolver.resolve("growing", 2)).containsExactly(loopback(1), loopback(2));
+        assertThat(resolver.resolve("growing", 2)).containsExactlyInAnyOrder(loopback(1), loopback(2));
+
+        Files.writeString(hosts, "127.0.0.2 " + growing + "\n");
+        assertThat(resolver.resolve("growing", 3))
+                .as("the name has lost a cached address")
+                .containsExactly(loopback(2));
 
         assertThat(resolver.resolve("growing", TimeUnit.MINUTES.toNanos(1)))
                 .as("a routine refresh is an ordinary lookup")
