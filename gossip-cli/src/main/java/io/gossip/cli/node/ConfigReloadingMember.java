@@ -78,6 +78,7 @@ final class ConfigReloadingMember {
     Future<GossipServer> start(InProcessMemberRunner lifecycle) {
         running.log().apply();
         sources.warnings(System.getProperties()).forEach(LOG::warn);
+        SystemdCredentials.warnings(System.getenv(), files).forEach(LOG::warn);
         if (sources.file() != null && running.configuration().file().settings().isEmpty()) {
             LOG.info("Configuration file {} contains no settings", sources.file());
         }
