@@ -20,7 +20,8 @@ image:
 # members outside this release. Changing it splits the cluster until all pods have restarted. It is not an access control.
 clusterId: ""
 
-# The address at which other members reach a member. Default: the pod's IP address. In an IPv6-only cluster, use "[$(POD_IP)]:7280".
+# The address at which other members reach a member. Default: the pod's IP address. If that is an IPv6 address, use
+# "[$(POD_IP)]:7280". With an address in brackets, the members listen on IPv6.
 advertiseAddress: "$(POD_IP):7280"
 
 # Additional seed nodes as HOST:PORT, such as members outside this release. Default: none, so only the headless Service is a seed.
@@ -50,6 +51,10 @@ log: info
 # How long a member waits for a peer before it reports ready without one. Default: 60s. A longer timeout keeps an isolated member
 # out of the Service for longer, but also delays a member that really is the only one.
 readyTimeout: 60s
+
+# How long a deleted pod keeps serving before its member leaves. Default: 5. If it is shorter than the time that the Services and
+# load balancers need to stop routing to the pod, clients get refused connections. 0 removes the delay.
+stopDelaySeconds: 5
 
 # The name of a Secret with the keys "read" and "write", each of which holds one bearer token per line. If it is set, HTTP clients
 # need a token. Default: empty, so every client that reaches the Service can read and write.

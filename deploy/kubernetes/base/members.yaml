@@ -13,7 +13,7 @@ spec:
       automountServiceAccountToken: false
       # Service link variables would start with GOSSIP_, like the member's own settings.
       enableServiceLinks: false
-      # A graceful leave takes at most five seconds.
+      # This includes the preStop delay. A graceful leave takes at most five seconds.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
@@ -73,6 +73,11 @@ spec:
             - name: life-line
               containerPort: 7281
               protocol: TCP
+          # The member serves clients until the Services no longer route to it. The "sleep" action needs Kubernetes 1.30.
+          lifecycle:
+            preStop:
+              exec:
+                command: [sleep, "5"]
           startupProbe:
             httpGet:
               path: /health/live

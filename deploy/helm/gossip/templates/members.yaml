@@ -21,7 +21,9 @@ spec:
       automountServiceAccountToken: false
       # Service link variables would start with GOSSIP_, like the member's own settings.
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 30
+      {{- /* With "helm upgrade --reuse-values" from 0.3.0 or earlier, the value is missing. */}}
+      {{- $stopDelay := hasKey .Values "stopDelaySeconds" | ternary .Values.stopDelaySeconds 5 | int }}
+      terminationGracePeriodSeconds: {{ add $stopDelay 25 }}
       {{- with .Values.image.pullSecrets }}
       imagePullSecrets:
         {{- range . }}
@@ -62,8 +64,9 @@ spec:
             - node
             - --node-id=$(POD_NAME)
             # Listen on all interfaces, because probes, clients and other members connect from outside the pod.
-            - --listen-addr=0.0.0.0:8080
-            - --gossip-addr=0.0.0.0:7280
+            {{- $wildcard := hasPrefix "[" .Values.advertiseAddress | ternary "[::]" "0.0.0.0" }}
+            - --listen-addr={{ $wildcard }}:8080
+            - --gossip-addr={{ $wildcard }}:7280
             - {{ printf "--advertise-addr=%s" .Values.advertiseAddress | quote }}
             - --life-line-port=7281
             - {{ printf "--cluster-id=%s" (.Values.clusterId | default (printf "%s.%s" .Release.Namespace .Release.Name)) | quote }}
@@ -101,6 +104,13 @@ spec:
             - name: life-line
               containerPort: 7281
               protocol: TCP
+          {{- if $stopDelay }}
+          # The member serves clients until the Services no longer route to it. The "sleep" action needs Kubernetes 1.30.
+          lifecycle:
+            preStop:
+              exec:
+                command: [sleep, {{ $stopDelay | quote }}]
+          {{- end }}
           startupProbe:
             httpGet:
               path: /health/live

@@ -54,6 +54,21 @@ class ChartTest {
     }
 
     @Test
+    void listensOnIpv6IfItAdvertisesAnIpv6Address() throws IOException {
+        DeploymentAssertions members = rendered("advertiseAddress: '[$(POD_IP)]:7280'");
+        members.areConsistent();
+        assertThat(members.container().getArgs()).contains("--gossip-addr=[::]:7280");
+    }
+
+    @Test
+    void theStopDelayCanBeRaisedOrRemoved() throws IOException {
+        DeploymentAssertions members = rendered("stopDelaySeconds: 60");
+        members.areConsistent();
+        assertThat(members.stopDelay()).isEqualTo(60);
+        assertThat(rendered("stopDelaySeconds: 0").container().getLifecycle()).isNull();
+    }
+
+    @Test
     void rendersNumbersUnchanged() throws IOException {
         DeploymentAssertions members =
                 rendered("env: {GOSSIP_REPLY_LIMIT: 1000000, GOSSIP_PHI_THRESHOLD: 8.25, GOSSIP_LOG: debug}");
@@ -82,7 +97,7 @@ class ChartTest {
     /** With {@code helm upgrade --reuse-values}, the values that were added after 0.1.0 are missing. */
     @Test
     void rendersTheSameWithTheValuesOfTheFirstRelease() throws IOException {
-        assertThat(yaml("one", "{clusterDomain: null, user: null, gossipSecret: null}"))
+        assertThat(yaml("one", "{clusterDomain: null, user: null, gossipSecret: null, stopDelaySeconds: null}"))
                 .isEqualTo(yaml("one", "{}"));
     }
 

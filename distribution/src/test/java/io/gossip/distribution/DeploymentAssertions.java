@@ -90,8 +90,25 @@ record DeploymentAssertions(Manifests manifests) {
                 .map(port -> port.getName() + " " + port.getContainerPort() + " " + port.getProtocol())
                 .collect(Collectors.toSet());
         assertThat(ports).containsExactlyInAnyOrder("http 8080 TCP", "gossip 7280 UDP", "life-line 7281 TCP");
-        assertThat(container().getArgs()).contains("--listen-addr=0.0.0.0:8080", "--gossip-addr=0.0.0.0:7280");
-        assertThat(pod().getTerminationGracePeriodSeconds()).isGreaterThan(5);
+    }
+
+    void listenOnTheIpVersionThatTheyAdvertise() {
+        List<String> arguments = container().getArgs();
+        String wildcard = arguments.contains("--advertise-addr=[$(POD_IP)]:7280") ? "[::]" : "0.0.0.0";
+        assertThat(arguments).contains("--listen-addr=" + wildcard + ":8080", "--gossip-addr=" + wildcard + ":7280");
+    }
+
+    /** {@return the seconds for which a deleted pod keeps serving} */
+    int stopDelay() {
+        assertThat(container().getLifecycle()).as("lifecycle").isNotNull();
+        List<String> command = container().getLifecycle().getPreStop().getExec().getCommand();
+        assertThat(command).hasSize(2).startsWith("sleep");
+        return Integer.parseInt(command.get(1));
+    }
+
+    void haveTimeToDrainAndLeave() {
+        assertThat(stopDelay()).isPositive();
+        assertThat(pod().getTerminationGracePeriodSeconds()).isGreaterThan(stopDelay() + 5L);
     }
 
     /** Checks the restricted pod security standard, and that the root file system is read-only. */
@@ -153,6 +170,8 @@ record DeploymentAssertions(Manifests manifests) {
         selectEachOther();
         findEachOtherByName();
         haveHealthProbes();
+        listenOnTheIpVersionThatTheyAdvertise();
+        haveTimeToDrainAndLeave();
         areRestricted();
         mountOnlyDeclaredVolumes();
         surviveAClientSideApply();

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Parses the manifests with the Kubernetes model classes. */
 class ManifestsTest {
@@ -60,6 +61,19 @@ class ManifestsTest {
         assertThat(members.set().getSpec().getVolumeClaimTemplates()).hasSize(1);
         assertThat(members.container().getEnv().stream().map(EnvVar::getName))
                 .contains("GOSSIP_DATA_DIR", "GOSSIP_READ_TOKEN_FILE", "GOSSIP_WRITE_TOKEN_FILE");
+    }
+
+    @Test
+    void theComponentSwitchesToIpv6(@TempDir Path directory) throws IOException {
+        // kustomize accepts only relative paths.
+        Path manifests =
+                directory.toRealPath().relativize(SourceTree.path("deploy/kubernetes").toRealPath());
+        Files.writeString(
+                directory.resolve("kustomization.yaml"),
+                "resources: ['" + manifests + "/overlays/production']\ncomponents: ['" + manifests + "/components/ipv6']\n");
+        DeploymentAssertions members = new DeploymentAssertions(built(directory.toString()));
+        members.areConsistent();
+        assertThat(members.container().getArgs()).contains("--gossip-addr=[::]:7280");
     }
 
     private static Manifests built(String directory) {
