@@ -14,7 +14,7 @@ x-environment: &environment
   GOSSIP_ALLOWED_HOST: localhost,gossip-1,gossip-2,gossip-3,gossip-4,gossip-5
 
 x-member: &member
-  image: gossip:latest
+  # There is no image name, because parallel builds of one tag collide. The services share the layers of their images.
   build:
     context: ../..
   command: [node]

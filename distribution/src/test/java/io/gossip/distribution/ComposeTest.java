@@ -27,6 +27,11 @@ class ComposeTest {
     }
 
     @Test
+    void theMembersDoNotBuildTheSameTag() {
+        assertThat(compose.path("x-member").propertyNames()).contains("build").doesNotContain("image");
+    }
+
+    @Test
     void publishesAtTheLoopbackOnlyAndEachPortOnce() {
         TreeSet<String> ports = new TreeSet<>();
         compose.path("services").forEach(service -> service.path("ports").forEach(port -> ports.add(port.asString())));
