@@ -6,13 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.SeedSource;
+import io.netty.resolver.dns.DnsNameResolverBuilder;
+import io.netty.resolver.dns.SequentialDnsServerAddressStreamProvider;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.datagram.DatagramSocket;
-import io.vertx.core.dns.DnsClientOptions;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -22,14 +27,22 @@ import org.junit.jupiter.api.Test;
 /** Runs the example against a fake DNS server on the loopback interface. */
 class DiscoverBySrvIT {
     private static final int HEADER_BYTES = 12;
+    private static final int TYPE_CNAME = 5;
     private static final int TYPE_SRV = 33;
+    private static final String NAME = "_gossip._udp.shop.example";
+    private static final Map<String, List<Buffer>> ZONE = Map.of(NAME, List.of(srv(NAME, "shop-0.example", 7280)));
 
-    private final List<Vertx> running = new ArrayList<>();
+    private final Vertx vertx = Vertx.vertx();
+    private final List<Vertx> running = new ArrayList<>(List.of(vertx));
+    private final List<DatagramSocket> sockets = new ArrayList<>();
 
     @AfterEach
     void close() throws Exception {
-        for (Vertx vertx : running) {
-            await(vertx.close());
+        for (DatagramSocket socket : sockets) {
+            await(socket.close());
+        }
+        for (Vertx instance : running) {
+            await(instance.close());
         }
     }
 
@@ -37,19 +50,9 @@ class DiscoverBySrvIT {
     void joinsTheMemberThatAnSrvRecordNames() throws Exception {
         GossipClusterManager first = start(new GossipNodeOptions());
         int port = Objects.requireNonNull(first.node()).listenAddress().port();
-        Vertx vertx = running.get(0);
-        DatagramSocket dns = vertx.createDatagramSocket();
-        dns.handler(query -> dns.send(
-                response(query.data(), port),
-                query.sender().port(),
-                query.sender().host()));
-        await(dns.listen(0, "127.0.0.1"));
-        DnsClientOptions server = new DnsClientOptions()
-                .setHost("127.0.0.1")
-                .setPort(dns.localAddress().port());
+        InetSocketAddress server = server(Map.of(NAME, List.of(srv(NAME, "localhost", port))));
 
-        GossipClusterManager second =
-                start(new GossipNodeOptions().setSeedSource(DiscoverBySrv.srv("_gossip._udp.shop.example", server)));
+        GossipClusterManager second = start(new GossipNodeOptions().setSeedSource(DiscoverBySrv.srv(NAME, dns(server))));
 
         CompletableFuture<List<String>> joined = new CompletableFuture<>();
         vertx.setPeriodic(10, timer -> {
@@ -60,31 +63,103 @@ class DiscoverBySrvIT {
         assertThat(joined.get(60, TimeUnit.SECONDS)).containsExactlyInAnyOrder(first.getNodeId(), second.getNodeId());
     }
 
+    @Test
+    void appliesSearchDomains() throws Exception {
+        DnsNameResolverBuilder dns = dns(server(ZONE)).searchDomains(List.of("other", "example")).ndots(5);
+
+        assertThat(seeds("_gossip._udp.shop", dns)).containsExactly("shop-0.example:7280");
+    }
+
+    @Test
+    void followsAnAlias() throws Exception {
+        List<Buffer> answers = List.of(record("alias.example", TYPE_CNAME, name(NAME)), srv(NAME, "shop-0.example", 7280));
+
+        assertThat(seeds("alias.example", dns(server(Map.of("alias.example", answers)))))
+                .containsExactly("shop-0.example:7280");
+    }
+
+    @Test
+    void asksTheSecondNameServerIfTheFirstIsSilent() throws Exception {
+        InetSocketAddress silent = listen(vertx.createDatagramSocket());
+
+        assertThat(seeds(NAME, dns(silent, server(ZONE)))).containsExactly("shop-0.example:7280");
+    }
+
+    @Test
+    void skipsTheTargetThatMeansNoService() throws Exception {
+        assertThat(seeds(NAME, dns(server(Map.of(NAME, List.of(srv(NAME, "", 0)))))))
+                .isEmpty();
+    }
+
+    /** Asks again after a failure, as a member does, because a pause of the machine can make a query time out. */
+    private List<String> seeds(String name, DnsNameResolverBuilder dns) throws Exception {
+        SeedSource source = DiscoverBySrv.srv(name, dns);
+        return await(source.seeds(vertx).recover(failure -> source.seeds(vertx)));
+    }
+
     private GossipClusterManager start(GossipNodeOptions options) throws Exception {
         GossipClusterManager manager = new GossipClusterManager(options.setListenAddress("127.0.0.1:0"));
         running.add(await(Vertx.builder().withClusterManager(manager).buildClustered()));
         return manager;
     }
 
-    /** One SRV record for {@code localhost} (RFC 1035 §4.1, RFC 2782). */
-    private static Buffer response(Buffer query, int port) {
-        int nameEnd = HEADER_BYTES;
-        while (query.getByte(nameEnd) != 0) {
-            nameEnd += 1 + query.getByte(nameEnd);
+    private static DnsNameResolverBuilder dns(InetSocketAddress... servers) {
+        return new DnsNameResolverBuilder()
+                .nameServerProvider(new SequentialDnsServerAddressStreamProvider(servers))
+                .searchDomains(List.of());
+    }
+
+    private InetSocketAddress server(Map<String, List<Buffer>> zone) throws Exception {
+        DatagramSocket socket = vertx.createDatagramSocket();
+        return listen(socket.handler(query -> socket.send(
+                response(query.data(), zone),
+                query.sender().port(),
+                query.sender().host())));
+    }
+
+    private InetSocketAddress listen(DatagramSocket socket) throws Exception {
+        sockets.add(await(socket.listen(0, "127.0.0.1")));
+        return new InetSocketAddress(InetAddress.getByName("127.0.0.1"), socket.localAddress().port());
+    }
+
+    /** The response to a query (RFC 1035 §4.1). */
+    private static Buffer response(Buffer query, Map<String, List<Buffer>> zone) {
+        List<String> labels = new ArrayList<>();
+        int at = HEADER_BYTES;
+        for (; query.getByte(at) != 0; at += 1 + query.getByte(at)) {
+            labels.add(query.getString(at + 1, at + 1 + query.getByte(at)));
         }
-        byte[] target = "\11localhost\0".getBytes(US_ASCII);
-        return query.getBuffer(0, nameEnd + 5) // the header and the question
-                .setUnsignedShort(2, 0x8180) // a response without an error
-                .setUnsignedShort(6, 1) // one answer
-                .setInt(8, 0) // no other records
-                .appendUnsignedShort(0xc000 | HEADER_BYTES) // the name of the question
-                .appendUnsignedShort(TYPE_SRV)
+        List<Buffer> answers = zone.getOrDefault(String.join(".", labels), List.of());
+        Buffer response = query.getBuffer(0, at + 5) // the header and the question
+                .setUnsignedShort(2, answers.isEmpty() ? 0x8583 : 0x8580) // no such name, or no error
+                .setUnsignedShort(6, answers.size())
+                .setInt(8, 0); // no other records
+        answers.forEach(response::appendBuffer);
+        return response;
+    }
+
+    /** An SRV record (RFC 2782), whose priority and weight are 0. */
+    private static Buffer srv(String owner, String target, int port) {
+        return record(owner, TYPE_SRV, Buffer.buffer().appendInt(0).appendUnsignedShort(port).appendBuffer(name(target)));
+    }
+
+    private static Buffer record(String owner, int type, Buffer data) {
+        return name(owner)
+                .appendUnsignedShort(type)
                 .appendUnsignedShort(1) // class IN
                 .appendInt(0) // time to live
-                .appendUnsignedShort(6 + target.length)
-                .appendInt(0) // priority and weight
-                .appendUnsignedShort(port)
-                .appendBytes(target);
+                .appendUnsignedShort(data.length())
+                .appendBuffer(data);
+    }
+
+    private static Buffer name(String name) {
+        Buffer wire = Buffer.buffer();
+        for (String label : name.split("\\.", -1)) {
+            if (!label.isEmpty()) {
+                wire.appendByte((byte) label.length()).appendBytes(label.getBytes(US_ASCII));
+            }
+        }
+        return wire.appendByte((byte) 0);
     }
 
     private static <T> T await(Future<T> future) throws Exception {
