@@ -27,6 +27,9 @@ public final class ChildProcess implements AutoCloseable {
     private static final Pattern STALL = Pattern.compile(
             "(?m)^.* has been blocked for .*\\R(?:io\\.vertx\\.core\\.VertxException: .*\\R(?:\\tat .*\\R)*)?");
 
+    /** A child inherits the signals that the build ignores, for example under {@code nohup}. GNU env can restore them. */
+    private static final List<String> DEFAULT_SIGNALS = ifSupported("env", "--default-signal=HUP,INT");
+
     private final Process process;
     private final BlockingQueue<String> outLines = new LinkedBlockingQueue<>();
     private final StringBuilder errText = new StringBuilder(); // guarded by itself
@@ -57,9 +60,26 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
+    /** Starts the program with SIGHUP ignored. */
+    static ChildProcess startWithNohup(String... args) throws IOException {
+        ProcessBuilder builder = builder(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"), Map.of(), args);
+        builder.command().add(DEFAULT_SIGNALS.size(), "nohup");
+        return new ChildProcess(builder.start());
+    }
+
+    /** {@return a prefix for commands, or none if it does not work on this machine} */
+    private static List<String> ifSupported(String program, String option) {
+        try {
+            Process trial = new ProcessBuilder(program, option, "true").start();
+            return trial.onExit().join().exitValue() == 0 ? List.of(program, option) : List.of();
+        } catch (IOException missing) {
+            return List.of();
+        }
+    }
+
     /** Returns a process builder, for tests that handle the process's streams themselves. */
     static ProcessBuilder builder(List<String> jvmOptions, Map<String, String> environment, String... args) {
-        List<String> command = new ArrayList<>();
+        List<String> command = new ArrayList<>(DEFAULT_SIGNALS);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // The class archive speeds up the start. The JVM silently ignores a missing archive.
         command.add("-XX:SharedArchiveFile=" + ClassArchive.file());

@@ -163,6 +163,14 @@ final class ReloadIT {
             assertThat(status(url + "/members", "")).isEqualTo(200);
             member.terminate();
             assertThat(member.status()).isZero();
+            assertThat(member.err()).doesNotContain("SIGHUP does not reload");
+        }
+    }
+
+    @Test
+    void saysThatItIgnoresSighupUnderNohup() throws Exception {
+        try (ChildProcess member = ChildProcess.startWithNohup("node", "--listen-addr", "127.0.0.1:0")) {
+            member.awaitErr("SIGHUP does not reload the configuration");
         }
     }
 

@@ -15,8 +15,8 @@ final class SighupHandler {
     private SighupHandler() {}
 
     /**
-     * Installs the handler for the life of the process. This has no effect under {@code nohup}, or on a platform
-     * without SIGHUP.
+     * Installs the handler for the life of the process. This has no effect on a platform without SIGHUP, or under
+     * {@code nohup}, because the JVM keeps ignoring a signal that was ignored when it started.
      */
     static void install(Runnable reload) {
         boolean fromTerminal = hasTerminal();
@@ -37,8 +37,16 @@ final class SighupHandler {
                         action.run();
                         return null;
                     });
-            signal.getMethod("handle", signal, handler)
+            Object previous = signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance("HUP"), proxyHandler);
+            if (handler.getField("SIG_IGN").get(null).equals(previous)) {
+                System.getLogger(SighupHandler.class.getName())
+                        .log(
+                                System.Logger.Level.INFO,
+                                "SIGHUP does not reload the configuration, because the process was started with that"
+                                        + " signal ignored, as by nohup. Use gossip reload instead. Changed files are"
+                                        + " still reloaded automatically");
+            }
         } catch (ReflectiveOperationException noSuchSignal) {
             System.getLogger(SighupHandler.class.getName())
                     .log(System.Logger.Level.DEBUG, "Cannot handle SIGHUP, so it will end the process", noSuchSignal);
