@@ -1,4 +1,7 @@
 # Suggested alerts for members that Prometheus scrapes at /metrics. Adjust "for" and thresholds to your cluster.
+#
+# Rules that compare members group them by namespace, job and cluster id, because several applications can have the same id.
+# If other labels tell your applications apart, add those to every "by" and "on".
 groups:
   - name: gossip
     rules:
@@ -9,23 +12,59 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is not ready. Its /health/ready endpoint gives the reason."
       - alert: GossipViewsDiffer
-        expr: max by (cluster) (gossip_members{state="live"}) - min by (cluster) (gossip_members{state="live"}) > 0
+        expr: max by (namespace, job, cluster) (gossip_members{state="live"}) - min by (namespace, job, cluster) (gossip_members{state="live"}) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
           summary: "Members of {{ $labels.cluster }} disagree on the number of live members. Look for a network partition or a flapping member."
       - alert: GossipAlone
-        expr: gossip_members{state="live"} == 1 and on (cluster) count by (cluster) (gossip_members{state="live"}) > 1
+        expr: gossip_members{state="live"} == 1 and on (namespace, job, cluster) count by (namespace, job, cluster) (gossip_members{state="live"}) > 1
         for: 2m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} sees no other live member. Check its seed nodes and network with gossip doctor."
       - alert: GossipWithoutLeader
-        expr: max by (cluster) (gossip_consistent_leaders) != 1
+        expr: max by (namespace, job, cluster) (gossip_consistent_leaders) != 1
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "The Raft group of {{ $labels.cluster }} has no leader or more than one, which affects locks, counters and consistent maps. Run gossip group status."
+      - alert: GossipConsistentDataUnavailable
+        expr: gossip_consistent_available == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Locks, counters and consistent maps fail on {{ $labels.instance }}. Run gossip group status, and check the peer port."
+      - alert: GossipVoterMissing
+        expr: max by (namespace, job, cluster) (gossip_consistent_voters) < 3 and count by (namespace, job, cluster) (gossip_consistent_voters) >= 3
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The Raft group of {{ $labels.cluster }} has fewer than three live voters, so it cannot tolerate a crash. Run gossip group status."
+      - alert: GossipSingletonNotRunning
+        expr: max by (namespace, job, cluster, singleton) (gossip_singleton_available) == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The singleton {{ $labels.singleton }} of {{ $labels.cluster }} runs nowhere. Run gossip singletons, and check the logs of its candidates."
+      - alert: GossipSingletonDuplicated
+        expr: sum by (namespace, job, cluster, singleton) (gossip_singleton_running) > 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The singleton {{ $labels.singleton }} of {{ $labels.cluster }} runs on several members. Look for a second Raft group, or an instance that does not stop."
+      - alert: GossipClusterManagerDown
+        expr: gossip_manager_up == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The cluster manager of {{ $labels.instance }} cannot serve requests. Its health check has the reason."
+      - alert: GossipClusterManagerTimeouts
+        expr: rate(gossip_manager_timeouts_total[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "On {{ $labels.instance }}, {{ $labels.operation }} operations keep timing out. Check the other members for pauses, and the network."
       - alert: GossipClusterManagerProblem
         expr: gossip_manager_problem == 1
         for: 5m
@@ -38,6 +77,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The maps of {{ $labels.cluster }} use more than 80 % of max-map-bytes. At the limit, new sessions fail. Raise the limit or store less."
+      - alert: GossipMapWritesRejected
+        expr: increase(gossip_maps_rejected_writes_total[5m]) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} rejects map writes, such as new sessions, at a limit. Check max-map-bytes and the size of the entries."
       - alert: GossipRoundsStopped
         expr: rate(gossip_rounds_total[5m]) == 0
         for: 1m
@@ -75,7 +120,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is in contact with members that have a different cluster id. Check cluster-id and the seed nodes."
       - alert: GossipDatagramsRefused
-        expr: sum by (cluster, instance) (rate(gossip_datagrams_refused_total[5m])) > 1
+        expr: sum without (code) (rate(gossip_datagrams_refused_total[5m])) > 1
         for: 10m
         labels: {severity: warning}
         annotations:

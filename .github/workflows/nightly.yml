@@ -183,6 +183,9 @@ jobs:
           - name: kubernetes
             command: .ci/kubernetes
             minutes: 30
+          - name: alerts
+            command: .ci/alerts
+            minutes: 10
           - name: reproducible-javadoc
             command: .ci/reproducible --javadoc
             minutes: 45
@@ -208,8 +211,8 @@ jobs:
           # .ci/discovery runs in a user namespace, where root has no special access to the runner's home directory.
           chmod o+x "$HOME"
 
-      - name: Install micromamba, with which .ci/kubernetes installs its tools
-        if: matrix.name == 'kubernetes'
+      - name: Install micromamba, with which .ci/kubernetes and .ci/alerts install their tools
+        if: matrix.name == 'kubernetes' || matrix.name == 'alerts'
         timeout-minutes: 5
         run: |
           "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
@@ -32,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -141,10 +143,13 @@ class MetricsTest {
     @Test
     void theDashboardAndTheAlertsUseExistingMetrics() throws IOException {
         GossipServer server = startCluster();
-        ClusterManagerStatus status =
-                new ClusterManagerStatus(List.of(), List.of(), 0, 1, List.of(), List.of(), 0, Map.of());
+        List<ClusterManagerStatus.MapUsage> maps = List.of(new ClusterManagerStatus.MapUsage("sessions", 1, 1));
+        ClusterManagerStatus status = new ClusterManagerStatus(List.of(), maps, 0, 1, List.of(), List.of(), 0, Map.of());
         NodeInternals.of(server.node()).attach(ClusterManagerStatusSupplier.class, () -> status);
-        WebFixture.await("the cluster manager's meters", () -> scrape(server).contains("gossip_maps_rejected_writes"));
+        WebFixture.await(server.node()
+                .withState(access -> access.setReserved(ReservedKeys.SINGLETONS + "job", Optional.of("running 1"))));
+        WebFixture.await("the cluster manager's meters", () -> scrape(server).contains("gossip_map_bytes"));
+        WebFixture.await("the singleton's meters", () -> scrape(server).contains("gossip_singleton_available"));
         Set<String> scraped = namesIn(scrape(server));
         JsonObject dashboard = new JsonObject(Files.readString(DOCS.resolve("grafana-dashboard.json")));
         Set<String> asked = expressions(dashboard)

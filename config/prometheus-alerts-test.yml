@@ -1,0 +1,383 @@
+# SPDX-License-Identifier: Apache-2.0
+#
+# Tests of docs/prometheus-alerts.yml, which .ci/alerts runs. Each has one sample a minute, and lists all alerts that fire after an
+# hour, with the number of their series. "1x58 0 0" is a value that has been 0 for the last two samples.
+rule_files: [../docs/prometheus-alerts.yml]
+tests:
+  - name: GossipMemberNotReady fires
+    input_series:
+      - {series: 'gossip_ready', values: 0x60}
+    promql_expr_test:
+      - expr: &firing count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipMemberNotReady"}', value: 1}]
+  - name: GossipMemberNotReady stays quiet
+    input_series:
+      - {series: 'gossip_ready', values: 1x58 0 0}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipViewsDiffer fires
+    input_series:
+      - {series: 'gossip_members{instance="a",state="live"}', values: 3x60}
+      - {series: 'gossip_members{instance="b",state="live"}', values: 2x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipViewsDiffer"}', value: 1}]
+  - name: GossipViewsDiffer stays quiet
+    input_series:
+      - {series: 'gossip_members{instance="a",state="live"}', values: 3x60}
+      - {series: 'gossip_members{instance="b",state="live"}', values: 3x57 2 2 2}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipAlone fires
+    input_series:
+      - {series: 'gossip_members{instance="a",state="live"}', values: 1x60}
+      - {series: 'gossip_members{instance="b",state="live"}', values: 1x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipAlone"}', value: 2}]
+  - name: GossipAlone stays quiet
+    input_series:
+      - {series: 'gossip_members{instance="a",state="live"}', values: 1x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipWithoutLeader fires
+    input_series:
+      - {series: 'gossip_consistent_leaders{job="none"}', values: 0x60}
+      - {series: 'gossip_consistent_leaders{job="two"}', values: 2x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipWithoutLeader"}', value: 2}]
+  - name: GossipWithoutLeader stays quiet
+    input_series:
+      - {series: 'gossip_consistent_leaders', values: 1x59 0}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipConsistentDataUnavailable fires
+    input_series:
+      - {series: 'gossip_consistent_available', values: 0x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipConsistentDataUnavailable"}', value: 1}]
+  - name: GossipConsistentDataUnavailable stays quiet
+    input_series:
+      - {series: 'gossip_consistent_available', values: 1x58 0 0}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipVoterMissing fires
+    input_series:
+      - {series: 'gossip_consistent_voters{instance="a"}', values: 2x60}
+      - {series: 'gossip_consistent_voters{instance="b"}', values: 2x60}
+      - {series: 'gossip_consistent_voters{instance="c"}', values: 2x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipVoterMissing"}', value: 1}]
+  - name: GossipVoterMissing stays quiet
+    input_series:
+      - {series: 'gossip_consistent_voters{instance="a"}', values: 2x60}
+      - {series: 'gossip_consistent_voters{instance="b"}', values: 2x60}
+      - {series: 'gossip_consistent_voters{instance="a",job="three"}', values: 3x60}
+      - {series: 'gossip_consistent_voters{instance="b",job="three"}', values: 3x60}
+      - {series: 'gossip_consistent_voters{instance="c",job="three"}', values: 3x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipSingletonNotRunning fires
+    input_series:
+      - {series: 'gossip_singleton_available{instance="a",singleton="job"}', values: 0x60}
+      - {series: 'gossip_singleton_available{instance="a",singleton="other"}', values: 1x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipSingletonNotRunning"}', value: 1}]
+  - name: GossipSingletonNotRunning stays quiet
+    input_series:
+      - {series: 'gossip_singleton_available{instance="a",singleton="job"}', values: 0x60}
+      - {series: 'gossip_singleton_available{instance="b",singleton="job"}', values: 1x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipSingletonDuplicated fires
+    input_series:
+      - {series: 'gossip_singleton_running{instance="a",singleton="job"}', values: 1x60}
+      - {series: 'gossip_singleton_running{instance="b",singleton="job"}', values: 1x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipSingletonDuplicated"}', value: 1}]
+  - name: GossipSingletonDuplicated stays quiet
+    input_series:
+      - {series: 'gossip_singleton_running{instance="a",singleton="job"}', values: 1x60}
+      - {series: 'gossip_singleton_running{instance="b",singleton="job"}', values: 0x59 1}
+      - {series: 'gossip_singleton_running{instance="b",singleton="other"}', values: 1x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipClusterManagerDown fires
+    input_series:
+      - {series: 'gossip_manager_up', values: 0x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipClusterManagerDown"}', value: 1}]
+  - name: GossipClusterManagerDown stays quiet
+    input_series:
+      - {series: 'gossip_manager_up', values: 1x58 0 0}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipClusterManagerTimeouts fires
+    input_series:
+      - {series: 'gossip_manager_timeouts_total', values: 0+1x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipClusterManagerTimeouts"}', value: 1}]
+  - name: GossipClusterManagerTimeouts stays quiet
+    input_series:
+      - {series: 'gossip_manager_timeouts_total', values: 0x56 9x3}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipClusterManagerProblem fires
+    input_series:
+      - {series: 'gossip_manager_problem', values: 1x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipClusterManagerProblem"}', value: 1}]
+  - name: GossipClusterManagerProblem stays quiet
+    input_series:
+      - {series: 'gossip_manager_problem', values: 0x56 1x3}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipMapsAlmostFull fires
+    input_series:
+      - {series: 'gossip_maps_used_bytes', values: 81x60}
+      - {series: 'gossip_maps_limit_bytes', values: 100x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipMapsAlmostFull"}', value: 1}]
+  - name: GossipMapsAlmostFull stays quiet
+    input_series:
+      - {series: 'gossip_maps_used_bytes', values: 80x60}
+      - {series: 'gossip_maps_limit_bytes', values: 100x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipMapWritesRejected fires
+    input_series:
+      - {series: 'gossip_maps_rejected_writes_total', values: 0x57 1x2}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipMapWritesRejected"}', value: 1}]
+  - name: GossipMapWritesRejected stays quiet
+    input_series:
+      - {series: 'gossip_maps_rejected_writes_total', values: 0x30 9x29}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipRoundsStopped fires
+    input_series:
+      - {series: 'gossip_rounds_total', values: 60x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipRoundsStopped"}', value: 1}]
+  - name: GossipRoundsStopped stays quiet
+    input_series:
+      - {series: 'gossip_rounds_total', values: 0+60x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipRoundsSlow fires
+    input_series:
+      - {series: 'gossip_round_duration_seconds_max', values: 0.2x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipRoundsSlow"}', value: 1}]
+  - name: GossipRoundsSlow stays quiet
+    input_series:
+      - {series: 'gossip_round_duration_seconds_max', values: 0.05x57 0.2x2}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipDigestFillsDatagram fires
+    input_series:
+      - {series: 'gossip_digest_bytes', values: 46000x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipDigestFillsDatagram"}', value: 1}]
+  - name: GossipDigestFillsDatagram stays quiet
+    input_series:
+      - {series: 'gossip_digest_bytes', values: 45000x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipDigestPartial fires
+    input_series:
+      - {series: 'gossip_digest_partial_total', values: 0+1x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipDigestPartial"}', value: 1}]
+  - name: GossipDigestPartial stays quiet
+    input_series:
+      - {series: 'gossip_digest_partial_total', values: 0x30 9x29}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipFull fires
+    input_series:
+      - {series: 'gossip_members_capped_total{instance="a"}', values: 0+1x60}
+      - {series: 'gossip_state_capped_total{instance="b"}', values: 0+1x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipFull"}', value: 2}]
+  - name: GossipFull stays quiet
+    input_series:
+      - {series: 'gossip_members_capped_total', values: 9x60}
+      - {series: 'gossip_state_capped_total', values: 9x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipOtherCluster fires
+    input_series:
+      - {series: 'gossip_bad_cluster_total', values: 0+1x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipOtherCluster"}', value: 1}]
+  - name: GossipOtherCluster stays quiet
+    input_series:
+      - {series: 'gossip_bad_cluster_total', values: 0x56 9x3}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipDatagramsRefused fires
+    input_series:
+      - {series: 'gossip_datagrams_refused_total{instance="a",code="PLAIN"}', values: 0+40x60}
+      - {series: 'gossip_datagrams_refused_total{instance="a",code="REPLAYED"}', values: 0+40x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipDatagramsRefused"}', value: 1}]
+  - name: GossipDatagramsRefused stays quiet
+    input_series:
+      - {series: 'gossip_datagrams_refused_total{instance="a",code="PLAIN"}', values: 0+40x60}
+      - {series: 'gossip_datagrams_refused_total{instance="b",code="PLAIN"}', values: 0+40x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipSendFailures fires
+    input_series:
+      - {series: 'gossip_send_failures_total', values: 0+120x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipSendFailures"}', value: 1}]
+  - name: GossipSendFailures stays quiet
+    input_series:
+      - {series: 'gossip_send_failures_total', values: 0+30x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipEngineFailure fires
+    input_series:
+      - {series: 'gossip_engine_failures_total', values: 0x59 1}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipEngineFailure"}', value: 1}]
+  - name: GossipEngineFailure stays quiet
+    input_series:
+      - {series: 'gossip_engine_failures_total', values: 0x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: applications that differ only in their job are not compared
+    input_series:
+      - {series: 'gossip_members{instance="a",cluster="default-cluster",job="shop",state="live"}', values: 2x60}
+      - {series: 'gossip_members{instance="b",cluster="default-cluster",job="shop",state="live"}', values: 2x60}
+      - {series: 'gossip_members{instance="c",cluster="default-cluster",job="mail",state="live"}', values: 1x60}
+      - {series: 'gossip_consistent_voters{instance="a",cluster="default-cluster",job="shop"}', values: 2x60}
+      - {series: 'gossip_consistent_voters{instance="b",cluster="default-cluster",job="shop"}', values: 2x60}
+      - {series: 'gossip_consistent_voters{instance="c",cluster="default-cluster",job="mail"}', values: 1x60}
+      - {series: 'gossip_singleton_running{instance="a",cluster="default-cluster",job="shop",singleton="job"}', values: 1x60}
+      - {series: 'gossip_singleton_running{instance="c",cluster="default-cluster",job="mail",singleton="job"}', values: 1x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: a healthy application does not hide a fault in another job
+    input_series:
+      - {series: 'gossip_consistent_leaders{instance="a",cluster="default-cluster",job="shop"}', values: 1x60}
+      - {series: 'gossip_consistent_leaders{instance="c",cluster="default-cluster",job="mail"}', values: 0x60}
+      - {series: 'gossip_singleton_available{instance="a",cluster="default-cluster",job="shop",singleton="job"}', values: 1x60}
+      - {series: 'gossip_singleton_available{instance="c",cluster="default-cluster",job="mail",singleton="job"}', values: 0x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipWithoutLeader"}', value: 1}, {labels: '{alertname="GossipSingletonNotRunning"}', value: 1}]
+  - name: applications that differ only in their namespace are not compared
+    input_series:
+      - {series: 'gossip_members{instance="a",cluster="default-cluster",namespace="shop",state="live"}', values: 2x60}
+      - {series: 'gossip_members{instance="b",cluster="default-cluster",namespace="shop",state="live"}', values: 2x60}
+      - {series: 'gossip_members{instance="c",cluster="default-cluster",namespace="mail",state="live"}', values: 1x60}
+      - {series: 'gossip_consistent_voters{instance="a",cluster="default-cluster",namespace="shop"}', values: 2x60}
+      - {series: 'gossip_consistent_voters{instance="b",cluster="default-cluster",namespace="shop"}', values: 2x60}
+      - {series: 'gossip_consistent_voters{instance="c",cluster="default-cluster",namespace="mail"}', values: 1x60}
+      - {series: 'gossip_singleton_running{instance="a",cluster="default-cluster",namespace="shop",singleton="job"}', values: 1x60}
+      - {series: 'gossip_singleton_running{instance="c",cluster="default-cluster",namespace="mail",singleton="job"}', values: 1x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: a healthy application does not hide a fault in another namespace
+    input_series:
+      - {series: 'gossip_consistent_leaders{instance="a",cluster="default-cluster",namespace="shop"}', values: 1x60}
+      - {series: 'gossip_consistent_leaders{instance="c",cluster="default-cluster",namespace="mail"}', values: 0x60}
+      - {series: 'gossip_singleton_available{instance="a",cluster="default-cluster",namespace="shop",singleton="job"}', values: 1x60}
+      - {series: 'gossip_singleton_available{instance="c",cluster="default-cluster",namespace="mail",singleton="job"}', values: 0x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipWithoutLeader"}', value: 1}, {labels: '{alertname="GossipSingletonNotRunning"}', value: 1}]
