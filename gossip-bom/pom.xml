@@ -20,9 +20,16 @@
       <distribution>repo</distribution>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>The gossip authors</name>
+      <url>${gossip.home}</url>
+    </developer>
+  </developers>
   <scm>
     <url>${gossip.home}</url>
     <connection>scm:git:${gossip.home}</connection>
+    <developerConnection>scm:git:${gossip.home}</developerConnection>
   </scm>
 
   <properties>
