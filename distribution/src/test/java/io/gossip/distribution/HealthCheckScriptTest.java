@@ -41,7 +41,8 @@ class HealthCheckScriptTest {
         Files.writeString(directory.resolve("changed.yaml"), "listen-addr: 0.0.0.0:9090\n");
         List<String> command = new ArrayList<>(List.of("env", "-i", variable, "/bin/sh", "-c", "echo; read line"));
         command.addAll(List.of(arguments.split(" ", -1)));
-        Process member = new ProcessBuilder(command).directory(directory.toFile()).start();
+        Process member =
+                new ProcessBuilder(command).directory(directory.toFile()).start();
         try {
             assertThat(member.inputReader(UTF_8).readLine()).isEmpty();
 

@@ -66,11 +66,13 @@ class ManifestsTest {
     @Test
     void theComponentSwitchesToIpv6(@TempDir Path directory) throws IOException {
         // kustomize accepts only relative paths.
-        Path manifests =
-                directory.toRealPath().relativize(SourceTree.path("deploy/kubernetes").toRealPath());
+        Path manifests = directory
+                .toRealPath()
+                .relativize(SourceTree.path("deploy/kubernetes").toRealPath());
         Files.writeString(
                 directory.resolve("kustomization.yaml"),
-                "resources: ['" + manifests + "/overlays/production']\ncomponents: ['" + manifests + "/components/ipv6']\n");
+                "resources: ['" + manifests + "/overlays/production']\ncomponents: ['" + manifests
+                        + "/components/ipv6']\n");
         DeploymentAssertions members = new DeploymentAssertions(built(directory.toString()));
         members.areConsistent();
         assertThat(members.container().getArgs()).contains("--gossip-addr=[::]:7280");

@@ -5,12 +5,12 @@ import io.gossip.cluster.GossipClusterManager;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.SeedSource;
 import io.gossip.transport.ShutdownHook;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.dns.DefaultDnsQuestion;
 import io.netty.handler.codec.dns.DefaultDnsRecordDecoder;
 import io.netty.handler.codec.dns.DnsRawRecord;
@@ -87,7 +87,8 @@ public final class DiscoverBySrv {
             System.err.println("usage: DiscoverBySrv NAME, such as _gossip._udp.shop.example");
             System.exit(2);
         }
-        GossipNodeOptions options = GossipNodeOptions.ofProcess().setSeedSource(srv(args[0], new DnsNameResolverBuilder()));
+        GossipNodeOptions options =
+                GossipNodeOptions.ofProcess().setSeedSource(srv(args[0], new DnsNameResolverBuilder()));
         Vertx.builder()
                 .withClusterManager(new GossipClusterManager(options))
                 .buildClustered()

@@ -52,7 +52,8 @@ class DiscoverBySrvIT {
         int port = Objects.requireNonNull(first.node()).listenAddress().port();
         InetSocketAddress server = server(Map.of(NAME, List.of(srv(NAME, "localhost", port))));
 
-        GossipClusterManager second = start(new GossipNodeOptions().setSeedSource(DiscoverBySrv.srv(NAME, dns(server))));
+        GossipClusterManager second =
+                start(new GossipNodeOptions().setSeedSource(DiscoverBySrv.srv(NAME, dns(server))));
 
         CompletableFuture<List<String>> joined = new CompletableFuture<>();
         vertx.setPeriodic(10, timer -> {
@@ -65,14 +66,16 @@ class DiscoverBySrvIT {
 
     @Test
     void appliesSearchDomains() throws Exception {
-        DnsNameResolverBuilder dns = dns(server(ZONE)).searchDomains(List.of("other", "example")).ndots(5);
+        DnsNameResolverBuilder dns =
+                dns(server(ZONE)).searchDomains(List.of("other", "example")).ndots(5);
 
         assertThat(seeds("_gossip._udp.shop", dns)).containsExactly("shop-0.example:7280");
     }
 
     @Test
     void followsAnAlias() throws Exception {
-        List<Buffer> answers = List.of(record("alias.example", TYPE_CNAME, name(NAME)), srv(NAME, "shop-0.example", 7280));
+        List<Buffer> answers =
+                List.of(record("alias.example", TYPE_CNAME, name(NAME)), srv(NAME, "shop-0.example", 7280));
 
         assertThat(seeds("alias.example", dns(server(Map.of("alias.example", answers)))))
                 .containsExactly("shop-0.example:7280");
@@ -119,7 +122,8 @@ class DiscoverBySrvIT {
 
     private InetSocketAddress listen(DatagramSocket socket) throws Exception {
         sockets.add(await(socket.listen(0, "127.0.0.1")));
-        return new InetSocketAddress(InetAddress.getByName("127.0.0.1"), socket.localAddress().port());
+        return new InetSocketAddress(
+                InetAddress.getByName("127.0.0.1"), socket.localAddress().port());
     }
 
     /** The response to a query (RFC 1035 §4.1). */
@@ -140,7 +144,10 @@ class DiscoverBySrvIT {
 
     /** An SRV record (RFC 2782), whose priority and weight are 0. */
     private static Buffer srv(String owner, String target, int port) {
-        return record(owner, TYPE_SRV, Buffer.buffer().appendInt(0).appendUnsignedShort(port).appendBuffer(name(target)));
+        return record(
+                owner,
+                TYPE_SRV,
+                Buffer.buffer().appendInt(0).appendUnsignedShort(port).appendBuffer(name(target)));
     }
 
     private static Buffer record(String owner, int type, Buffer data) {

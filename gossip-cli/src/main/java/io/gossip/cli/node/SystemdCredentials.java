@@ -29,7 +29,8 @@ final class SystemdCredentials {
         }
         return Stream.of(Objects.requireNonNullElse(new File(directory).listFiles(), new File[0]))
                 .sorted()
-                .filter(file -> watched.contains(file.toPath()) || file.getName().contains("token"))
+                .filter(file ->
+                        watched.contains(file.toPath()) || file.getName().contains("token"))
                 .map(file -> watched.contains(file.toPath())
                         ? file + " is a systemd credential, which is copied when the service starts. To apply a change,"
                                 + " such as a revoked token, restart the service"
