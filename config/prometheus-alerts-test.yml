@@ -5,6 +5,7 @@
 rule_files: [../docs/prometheus-alerts.yml]
 tests:
   - name: GossipMemberNotReady fires
+    interval: 1m
     input_series:
       - {series: 'gossip_ready', values: 0x60}
     promql_expr_test:
@@ -12,6 +13,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipMemberNotReady"}', value: 1}]
   - name: GossipMemberNotReady stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_ready', values: 1x58 0 0}
     promql_expr_test:
@@ -19,6 +21,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipViewsDiffer fires
+    interval: 1m
     input_series:
       - {series: 'gossip_members{instance="a",state="live"}', values: 3x60}
       - {series: 'gossip_members{instance="b",state="live"}', values: 2x60}
@@ -27,6 +30,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipViewsDiffer"}', value: 1}]
   - name: GossipViewsDiffer stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_members{instance="a",state="live"}', values: 3x60}
       - {series: 'gossip_members{instance="b",state="live"}', values: 3x57 2 2 2}
@@ -35,6 +39,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipAlone fires
+    interval: 1m
     input_series:
       - {series: 'gossip_members{instance="a",state="live"}', values: 1x60}
       - {series: 'gossip_members{instance="b",state="live"}', values: 1x60}
@@ -43,6 +48,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipAlone"}', value: 2}]
   - name: GossipAlone stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_members{instance="a",state="live"}', values: 1x60}
     promql_expr_test:
@@ -50,6 +56,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipWithoutLeader fires
+    interval: 1m
     input_series:
       - {series: 'gossip_consistent_leaders{job="none"}', values: 0x60}
       - {series: 'gossip_consistent_leaders{job="two"}', values: 2x60}
@@ -58,6 +65,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipWithoutLeader"}', value: 2}]
   - name: GossipWithoutLeader stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_consistent_leaders', values: 1x59 0}
     promql_expr_test:
@@ -65,6 +73,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipConsistentDataUnavailable fires
+    interval: 1m
     input_series:
       - {series: 'gossip_consistent_available', values: 0x60}
     promql_expr_test:
@@ -72,6 +81,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipConsistentDataUnavailable"}', value: 1}]
   - name: GossipConsistentDataUnavailable stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_consistent_available', values: 1x58 0 0}
     promql_expr_test:
@@ -79,6 +89,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipVoterMissing fires
+    interval: 1m
     input_series:
       - {series: 'gossip_consistent_voters{instance="a"}', values: 2x60}
       - {series: 'gossip_consistent_voters{instance="b"}', values: 2x60}
@@ -88,6 +99,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipVoterMissing"}', value: 1}]
   - name: GossipVoterMissing stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_consistent_voters{instance="a"}', values: 2x60}
       - {series: 'gossip_consistent_voters{instance="b"}', values: 2x60}
@@ -99,6 +111,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipSingletonNotRunning fires
+    interval: 1m
     input_series:
       - {series: 'gossip_singleton_available{instance="a",singleton="job"}', values: 0x60}
       - {series: 'gossip_singleton_available{instance="a",singleton="other"}', values: 1x60}
@@ -107,6 +120,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipSingletonNotRunning"}', value: 1}]
   - name: GossipSingletonNotRunning stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_singleton_available{instance="a",singleton="job"}', values: 0x60}
       - {series: 'gossip_singleton_available{instance="b",singleton="job"}', values: 1x60}
@@ -115,6 +129,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipSingletonDuplicated fires
+    interval: 1m
     input_series:
       - {series: 'gossip_singleton_running{instance="a",singleton="job"}', values: 1x60}
       - {series: 'gossip_singleton_running{instance="b",singleton="job"}', values: 1x60}
@@ -123,6 +138,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipSingletonDuplicated"}', value: 1}]
   - name: GossipSingletonDuplicated stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_singleton_running{instance="a",singleton="job"}', values: 1x60}
       - {series: 'gossip_singleton_running{instance="b",singleton="job"}', values: 0x59 1}
@@ -132,6 +148,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipClusterManagerDown fires
+    interval: 1m
     input_series:
       - {series: 'gossip_manager_up', values: 0x60}
     promql_expr_test:
@@ -139,6 +156,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipClusterManagerDown"}', value: 1}]
   - name: GossipClusterManagerDown stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_manager_up', values: 1x58 0 0}
     promql_expr_test:
@@ -146,6 +164,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipClusterManagerTimeouts fires
+    interval: 1m
     input_series:
       - {series: 'gossip_manager_timeouts_total', values: 0+1x60}
     promql_expr_test:
@@ -153,6 +172,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipClusterManagerTimeouts"}', value: 1}]
   - name: GossipClusterManagerTimeouts stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_manager_timeouts_total', values: 0x56 9x3}
     promql_expr_test:
@@ -160,6 +180,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipClusterManagerProblem fires
+    interval: 1m
     input_series:
       - {series: 'gossip_manager_problem', values: 1x60}
     promql_expr_test:
@@ -167,6 +188,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipClusterManagerProblem"}', value: 1}]
   - name: GossipClusterManagerProblem stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_manager_problem', values: 0x56 1x3}
     promql_expr_test:
@@ -174,6 +196,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipMapsAlmostFull fires
+    interval: 1m
     input_series:
       - {series: 'gossip_maps_used_bytes', values: 81x60}
       - {series: 'gossip_maps_limit_bytes', values: 100x60}
@@ -182,6 +205,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipMapsAlmostFull"}', value: 1}]
   - name: GossipMapsAlmostFull stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_maps_used_bytes', values: 80x60}
       - {series: 'gossip_maps_limit_bytes', values: 100x60}
@@ -190,6 +214,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipMapWritesRejected fires
+    interval: 1m
     input_series:
       - {series: 'gossip_maps_rejected_writes_total', values: 0x57 1x2}
     promql_expr_test:
@@ -197,6 +222,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipMapWritesRejected"}', value: 1}]
   - name: GossipMapWritesRejected stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_maps_rejected_writes_total', values: 0x30 9x29}
     promql_expr_test:
@@ -204,6 +230,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipRoundsStopped fires
+    interval: 1m
     input_series:
       - {series: 'gossip_rounds_total', values: 60x60}
     promql_expr_test:
@@ -211,6 +238,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipRoundsStopped"}', value: 1}]
   - name: GossipRoundsStopped stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_rounds_total', values: 0+60x60}
     promql_expr_test:
@@ -218,6 +246,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipRoundsSlow fires
+    interval: 1m
     input_series:
       - {series: 'gossip_round_duration_seconds_max', values: 0.2x60}
     promql_expr_test:
@@ -225,6 +254,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipRoundsSlow"}', value: 1}]
   - name: GossipRoundsSlow stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_round_duration_seconds_max', values: 0.05x57 0.2x2}
     promql_expr_test:
@@ -232,6 +262,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipDigestFillsDatagram fires
+    interval: 1m
     input_series:
       - {series: 'gossip_digest_bytes', values: 46000x60}
     promql_expr_test:
@@ -239,6 +270,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipDigestFillsDatagram"}', value: 1}]
   - name: GossipDigestFillsDatagram stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_digest_bytes', values: 45000x60}
     promql_expr_test:
@@ -246,6 +278,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipDigestPartial fires
+    interval: 1m
     input_series:
       - {series: 'gossip_digest_partial_total', values: 0+1x60}
     promql_expr_test:
@@ -253,6 +286,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipDigestPartial"}', value: 1}]
   - name: GossipDigestPartial stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_digest_partial_total', values: 0x30 9x29}
     promql_expr_test:
@@ -260,6 +294,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipFull fires
+    interval: 1m
     input_series:
       - {series: 'gossip_members_capped_total{instance="a"}', values: 0+1x60}
       - {series: 'gossip_state_capped_total{instance="b"}', values: 0+1x60}
@@ -268,6 +303,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipFull"}', value: 2}]
   - name: GossipFull stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_members_capped_total', values: 9x60}
       - {series: 'gossip_state_capped_total', values: 9x60}
@@ -276,6 +312,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipOtherCluster fires
+    interval: 1m
     input_series:
       - {series: 'gossip_bad_cluster_total', values: 0+1x60}
     promql_expr_test:
@@ -283,6 +320,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipOtherCluster"}', value: 1}]
   - name: GossipOtherCluster stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_bad_cluster_total', values: 0x56 9x3}
     promql_expr_test:
@@ -290,6 +328,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipDatagramsRefused fires
+    interval: 1m
     input_series:
       - {series: 'gossip_datagrams_refused_total{instance="a",code="PLAIN"}', values: 0+40x60}
       - {series: 'gossip_datagrams_refused_total{instance="a",code="REPLAYED"}', values: 0+40x60}
@@ -298,6 +337,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipDatagramsRefused"}', value: 1}]
   - name: GossipDatagramsRefused stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_datagrams_refused_total{instance="a",code="PLAIN"}', values: 0+40x60}
       - {series: 'gossip_datagrams_refused_total{instance="b",code="PLAIN"}', values: 0+40x60}
@@ -306,6 +346,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipSendFailures fires
+    interval: 1m
     input_series:
       - {series: 'gossip_send_failures_total', values: 0+120x60}
     promql_expr_test:
@@ -313,6 +354,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipSendFailures"}', value: 1}]
   - name: GossipSendFailures stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_send_failures_total', values: 0+30x60}
     promql_expr_test:
@@ -320,6 +362,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: GossipEngineFailure fires
+    interval: 1m
     input_series:
       - {series: 'gossip_engine_failures_total', values: 0x59 1}
     promql_expr_test:
@@ -327,6 +370,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipEngineFailure"}', value: 1}]
   - name: GossipEngineFailure stays quiet
+    interval: 1m
     input_series:
       - {series: 'gossip_engine_failures_total', values: 0x60}
     promql_expr_test:
@@ -334,6 +378,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: applications that differ only in their job are not compared
+    interval: 1m
     input_series:
       - {series: 'gossip_members{instance="a",cluster="default-cluster",job="shop",state="live"}', values: 2x60}
       - {series: 'gossip_members{instance="b",cluster="default-cluster",job="shop",state="live"}', values: 2x60}
@@ -348,6 +393,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: a healthy application does not hide a fault in another job
+    interval: 1m
     input_series:
       - {series: 'gossip_consistent_leaders{instance="a",cluster="default-cluster",job="shop"}', values: 1x60}
       - {series: 'gossip_consistent_leaders{instance="c",cluster="default-cluster",job="mail"}', values: 0x60}
@@ -358,6 +404,7 @@ tests:
         eval_time: 1h
         exp_samples: [{labels: '{alertname="GossipWithoutLeader"}', value: 1}, {labels: '{alertname="GossipSingletonNotRunning"}', value: 1}]
   - name: applications that differ only in their namespace are not compared
+    interval: 1m
     input_series:
       - {series: 'gossip_members{instance="a",cluster="default-cluster",namespace="shop",state="live"}', values: 2x60}
       - {series: 'gossip_members{instance="b",cluster="default-cluster",namespace="shop",state="live"}', values: 2x60}
@@ -372,6 +419,7 @@ tests:
         eval_time: 1h
         exp_samples: []
   - name: a healthy application does not hide a fault in another namespace
+    interval: 1m
     input_series:
       - {series: 'gossip_consistent_leaders{instance="a",cluster="default-cluster",namespace="shop"}', values: 1x60}
       - {series: 'gossip_consistent_leaders{instance="c",cluster="default-cluster",namespace="mail"}', values: 0x60}

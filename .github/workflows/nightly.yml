@@ -211,12 +211,17 @@ jobs:
           # .ci/discovery runs in a user namespace, where root has no special access to the runner's home directory.
           chmod o+x "$HOME"
 
-      - name: Install micromamba, with which .ci/kubernetes and .ci/alerts install their tools
-        if: matrix.name == 'kubernetes' || matrix.name == 'alerts'
+      - name: Install micromamba, with which .ci/kubernetes installs its tools
+        if: matrix.name == 'kubernetes'
         timeout-minutes: 5
         run: |
           "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
           echo "$RUNNER_TEMP/micromamba/bin" >>"$GITHUB_PATH"
+
+      - name: Install promtool
+        if: matrix.name == 'alerts'
+        timeout-minutes: 5
+        run: sudo apt-get -qq -y install --no-install-recommends prometheus
 
       - name: Build
         if: matrix.build

@@ -13,6 +13,7 @@ import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.dns.DefaultDnsQuestion;
 import io.netty.handler.codec.dns.DefaultDnsRecordDecoder;
+import io.netty.handler.codec.dns.DnsQuestion;
 import io.netty.handler.codec.dns.DnsRawRecord;
 import io.netty.handler.codec.dns.DnsRecord;
 import io.netty.handler.codec.dns.DnsRecordType;
@@ -52,12 +53,20 @@ public final class DiscoverBySrv {
                 .socketChannelType(NioSocketChannel.class) // for responses that do not fit into a datagram
                 .queryTimeoutMillis(1_000) // leaves time for other name servers, since a source has 10 s
                 .build()) {
-            return seeds(resolver.resolveAll(new DefaultDnsQuestion(name, DnsRecordType.SRV))
-                    .sync()
-                    .getNow());
+            return seeds(resolver.resolveAll(question(name)).sync().getNow());
         } finally {
             thread.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         }
+    }
+
+    /** Netty would append a dot to the name, which turns the search domains off. */
+    private static DnsQuestion question(String relativeName) {
+        return new DefaultDnsQuestion(relativeName, DnsRecordType.SRV) {
+            @Override
+            public String name() {
+                return relativeName;
+            }
+        };
     }
 
     private static List<String> seeds(List<DnsRecord> records) {
