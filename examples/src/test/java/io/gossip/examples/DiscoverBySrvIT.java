@@ -33,17 +33,18 @@ class DiscoverBySrvIT {
     private static final Map<String, List<Buffer>> ZONE = Map.of(NAME, List.of(srv(NAME, "shop-0.example", 7280)));
 
     private final Vertx vertx = Vertx.vertx();
-    private final List<Vertx> running = new ArrayList<>(List.of(vertx));
+    private final List<Vertx> running = new ArrayList<>();
     private final List<DatagramSocket> sockets = new ArrayList<>();
 
     @AfterEach
     void close() throws Exception {
+        for (Vertx member : running) {
+            await(member.close());
+        }
         for (DatagramSocket socket : sockets) {
             await(socket.close());
         }
-        for (Vertx instance : running) {
-            await(instance.close());
-        }
+        await(vertx.close());
     }
 
     @Test
@@ -123,7 +124,7 @@ class DiscoverBySrvIT {
     private InetSocketAddress listen(DatagramSocket socket) throws Exception {
         sockets.add(await(socket.listen(0, "127.0.0.1")));
         return new InetSocketAddress(
-                InetAddress.getByName("127.0.0.1"), socket.localAddress().port());
+                InetAddress.getLoopbackAddress(), socket.localAddress().port());
     }
 
     /** The response to a query (RFC 1035 §4.1). */

@@ -4,6 +4,7 @@ package io.gossip.cli.node;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.util.Objects;
 
 /**
  * Reloads the configuration on SIGHUP, as other daemons do. If the signal means that the member's terminal was closed,
@@ -39,7 +40,7 @@ final class SighupHandler {
                     });
             Object previous = signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance("HUP"), proxyHandler);
-            if (handler.getField("SIG_IGN").get(null).equals(previous)) {
+            if (Objects.equals(previous, handler.getField("SIG_IGN").get(null))) {
                 System.getLogger(SighupHandler.class.getName())
                         .log(
                                 System.Logger.Level.INFO,
