@@ -59,7 +59,7 @@ public final class CustomerCache extends VerticleBase {
             Vertx vertx =
                     Vertx.builder().withClusterManager(manager).buildClustered().await();
             ShutdownHook.install(vertx);
-            KeyedBus customers = KeyedBus.create(manager, "customers");
+            KeyedBus customers = KeyedBus.create(vertx, "customers");
             vertx.deployVerticle(new CustomerCache(customers, member)).await();
             vertx.setPeriodic(INTERVAL_MILLIS, timer -> lookUpAll(customers));
         } catch (Exception failure) {

@@ -2,6 +2,7 @@
 package io.gossip.cluster;
 
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
+import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.vertx.core.Vertx;
 import io.vertx.core.spi.cluster.ClusterManager;
 
@@ -27,7 +28,8 @@ final class ClusterManagerLookup {
                 ? "is not clustered"
                 : "uses " + manager.getClass().getName();
         throw new IllegalStateException(
-                user.getSimpleName() + " needs GossipClusterManager, but this Vert.x instance " + found
-                        + ". Create it with Vertx.builder().withClusterManager(new GossipClusterManager()).buildClustered()");
+                (user == GossipClusterManager.class ? "GossipClusterManager.of" : user.getSimpleName())
+                        + " needs GossipClusterManager, but this Vert.x instance " + found + ". "
+                        + ClusteredVertxMarker.ADVICE);
     }
 }

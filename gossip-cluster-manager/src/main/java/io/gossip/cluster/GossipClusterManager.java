@@ -39,6 +39,7 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -53,6 +54,8 @@ import org.jspecify.annotations.Nullable;
  * GossipClusterManager manager = new GossipClusterManager(GossipNodeOptions.ofProcess().setClusterId("shop"));
  * Vertx.builder().withClusterManager(manager).buildClustered().onSuccess(vertx -> …);
  * }</pre>
+ *
+ * <p>A verticle finds the manager with {@link #of}.
  *
  * <p>By default, maps are eventually consistent: every member has a copy of every entry, and the last write wins. A
  * write that exceeds {@link GossipNodeOptions#setMaxMapBytes} fails with {@link MapFullException}. The join fails
@@ -118,6 +121,16 @@ public class GossipClusterManager implements ClusterManager {
         this.options = () -> own;
     }
 
+    /**
+     * Returns the cluster manager of a Vert.x instance, also if the launcher has created it for the option {@code -cluster}.
+     *
+     * @param vertx a clustered instance; not null
+     * @throws IllegalStateException if the instance is not clustered, or uses another cluster manager
+     */
+    public static GossipClusterManager of(Vertx vertx) {
+        return ClusterManagerLookup.of(vertx, GossipClusterManager.class);
+    }
+
     private static GossipNodeOptions withManagerDefaults(GossipNodeOptions options) {
         GossipNodeOptions own = new GossipNodeOptions(options);
         return options.getInitialIntervalMillis() == GossipNodeOptions.DEFAULT_INITIAL_INTERVAL_MILLIS
@@ -162,7 +175,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void init(Vertx vertx) {
-        ClusteredVertxMarker.mark(vertx);
+        ClusteredVertxMarker.mark(vertx, () -> Optional.ofNullable(node()));
         this.vertx = vertx;
         listeners.init(vertx);
     }

@@ -8,6 +8,7 @@ import io.gossip.core.identity.Utf8;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
+import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Routes event bus messages by key: messages with the same key reach the same consumer while membership is stable.
  *
  * <pre>{@code
- * KeyedBus orders = KeyedBus.create(manager, "orders");
+ * KeyedBus orders = KeyedBus.create(vertx, "orders");
  * orders.consumer(message -> message.reply("handled " + KeyedBus.key(message)));
  * orders.request(orderId, body);
  * }</pre>
@@ -56,6 +57,18 @@ public final class KeyedBus {
 
     /**
      * Creates a keyed bus. All instances with the same name in the cluster share their consumers.
+     *
+     * @param vertx an instance that is clustered by {@link GossipClusterManager}
+     * @param name at most 255 bytes of UTF-8, not blank; independent of a plain address with the same name
+     * @throws IllegalArgumentException if the name is invalid
+     * @throws IllegalStateException if the instance is not clustered, uses another cluster manager, or has left the cluster
+     */
+    public static KeyedBus create(Vertx vertx, String name) {
+        return create(ClusterManagerLookup.of(vertx, KeyedBus.class), name);
+    }
+
+    /**
+     * Creates a keyed bus from a cluster manager, as {@link #create(Vertx, String)} does from its Vert.x instance.
      *
      * @param manager the cluster manager of a Vert.x instance whose {@code buildClustered()} has succeeded
      * @param name at most 255 bytes of UTF-8, not blank; independent of a plain address with the same name

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Runs a verticle on exactly one of the members that deploy this one.
  *
  * <pre>{@code
- * vertx.deployVerticle(new ClusterSingleton(data, "invoices", token -> new InvoiceVerticle(token)));
+ * vertx.deployVerticle(new ClusterSingleton(ConsistentData.of(vertx), "invoices", token -> new InvoiceVerticle(token)));
  * }</pre>
  *
  * <p>The deployment succeeds without waiting for a turn. The member that holds the singleton's {@linkplain GossipLock fenced lock}
@@ -47,7 +47,7 @@ public final class ClusterSingleton extends VerticleBase {
     /**
      * Creates a candidate for a singleton.
      *
-     * @param data the result of {@link ConsistentData#join}
+     * @param data the result of {@link ConsistentData#of}, or of {@link ConsistentData#join} without the cluster manager
      * @param name identifies the singleton in the cluster; 1 to 128 bytes in UTF-8. A member can deploy each name once
      * @param factory creates a new verticle from the fencing token, each time this member gets a turn. It runs on the context of
      *     that verticle, and an exception counts as a failed start
@@ -57,7 +57,7 @@ public final class ClusterSingleton extends VerticleBase {
     public ClusterSingleton(ConsistentData data, String name, LongFunction<? extends Deployable> factory) {
         this.data = Objects.requireNonNull(
                 data,
-                "A singleton needs consistent data. Set expectedMembers, and pass the result of ConsistentData.join(node)");
+                "A singleton needs consistent data. Set expectedMembers, and pass ConsistentData.of(vertx) or the result of ConsistentData.join(node)");
         this.name = Objects.requireNonNull(name, "A singleton needs a name, such as \"invoices\"");
         this.factory =
                 Objects.requireNonNull(factory, "A singleton needs a factory, such as token -> new MyVerticle()");

@@ -17,10 +17,12 @@ import io.gossip.transport.QuorumRecovery;
 import io.gossip.transport.SingletonDirectory;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import java.time.Duration;
@@ -45,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  *         .onSuccess(lock -> …);
  * }</pre>
  *
- * <p>{@code GossipClusterManager} calls {@link #join} itself, and backs {@code vertx.sharedData()} with the result.
+ * <p>{@code GossipClusterManager} calls {@link #join} itself, and backs {@code vertx.sharedData()} with the result, which
+ * {@link #of} returns.
  *
  * <p>Retries are deduplicated, so an operation that succeeds was applied exactly once. An operation that fails with
  * {@link OverloadedException} or {@link StateLimitException} was not applied. Without a quorum, an operation fails
@@ -91,6 +94,34 @@ public final class ConsistentData implements GroupPart {
         this.environment = environment;
         this.operations = new BoundedOperationDispatcher(environment.context(), callbacks);
         this.member = environment.member();
+    }
+
+    /**
+     * Returns the consistent data of a clustered Vert.x instance, which its {@code GossipClusterManager} has joined at
+     * the start. Without the cluster manager, use {@link #join}.
+     *
+     * @param vertx an instance whose {@code buildClustered()} has succeeded, such as that of a verticle; not null
+     * @throws IllegalStateException if the instance is not clustered by {@code GossipClusterManager} or has left the
+     *     cluster, or if {@code expected-members} is not set
+     */
+    public static ConsistentData of(Vertx vertx) {
+        if (!ClusteredVertxMarker.isIn(vertx)) {
+            throw new IllegalStateException("ConsistentData.of needs GossipClusterManager, but this Vert.x instance "
+                    + (vertx.isClustered() ? "uses another cluster manager" : "is not clustered") + ". "
+                    + ClusteredVertxMarker.ADVICE + ". For a node without the cluster manager, use ConsistentData.join");
+        }
+        GossipNode node = ClusteredVertxMarker.node(vertx)
+                .orElseThrow(() -> new IllegalStateException(
+                        "Cannot use consistent data: this member has left the cluster. Use it only until Vert.x is closed"));
+        Future<ConsistentData> joined = NodeInternals.of(node)
+                .attachIfAbsent(Joined.class, Joined::new)
+                .instance
+                .get();
+        if (joined == null || !joined.succeeded()) {
+            throw new IllegalStateException("Cannot use consistent data: it is not enabled. Set expected-members"
+                    + " (GOSSIP_EXPECTED_MEMBERS) on all members, to their number at the first start of the cluster");
+        }
+        return joined.result();
     }
 
     /**

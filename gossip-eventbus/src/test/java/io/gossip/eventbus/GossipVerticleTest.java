@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,7 @@ class GossipVerticleTest {
         assertThat(GossipVerticle.readsProcessSettings(cluster.vertx, new JsonObject()))
                 .isTrue();
 
-        ClusteredVertxMarker.mark(cluster.vertx);
+        ClusteredVertxMarker.mark(cluster.vertx, Optional::empty);
 
         assertThat(GossipVerticle.readsProcessSettings(cluster.vertx, new JsonObject()))
                 .isFalse();

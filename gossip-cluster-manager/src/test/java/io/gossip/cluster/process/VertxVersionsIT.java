@@ -4,9 +4,14 @@ package io.gossip.cluster.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.cluster.KeyedBus;
+import io.gossip.consistent.ClusterSingleton;
+import io.gossip.consistent.ConsistentData;
 import io.gossip.transport.GossipNodeOptions;
 import io.netty.handler.ssl.SslHandler;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -98,6 +103,29 @@ class VertxVersionsIT {
             close(); // through the relay
             members.clear();
         }
+    }
+
+    @Test
+    void aVerticleRunsASingletonWithAKeyedConsumerFromItsVertxAlone() {
+        GossipClusterManager manager = new GossipClusterManager(
+                new GossipNodeOptions().setListenAddress("127.0.0.1:0").setExpectedMembers(1));
+        Vertx vertx =
+                Vertx.builder().withClusterManager(manager).buildClustered().await();
+        members.add(new Member(vertx, manager));
+        Promise<Void> consuming = Promise.promise();
+        Deployable job = context -> KeyedBus.create(context.owner(), "orders")
+                .consumer(message -> message.reply("handled"))
+                .completion()
+                .onComplete(consuming);
+
+        vertx.deployVerticle(context -> context.owner()
+                        .deployVerticle(new ClusterSingleton(ConsistentData.of(context.owner()), "job", token -> job)))
+                .await();
+        consuming.future().await();
+
+        assertThat(GossipClusterManager.of(vertx)).isSameAs(manager);
+        assertThat(KeyedBus.create(vertx, "orders").request("key", "").await().body())
+                .isEqualTo("handled");
     }
 
     private static NetSocket busSocket(Member from, Member to) throws ReflectiveOperationException {
