@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import io.gossip.cluster.internal.keyed.ConsumerBacklog;
 import io.gossip.cluster.internal.keyed.KeyedBusRoutingRegistry;
 import io.gossip.cluster.internal.keyed.SenderSideConsumerHandle;
 import io.gossip.cluster.internal.keyed.SharedKeyedBusState;
@@ -17,6 +18,7 @@ import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyedConsumer {
     private static final Logger LOG = VertxAwareLoggerFactory.of(KeyedBus.class);
+    private static final Duration SUSPENDED_CALL_TIMEOUT = Duration.ofSeconds(5);
 
     private final Vertx vertx;
     private final Context context;
@@ -76,9 +79,10 @@ public final class KeyedConsumer {
                 name, new SharedKeyedBusState.LocalConsumer(registered.future(), this::ownershipChanged));
         String ownAddress = KeyedBusRoutingRegistry.consumerAddress(name, manager.getNodeId(), number);
         address = ownAddress;
+        ConsumerBacklog backlog = new ConsumerBacklog(context, SUSPENDED_CALL_TIMEOUT);
         MessageConsumer<T> listener;
         try {
-            listener = vertx.eventBus().consumer(ownAddress, handler);
+            listener = vertx.eventBus().consumer(ownAddress, backlog.watch(handler));
         } catch (RuntimeException rejected) {
             sharedState.remove(name, number);
             registered.fail(rejected);
@@ -102,7 +106,9 @@ public final class KeyedConsumer {
                 .compose(requested -> registered.future().otherwiseEmpty())
                 .compose(settled -> Future.<Void>future(removed -> manager.removeRegistration(owners, share, removed)))
                 .compose(removed -> sharedState.unregistrationBarrier().await(ownAddress))
-                .eventually(() -> afterQueuedMessages().compose(handled -> listener.unregister()))
+                .transform(senders -> backlog.drained()
+                        .eventually(listener::unregister)
+                        .compose(handled -> Future.<Void>future(result -> result.handle(senders))))
                 .onComplete(outcome -> {
                     address = null;
                     sharedState.remove(name, number);
@@ -110,18 +116,13 @@ public final class KeyedConsumer {
                         LOG.log(
                                 Level.WARNING,
                                 "A consumer of the keyed bus '" + name
-                                        + "' stopped before all senders had finished with it,"
-                                        + " so their last messages may be lost. Cause: "
+                                        + "' stopped before its work had ended,"
+                                        + " so its last messages may be lost. Cause: "
                                         + outcome.cause().getMessage());
                     }
                     stopped.handle(outcome);
                     hook.onSuccess(vertx::undeploy); // fails harmlessly if the hook is what stopped the consumer
                 });
-    }
-
-    /** Vert.x discards the messages that still wait for the context of an unregistered consumer. */
-    private Future<Void> afterQueuedMessages() {
-        return Future.future(reached -> context.runOnContext(reached::complete));
     }
 
     /** Vert.x stops a child verticle before its parent, and before it removes the parent's consumers. */
@@ -167,11 +168,12 @@ public final class KeyedConsumer {
     }
 
     /**
-     * Gives up the keys, waits until the requests in flight are answered, and stops listening. This also happens before the
-     * verticle that registered the consumer stops. Further calls return the same outcome.
+     * Gives up the keys, waits until the requests in flight are answered and the messages that have arrived are handled,
+     * and stops listening. This also happens before the verticle that registered the consumer stops. Further calls return
+     * the same outcome. The consumer's own handler may call this method, but must not await the result.
      *
      * @return completes when the consumer has stopped; fails with {@link java.util.concurrent.TimeoutException} if it had to
-     *     stop after 5 s without the confirmation of every sender
+     *     stop after 5 s without the confirmation of every sender, or after a handler on a virtual thread had not returned for 5 s
      */
     public Future<Void> unregister() {
         stopRequested.tryComplete();

@@ -10,9 +10,11 @@ import io.gossip.cluster.sessions.Await;
 import io.gossip.core.ownership.Rendezvous;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Context;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -35,6 +37,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 
 @Timeout(180)
 class KeyedBusIT {
@@ -347,5 +351,30 @@ class KeyedBusIT {
         KeyedConsumer consumer = a.replyWith("a");
         assertThatIllegalArgumentException().isThrownBy(() -> a.orders.request("key", new Object()));
         consumer.unregister().await(); // the rejected request does not count as in flight
+    }
+
+    @Test
+    @EnabledForJreRange(min = JRE.JAVA_21)
+    void aConsumerThatAwaitsOnAVirtualThreadHandlesItsBacklogBeforeItStops() {
+        Member a = start("a");
+        Promise<Void> mayProceed = Promise.promise();
+        Queue<String> handled = new ConcurrentLinkedQueue<>();
+        Handler<Message<Object>> handler = message -> {
+            mayProceed.future().await();
+            a.vertx.timer(1).await();
+            handled.add(KeyedBus.key(message));
+        };
+        String id = a.vertx
+                .deployVerticle(
+                        context -> a.orders.consumer(handler).completion(),
+                        new DeploymentOptions().setThreadingModel(ThreadingModel.VIRTUAL_THREAD))
+                .await();
+        KEYS.forEach(key -> a.orders.send(key, "").await());
+
+        Future<Void> undeployed = a.vertx.undeploy(id);
+        mayProceed.complete();
+        undeployed.await();
+
+        assertThat(handled).containsExactlyElementsOf(KEYS);
     }
 }
