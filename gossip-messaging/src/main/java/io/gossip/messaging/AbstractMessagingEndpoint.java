@@ -90,7 +90,7 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
     AbstractMessagingEndpoint(
             Environment environment, MessagingOptions options, OptionalMetricsHolder metering, boolean isProxy) {
         this.vertx = environment.vertx();
-        this.loop = new EventLoopExecutor(environment.context());
+        this.loop = new EventLoopExecutor(environment.context(), options.isCallerContext(), this::closedFailure);
         this.view = environment.view();
         this.options = options;
         this.metering = metering;
@@ -193,9 +193,13 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
 
     final void requireOpen() {
         if (closed) {
-            throw new DeliveryException(
-                    Reason.CLOSED, "The " + this + " is closed and cannot be used again. Start a new one.");
+            throw closedFailure();
         }
+    }
+
+    private DeliveryException closedFailure() {
+        return new DeliveryException(
+                Reason.CLOSED, "The " + this + " is closed and cannot be used again. Start a new one.");
     }
 
     /** Returns the advertised address. */

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * that case the message may or may not have been delivered.
  *
  * <p><b>Threads:</b> all methods may be called from any thread. Futures complete and handlers run on the node's event
- * loop.
+ * loop, unless {@link MessagingOptions#setCallerContext} is set.
  */
 @SuppressWarnings("exports") // Micrometer is optional, so it is not required transitively
 public final class MessageNode {
@@ -264,6 +264,7 @@ public final class MessageNode {
     public Future<Void> close() {
         return messenger
                 .drain()
+                .otherwise(0) // Vert.x is closed, and has closed the node
                 .onSuccess(left -> {
                     if (left > 0) {
                         LOG.log(

@@ -14,10 +14,12 @@ import io.gossip.messaging.internal.outgoing.PendingRequestTable;
 import io.gossip.messaging.internal.peers.AdvertisedPeer;
 import io.gossip.messaging.internal.peers.NextHopTable;
 import io.gossip.messaging.internal.peers.PeerDirectory;
+import io.gossip.messaging.internal.vertx.Contexts;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.gossip.transport.option.Option;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.streams.ReadStream;
@@ -47,7 +49,7 @@ final class MessageNodeRuntime extends AbstractMessagingEndpoint implements Peer
         messenger = new MessageNodeSendOperations(this, sender, replies);
         receiver = new ReliableReceiver<>(
                 self,
-                environment.context(),
+                loop,
                 this::limits,
                 counters,
                 data -> new IncomingMessage(data, messenger::reply),
@@ -127,7 +129,10 @@ final class MessageNodeRuntime extends AbstractMessagingEndpoint implements Peer
 
     @Override
     public PeerWatch onChange(@Nullable Handler<Map<PeerId, Peer>> handler) {
-        peersHandler = handler;
+        Context caller = loop.handlerContext();
+        peersHandler = handler == null || caller == null
+                ? handler
+                : changed -> Contexts.offer(caller, () -> handler.handle(changed));
         return this;
     }
 

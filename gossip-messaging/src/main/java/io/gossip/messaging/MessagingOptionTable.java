@@ -70,6 +70,8 @@ final class MessagingOptionTable {
             duration("deadPeerPatienceMillis", DEFAULT_DEAD_PEER_TIMEOUT, "How long messages to a dead peer are kept.");
     static final Option<Duration> CLOSE_TIMEOUT =
             duration("closeTimeoutMillis", DEFAULT_CLOSE_TIMEOUT, "How long closing waits for acknowledgements.");
+    static final Option<Boolean> CALLER_CONTEXT = OPTIONS.fixed(
+            "callerContext", Form.truth(), false, "Whether futures and handlers run on the context of their caller.");
     static final Option<MessagingTls> TLS = OPTIONS.live(
             "tls", Form.object(MessagingTls::new, MessagingTls::toJson), null, "The files for mutual TLS.");
 

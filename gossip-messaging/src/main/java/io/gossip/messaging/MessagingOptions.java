@@ -332,6 +332,21 @@ public class MessagingOptions {
         return set(CLOSE_TIMEOUT, value);
     }
 
+    /** {@return whether futures and handlers run on the context of their caller} */
+    public boolean isCallerContext() {
+        return values.get(CALLER_CONTEXT);
+    }
+
+    /**
+     * Sets whether a future completes on the context that called the method, and a handler runs on the context that set
+     * it, as elsewhere in Vert.x. A verticle can then use its own fields in them, call {@code await()} on a virtual
+     * thread, and keep the trace context of a request. By default, and for a caller without a context, they run on the
+     * node's event loop. A change needs a restart.
+     */
+    public MessagingOptions setCallerContext(boolean value) {
+        return set(CALLER_CONTEXT, value);
+    }
+
     /** {@return the files for mutual TLS, or null if none are set} */
     public @Nullable MessagingTls getTls() {
         return values.find(TLS);

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A view of the live members that accept messages. It includes proxies and excludes this member.
  *
- * <p><b>Threads:</b> all methods may be called from any thread. The handler runs on the node's event loop.
+ * <p><b>Threads:</b> all methods may be called from any thread. The handler runs on the node's event loop, unless
+ * {@link MessagingOptions#setCallerContext} is set.
  */
 public interface PeerWatch {
     /** {@return an unmodifiable snapshot of the current peers} */

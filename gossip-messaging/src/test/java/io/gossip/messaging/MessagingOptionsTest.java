@@ -31,6 +31,7 @@ class MessagingOptionsTest {
             .setResendDelay(Duration.ofSeconds(13))
             .setDeadPeerTimeout(Duration.ofSeconds(14))
             .setCloseTimeout(Duration.ofSeconds(15))
+            .setCallerContext(true)
             .setTls(new MessagingTls("certificate", "key", "trust", Set.of(KEY)));
 
     @Test
@@ -39,7 +40,7 @@ class MessagingOptionsTest {
 
         assertThat(new MessagingOptions(json).toJson()).isEqualTo(json);
         assertThat(new MessagingOptions(everything).toJson()).isEqualTo(json);
-        assertThat(json.fieldNames()).hasSize(17);
+        assertThat(json.fieldNames()).hasSize(18);
         JsonObject defaults = new MessagingOptions().toJson();
         assertThat(new MessagingOptions(defaults).toJson()).isEqualTo(defaults);
         assertThat(json.fieldNames())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
+import io.gossip.messaging.internal.connection.EventLoopExecutor;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.incoming.ReliableReceiver;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
@@ -93,11 +94,11 @@ class SlowReaderIT {
         assertThat(disorder).hasNullValue();
     }
 
-    /** Creates the receiver on the event loop, because its stream takes the creating thread to be that loop. */
+    /** Creates the receiver on the event loop, to which it is confined. */
     private ReliableReceiver<Frame.Data> newReceiver() {
         Promise<ReliableReceiver<Frame.Data>> created = Promise.promise();
         context.runOnContext(turn -> created.complete(new ReliableReceiver<>(
-                SELF, context, options::limits, counters, data -> data, more -> {}, reply -> {})));
+                SELF, new EventLoopExecutor(context, false, IllegalStateException::new), options::limits, counters, data -> data, more -> {}, reply -> {})));
         return Waiting.result(created.future());
     }
 

@@ -7,6 +7,7 @@ import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameException;
 import io.gossip.messaging.frame.FrameReader;
 import io.gossip.messaging.frame.PeerId;
+import io.gossip.messaging.internal.connection.EventLoopExecutor;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.incoming.ReliableReceiver;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
@@ -83,7 +84,7 @@ class UnreadAcknowledgementsIT {
         Promise<NetServer> listening = Promise.promise();
         context.runOnContext(turn -> {
             ReliableReceiver<Frame.Data> receiver = new ReliableReceiver<>(
-                    SELF, context, MessagingCluster.options()::limits, counters, data -> data, more -> {}, reply -> {});
+                    SELF, new EventLoopExecutor(context, false, IllegalStateException::new), MessagingCluster.options()::limits, counters, data -> data, more -> {}, reply -> {});
             receiver.stream().handler(message -> {});
             server.connectHandler(socket -> opened.complete(new FrameConnection(
                             vertx, socket, MessagingCluster.options()::limits, new ReceiverListener(receiver))))

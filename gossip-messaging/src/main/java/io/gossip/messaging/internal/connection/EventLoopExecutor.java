@@ -1,27 +1,43 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.internal.connection;
 
+import io.gossip.messaging.internal.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Runs tasks from any thread on one event loop. An exception in a task fails its future. */
-public record EventLoopExecutor(Context context) {
+/**
+ * Runs tasks from any thread on one event loop. An exception in a task fails its future.
+ *
+ * @param context the event loop
+ * @param followsCaller whether futures and handlers return to the context of their caller, instead of staying on the loop
+ * @param closed creates the failure of a call after the loop has ended
+ */
+public record EventLoopExecutor(Context context, boolean followsCaller, Supplier<RuntimeException> closed) {
     public <T> Future<T> call(Supplier<Future<T>> work) {
         return callWithPromise(promise -> work.get().onComplete(promise));
     }
 
     public <T> Future<T> callWithPromise(Consumer<Promise<T>> work) {
         Promise<T> promise = Promise.promise();
-        context.runOnContext(nothing -> {
+        boolean isAccepted = Contexts.offer(context, () -> {
             try {
                 work.accept(promise);
             } catch (RuntimeException refused) {
                 promise.tryFail(refused);
             }
         });
-        return promise.future();
+        if (!isAccepted) {
+            return Future.failedFuture(closed.get());
+        }
+        return followsCaller ? Contexts.relay(promise.future()) : promise.future();
+    }
+
+    /** {@return the context for a handler that the caller sets; null if the loop calls it directly} */
+    public @Nullable Context handlerContext() {
+        return followsCaller ? Contexts.lasting() : null;
     }
 }

@@ -2,12 +2,15 @@
 package io.gossip.messaging.internal.incoming;
 
 import io.gossip.messaging.frame.Frame;
+import io.gossip.messaging.internal.connection.EventLoopExecutor;
 import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
+import io.gossip.messaging.internal.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.streams.ReadStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -18,32 +21,39 @@ import org.jspecify.annotations.Nullable;
  * The stream of received messages, buffered in arrival order. A message counts as delivered once the handler has been
  * called with it.
  *
- * <p>The {@link ReadStream} methods may be called from any thread. They take effect on the event loop, immediately if
- * they are called there.
+ * <p>The handler runs on the node's event loop, or on a {@linkplain EventLoopExecutor#handlerContext context of its own}. Either way it
+ * takes the messages from the one buffer, one at a time. Handing each message to the other context instead would acknowledge it too
+ * early, evade the limits, and ignore a pause.
+ *
+ * <p><b>Threads:</b> the {@link ReadStream} methods may be called from any thread, and take effect at once. The lock of this object guards
+ * the buffer and what they change. The sizes and the callbacks to the receiver belong to the event loop.
  *
  * @param <T> the type in which the application receives a message
  */
 final class ReceivedMessageStream<T> implements ReadStream<T> {
-    private final Context context;
-    private final Thread loop = Thread.currentThread(); // compared by thread, because Vert.x duplicates contexts
-    private final Deque<Frame.Data> buffered = new ArrayDeque<>();
+    /** After this many messages, the other tasks of the handler's context get a turn. */
+    private static final int BATCH = 256;
+
+    private final EventLoopExecutor loop;
     private final Consumer<Frame.Data> onDelivered;
     private final Runnable onDrained;
     private final Supplier<MessagingLimitsSnapshot> limits;
     private final Function<Frame.Data, T> converter;
     private final IntConsumer depthListener;
-    private @Nullable Handler<T> handler;
-    private @Nullable Handler<Throwable> exceptionHandler;
-    private @Nullable Handler<Void> endHandler;
+
+    private final Deque<Frame.Data> buffered = new ArrayDeque<>();
+    private @Nullable Reader reader;
+    private @Nullable Runnable endNotification;
     private long demand = Long.MAX_VALUE;
+    private boolean ended; // written only on the event loop, which may read it without the lock
+    private volatile @Nullable Handler<Throwable> exceptionHandler;
+
     private long bytes;
     private volatile int depth; // read from other threads
     private boolean full;
-    private boolean ended;
-    private boolean delivering;
 
     /**
-     * Creates an empty stream. Must be called on its event loop.
+     * Creates an empty stream.
      *
      * @param converter converts a frame to the type that the application receives
      * @param depthListener receives each change in the number of buffered messages
@@ -51,13 +61,13 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
      * @param onDrained called when a full buffer has become half empty
      */
     ReceivedMessageStream(
-            Context context,
+            EventLoopExecutor loop,
             Supplier<MessagingLimitsSnapshot> limits,
             Function<Frame.Data, T> converter,
             IntConsumer depthListener,
             Consumer<Frame.Data> onDelivered,
             Runnable onDrained) {
-        this.context = context;
+        this.loop = loop;
         this.onDelivered = onDelivered;
         this.onDrained = onDrained;
         this.limits = limits;
@@ -66,13 +76,15 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
     }
 
     @Override
-    public ReceivedMessageStream<T> handler(@Nullable Handler<T> newHandler) {
-        return applyChange(() -> handler = newHandler);
+    public synchronized ReceivedMessageStream<T> handler(@Nullable Handler<T> handler) {
+        reader = handler == null ? null : new Reader(handler, loop.handlerContext());
+        return wake();
     }
 
     @Override
-    public ReceivedMessageStream<T> pause() {
-        return applyChange(() -> demand = 0);
+    public synchronized ReceivedMessageStream<T> pause() {
+        demand = 0;
+        return this;
     }
 
     @Override
@@ -81,37 +93,45 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
     }
 
     @Override
-    public ReceivedMessageStream<T> fetch(long amount) {
+    public synchronized ReceivedMessageStream<T> fetch(long amount) {
         if (amount < 0) {
             throw new IllegalArgumentException("The amount of fetch() must not be negative, was " + amount);
         }
-        return applyChange(() -> demand = demand + amount < 0 ? Long.MAX_VALUE : demand + amount);
+        demand = demand + amount < 0 ? Long.MAX_VALUE : demand + amount;
+        return wake();
     }
 
     @Override
-    public ReceivedMessageStream<T> exceptionHandler(@Nullable Handler<Throwable> newHandler) {
-        return applyChange(() -> exceptionHandler = newHandler);
+    public ReceivedMessageStream<T> exceptionHandler(@Nullable Handler<Throwable> handler) {
+        exceptionHandler = handler;
+        return this;
     }
 
     @Override
-    public ReceivedMessageStream<T> endHandler(@Nullable Handler<Void> newHandler) {
-        return applyChange(() -> {
-            endHandler = newHandler;
-            if (ended) {
-                notifyEnd();
-            }
-        });
+    public synchronized ReceivedMessageStream<T> endHandler(@Nullable Handler<Void> handler) {
+        Context context = Objects.requireNonNullElse(loop.handlerContext(), loop.context());
+        endNotification = handler == null ? null : () -> Contexts.offer(context, () -> handler.handle(null));
+        if (ended) {
+            notifyEnd();
+        }
+        return this;
     }
 
     /** Buffers a message and delivers it if there is demand. Must be called on the event loop. */
     void add(Frame.Data message) {
-        buffered.add(message);
-        depthListener.accept(1);
-        depth = buffered.size();
-        bytes += message.payload().length();
+        resize(1, message.payload().length());
         MessagingLimitsSnapshot now = limits.get();
-        full |= buffered.size() >= now.maxIncomingMessages() || bytes >= now.maxIncomingBytes();
-        deliver();
+        full |= depth >= now.maxIncomingMessages() || bytes >= now.maxIncomingBytes();
+        Reader idle;
+        synchronized (this) {
+            buffered.add(message);
+            idle = claimReader();
+        }
+        if (idle != null && idle.isOnLoop) {
+            idle.read();
+        } else if (idle != null) {
+            idle.readLater();
+        }
     }
 
     /** Returns whether the receiver should stop accepting messages. Must be called on the event loop. */
@@ -125,92 +145,139 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
 
     /** Ends the stream and drops the buffered messages, which are unacknowledged. Must be called on the event loop. */
     void end() {
-        if (!ended) {
+        if (depth > 0) {
+            resize(-depth, -bytes);
+        }
+        synchronized (this) {
             ended = true;
-            if (!buffered.isEmpty()) {
-                depthListener.accept(-buffered.size());
-            }
             buffered.clear();
-            depth = 0;
             notifyEnd();
         }
     }
 
-    private void notifyEnd() {
-        Handler<Void> last = endHandler;
-        endHandler = null;
+    private synchronized void notifyEnd() {
+        Runnable last = endNotification;
+        endNotification = null;
         if (last != null) {
-            context.runOnContext(last);
+            last.run();
         }
     }
 
-    private ReceivedMessageStream<T> applyChange(Runnable change) {
-        if (Thread.currentThread() == loop) {
-            change.run();
-            if (!delivering
-                    && handler != null
-                    && demand > 0) { // deferred, so the handler never runs inside a call to the stream
-                context.runOnContext(nothing -> deliver());
-            }
-        } else {
-            context.runOnContext(nothing -> {
-                change.run();
-                deliver();
-            });
+    /** Defers the delivery, so that the handler never runs inside a call to the stream. */
+    private ReceivedMessageStream<T> wake() {
+        Reader idle = claimReader();
+        if (idle != null) {
+            idle.readLater();
         }
         return this;
     }
 
-    private void deliver() {
-        if (delivering) {
-            return;
+    /** {@return the reader, if it was idle and has work} The caller must make it read. */
+    private synchronized @Nullable Reader claimReader() {
+        Reader current = reader;
+        if (current == null || current.isBusy || !hasWork()) {
+            return null;
         }
-        delivering = true;
-        try {
-            deliverBuffered();
-        } finally {
-            delivering = false;
-        }
+        current.isBusy = true;
+        return current;
     }
 
-    private void deliverBuffered() {
-        Handler<T> reader = handler;
-        while (reader != null && demand > 0 && !ended) {
-            Frame.Data next = buffered.poll();
-            if (next == null) {
-                break;
-            }
-            depth = buffered.size();
-            depthListener.accept(-1);
-            bytes -= next.payload().length();
-            demand -= demand == Long.MAX_VALUE ? 0 : 1;
-            call(reader, converter.apply(next));
-            onDelivered.accept(next);
-            reader = handler;
+    /** {@return the next message for a reader; null makes it idle} */
+    private synchronized Frame.@Nullable Data take(Reader taker) {
+        if (!taker.equals(reader) || !hasWork()) {
+            taker.isBusy = false;
+            return null;
         }
-        if (full
-                && buffered.size() <= limits.get().maxIncomingMessages() / 2
-                && bytes <= limits.get().maxIncomingBytes() / 2) {
+        demand -= demand == Long.MAX_VALUE ? 0 : 1;
+        return buffered.poll();
+    }
+
+    private boolean hasWork() {
+        return demand > 0 && !ended && !buffered.isEmpty();
+    }
+
+    private void resize(int messages, long payloadBytes) {
+        int before = depth;
+        depth = before + messages;
+        bytes += payloadBytes;
+        depthListener.accept(messages);
+    }
+
+    private void resumeIfDrained() {
+        MessagingLimitsSnapshot now = limits.get();
+        if (full && depth <= now.maxIncomingMessages() / 2 && bytes <= now.maxIncomingBytes() / 2) {
             full = false;
             onDrained.run();
         }
     }
 
-    private void call(Handler<T> reader, T message) {
-        try {
-            reader.handle(message);
-        } catch (Throwable failure) { // the message counts as delivered even if the handler fails
-            Handler<Throwable> errorHandler = exceptionHandler;
-            context.runOnContext(nothing -> {
-                if (errorHandler == null) {
-                    throw new IllegalStateException(
-                            "The application's handler of MessageNode.incoming() threw an exception, and the"
-                                    + " message is not delivered again. Fix the handler, or set an"
-                                    + " exceptionHandler on the stream.",
-                            failure);
-                }
-                errorHandler.handle(failure);
-            });
+    /** One handler with its context. If that context ends, the reader stays busy, and the messages wait for another handler. */
+    private final class Reader {
+        final Handler<T> handler;
+        final Context context;
+        final boolean isOnLoop;
+        boolean isBusy;
+
+        Reader(Handler<T> handler, @Nullable Context own) {
+            this.handler = handler;
+            this.context = Objects.requireNonNullElse(own, loop.context());
+            this.isOnLoop = own == null;
+        }
+
+        void readLater() {
+            Contexts.offer(context, this::read);
+        }
+
+        void read() {
+            int count = 0;
+            while (count < BATCH && readOne()) {
+                count++;
+            }
+            onLoop(ReceivedMessageStream.this::resumeIfDrained);
+            if (count == BATCH) {
+                readLater();
+            }
+        }
+
+        private boolean readOne() {
+            Frame.Data next = take(this);
+            if (next == null) {
+                return false;
+            }
+            onLoop(() -> resize(-1, -next.payload().length()));
+            call(converter.apply(next));
+            onLoop(() -> onDelivered.accept(next));
+            return true;
+        }
+
+        private void onLoop(Runnable bookkeeping) {
+            if (isOnLoop) {
+                bookkeeping.run();
+            } else {
+                Contexts.offer(loop.context(), () -> {
+                    if (!ended) {
+                        bookkeeping.run();
+                    }
+                });
+            }
+        }
+
+        private void call(T message) {
+            try {
+                handler.handle(message);
+            } catch (Throwable failure) { // the message counts as delivered even if the handler fails
+                Handler<Throwable> errorHandler = exceptionHandler;
+                Contexts.offer(context, () -> {
+                    if (errorHandler == null) {
+                        throw new IllegalStateException(
+                                "The application's handler of MessageNode.incoming() threw an exception, and the"
+                                        + " message is not delivered again. Fix the handler, or set an"
+                                        + " exceptionHandler on the stream.",
+                                failure);
+                    }
+                    errorHandler.handle(failure);
+                });
+            }
         }
     }
 }

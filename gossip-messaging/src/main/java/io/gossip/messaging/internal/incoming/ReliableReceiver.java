@@ -4,6 +4,7 @@ package io.gossip.messaging.internal.incoming;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
+import io.gossip.messaging.internal.connection.EventLoopExecutor;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
@@ -75,7 +76,7 @@ public final class ReliableReceiver<T> {
     }
 
     /**
-     * Creates a receiver. Must be called on its event loop.
+     * Creates a receiver.
      *
      * @param converter converts a frame to the type that the application receives
      * @param depthListener receives each change in the number of messages that wait for the application
@@ -83,18 +84,18 @@ public final class ReliableReceiver<T> {
      */
     public ReliableReceiver(
             PeerId self,
-            Context context,
+            EventLoopExecutor loop,
             Supplier<MessagingLimitsSnapshot> limits,
             MessagingCounterRegistry counters,
             Function<Frame.Data, T> converter,
             IntConsumer depthListener,
             Consumer<Frame.Data> replies) {
         this.self = self;
-        this.context = context;
+        this.context = loop.context();
         this.counters = counters;
         this.replies = replies;
         stream = new ReceivedMessageStream<>(
-                context, limits, converter, depthListener, this::onDelivered, this::resumeSenders);
+                loop, limits, converter, depthListener, this::onDelivered, this::resumeSenders);
     }
 
     public ReadStream<T> stream() {
