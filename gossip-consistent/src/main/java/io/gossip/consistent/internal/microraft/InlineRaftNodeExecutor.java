@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Runs the tasks of a Raft node on the calling thread, at once but never nested. Not thread-safe. */
 final class InlineRaftNodeExecutor implements RaftNodeExecutor {
@@ -17,12 +18,16 @@ final class InlineRaftNodeExecutor implements RaftNodeExecutor {
 
     private final TimerScheduler timers;
     private final Delays delays;
+    private final UnaryOperator<Runnable> substitutes;
     private final Consumer<Throwable> bugs;
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private boolean isRunning;
     private boolean isStopped;
 
-    InlineRaftNodeExecutor(TimerScheduler timers, Delays delays, Consumer<Throwable> bugs) {
+    /** Creates an executor. {@code substitutes} returns what to run for a scheduled task. */
+    InlineRaftNodeExecutor(
+            TimerScheduler timers, Delays delays, UnaryOperator<Runnable> substitutes, Consumer<Throwable> bugs) {
+        this.substitutes = substitutes;
         this.delays = delays;
         this.timers = timers;
         this.bugs = bugs;
@@ -52,9 +57,10 @@ final class InlineRaftNodeExecutor implements RaftNodeExecutor {
 
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
+        Runnable actual = substitutes.apply(task);
         timers.setTimer(1 + delays.millis(task, unit.toMillis(delay)) / AcceleratedRaftClock.SPEED_FACTOR, () -> {
             if (!isStopped) {
-                execute(task);
+                execute(actual);
             }
         });
     }

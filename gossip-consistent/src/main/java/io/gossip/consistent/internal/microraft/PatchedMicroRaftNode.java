@@ -119,7 +119,7 @@ public final class PatchedMicroRaftNode {
         this.wiring = wiring;
         this.clock = new AcceleratedRaftClock(wiring.nanoTime());
         this.random = new Random(wiring.randomSeed());
-        this.tasks = new InlineRaftNodeExecutor(wiring.timers(), this::delayMillis, wiring.bugs());
+        this.tasks = new InlineRaftNodeExecutor(wiring.timers(), this::delayMillis, this::substitute, wiring.bugs());
         Adapter adapter = new Adapter();
         this.node = RaftNode.newBuilder()
                 .setGroupId(group)
@@ -146,6 +146,10 @@ public final class PatchedMicroRaftNode {
 
     private long delayMillis(Runnable task, long requestedMillis) {
         return ElectionWorkarounds.delayMillis(task, requestedMillis, state, random);
+    }
+
+    private Runnable substitute(Runnable task) {
+        return QuietPreVote.insteadOf(task, (RaftNodeImpl) node);
     }
 
     private void reported(RaftNodeReport report) {
