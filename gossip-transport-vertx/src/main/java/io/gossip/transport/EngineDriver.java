@@ -161,7 +161,7 @@ final class EngineDriver {
         return health;
     }
 
-    void begin() {
+    void begin(boolean isClusterManager) {
         log.started(options.getClusterId());
         health.address().check();
         announce(ReservedKeys.CAN, engine.config().abilities());
@@ -175,7 +175,7 @@ final class EngineDriver {
         }
         socket.begin(this::received, this::announce);
         rounds.startWithin(FIRST_LOOKUP_MILLIS);
-        timers.set(ALONE_WARNING_MILLIS, this::warnIfAlone);
+        timers.set(ALONE_WARNING_MILLIS, () -> warnIfAlone(isClusterManager));
         seeds.onLookup((all, confirmed) -> step(nowNanos -> engine.seedsLookedUp(all, confirmed, nowNanos)));
         seeds.start(addresses -> handle(new Input.SeedNodesResolved(addresses))).onComplete(lookedUp -> {
             rounds.start();
@@ -195,13 +195,13 @@ final class EngineDriver {
         return seeds.retryUnresolved();
     }
 
-    /** Warns that no seed responds, because a mistyped seed address has no other symptom. */
-    private void warnIfAlone() {
+    /** Warns that no seed responds, because a mistyped seed address has no other symptom. A cluster manager warns itself. */
+    private void warnIfAlone(boolean isClusterManager) {
         List<String> asked = new ArrayList<>(options.otherSeedNodes());
         if (options.getSeedSource() != null) {
             asked.add("those of the seed source");
         }
-        if (phase == Phase.RUNNING && members.isAlone() && !asked.isEmpty()) {
+        if (!isClusterManager && phase == Phase.RUNNING && members.isAlone() && !asked.isEmpty()) {
             logger.log(
                     Level.WARNING,
                     "no seed node has responded within " + ALONE_WARNING_MILLIS / 1_000 + " s ("

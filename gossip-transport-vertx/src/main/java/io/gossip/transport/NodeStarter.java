@@ -355,7 +355,7 @@ final class NodeStarter {
                         Level.INFO,
                         "Using the slower Java implementation of zstd, because the native one cannot be loaded: "
                                 + reason));
-        driver.begin();
+        driver.begin(addressHints.isClusterManager());
         if (port != null && livenessPort == null) { // otherwise the crash detector announces it
             driver.announce(ReservedKeys.PEER_PORT, Integer.toString(port.number()));
         }

@@ -3,7 +3,10 @@ package io.gossip.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.virtual.Host;
 import io.gossip.virtual.Member;
 import io.gossip.virtual.Simulation;
@@ -12,7 +15,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.logging.Level;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,6 +114,50 @@ class SetupScenarioTest {
     void aLocalSeedWithAnotherIdStillCausesAWarning() {
         assertThat(warningsOfNeighbours(new GossipNodeOptions().addSeedNode("127.0.0.1:10000")))
                 .anyMatch(warning -> warning.contains("rejected this node's cluster id 'blog'"));
+    }
+
+    @Test
+    void theFirstMemberWarnsOnceThatItIsAlone() {
+        List<String> warnings = Simulation.call(1, simulation -> {
+            String absent = simulation.addHost("b").gossipAddress();
+            return warningsAfter(simulation, simulation.addHost("a").start(new GossipNodeOptions().addSeedNode(absent)));
+        });
+
+        assertThat(warnings).singleElement().asString().contains("alone", "seed nodes");
+    }
+
+    /** TCP, TLS and the greeting take three round trips, which is more than the 2 s after which a silent connection is replaced. */
+    @Test
+    void messagesOnThePeerPortArriveAfterASlowHandshake(@TempDir Path directory) throws IOException {
+        GossipNodeOptions options = withSecret(directory);
+        Simulation.run(1, simulation -> {
+            Member sender = simulation.addHost("a").startNode(options);
+            Member receiver = simulation.addHost("b").startNode(options);
+            List<byte[]> received = new ArrayList<>();
+            BestEffortPeerChannel out = channel(simulation, sender, (from, message) -> {});
+            int port = channel(simulation, receiver, (from, message) -> received.add(message))
+                    .port();
+            NodeIdentity target = Objects.requireNonNull(receiver.node()).self();
+            simulation.network().delay(receiver.host(), Duration.ofMillis(390));
+
+            for (int i = 0; i < 25; i++) {
+                simulation.await(sender.call(vertx -> Objects.requireNonNull(sender.node())
+                        .withState(access -> {
+                            out.send(target, port, new byte[1]);
+                            return true;
+                        })));
+                simulation.sleep(Duration.ofMillis(200));
+            }
+
+            assertThat(received).isNotEmpty();
+        });
+    }
+
+    private static BestEffortPeerChannel channel(
+            Simulation simulation, Member member, BestEffortPeerChannel.Receiver receiver) {
+        simulation.await(member.ready());
+        return simulation.await(member.call(
+                vertx -> NodeInternals.of(Objects.requireNonNull(member.node())).openChannel(receiver)));
     }
 
     private static GossipNodeOptions withSecret(Path directory) throws IOException {

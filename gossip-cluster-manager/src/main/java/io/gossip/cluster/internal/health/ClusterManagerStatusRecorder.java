@@ -100,7 +100,7 @@ public final class ClusterManagerStatusRecorder implements ClusterManagerStatusS
         countTimeout(operation);
     }
 
-    /** Like {@link #timedOut}, for a caller whose warning must not share a rate limit with others. */
+    /** Like {@link #timedOut}, for a timeout that is logged elsewhere. */
     public void countTimeout(Operation operation) {
         timeouts.merge(operation, 1L, Long::sum);
         refresh();

@@ -190,12 +190,7 @@ final class JoinSyncBarrier {
         requireOfferedEntries();
         if (hasSeeds) { // a local port may belong to any program
             isAlone = true;
-            statusRecorder.timedOut(
-                    Operation.JOIN,
-                    () -> "Found no other cluster manager in time,"
-                            + " so this member starts alone. This is normal for the"
-                            + " first member; otherwise check the seed nodes,"
-                            + " the cluster id, the secret and the UDP port");
+            statusRecorder.countTimeout(Operation.JOIN); // logged as the problem "alone"
         }
         return true;
     }

@@ -44,6 +44,12 @@ public final class BestEffortPeerChannel {
      */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /**
+     * The further time for a connection to be established with TLS, which takes another round trip and CPU time at both
+     * ends. If it were cut short, every retry would be too.
+     */
+    private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(8);
+
     /** A handler for received messages. */
     public interface Receiver {
         /** Handles a message. {@code sender} is the identity that the other end claims. */
@@ -55,6 +61,7 @@ public final class BestEffortPeerChannel {
     private final PeerPortConnectionHandle.Network network;
     private final Receiver receiver;
     private final int port;
+    private final boolean isSecured;
     private final Map<NodeIdentity, Outbox> outboxes = new HashMap<>();
     private final Map<NodeIdentity, Long> lastReceivedNanos = new HashMap<>();
     private final IncomingChannels incoming = new IncomingChannels(MAX_INCOMING, MAX_BYTES);
@@ -65,12 +72,14 @@ public final class BestEffortPeerChannel {
             LongSupplier nanoTime,
             PeerPortConnectionHandle.Network network,
             Receiver receiver,
-            int port) {
+            int port,
+            boolean isSecured) {
         this.context = context;
         this.nanoTime = nanoTime;
         this.network = network;
         this.receiver = receiver;
         this.port = port;
+        this.isSecured = isSecured;
     }
 
     /** {@return the port on which this member receives messages} */
@@ -91,7 +100,7 @@ public final class BestEffortPeerChannel {
             }
             outboxes.values().removeIf(other -> other.isClosed); // drops the entries of former members
             lastReceivedNanos.keySet().retainAll(outboxes.keySet());
-            outbox = new Outbox(target, nowNanos);
+            outbox = new Outbox(target, isSecured ? nowNanos + HANDSHAKE_NANOS : nowNanos);
             outboxes.put(target, outbox);
             GossipAddress address = GossipAddress.of(target.gossipAddress().ip(), targetPort);
             outbox.connection = network.connect(address, PeerIdentityFrame.Purpose.CHANNEL, outbox);
@@ -130,9 +139,12 @@ public final class BestEffortPeerChannel {
     }
 
     /** The connection to one member, which queues messages until it is established. */
-    private static final class Outbox implements PeerPortConnectionHandle.Listener {
+    private final class Outbox implements PeerPortConnectionHandle.Listener {
         final NodeIdentity target;
-        final long openedNanos;
+
+        /** When the connection was established, or at the latest should be. Silence counts from then. */
+        long openedNanos;
+
         private final List<byte[]> waiting = new ArrayList<>();
 
         @Nullable
@@ -155,6 +167,7 @@ public final class BestEffortPeerChannel {
         public void identified(NodeIdentity other) {
             if (other.equals(target) && connection instanceof NettyPeerPortConnection established) {
                 open = established;
+                openedNanos = Math.min(openedNanos, nanoTime.getAsLong());
                 waiting.forEach(this::send);
                 waiting.clear();
             } else {

@@ -121,7 +121,7 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
             acceptor = liveness -> IGNORE;
         }
         BestEffortPeerChannel opened =
-                new BestEffortPeerChannel(context, environment::nanoTime, this, receiver, number());
+                new BestEffortPeerChannel(context, environment::nanoTime, this, receiver, number(), !security.equals(ConnectionSecurity.NONE));
         messages = opened;
         return opened;
     }

@@ -4,16 +4,13 @@ package io.gossip.transport.internal.security;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.netty.handler.ssl.DelegatingSslContext;
 import io.netty.handler.ssl.NotSslRecordException;
-import io.netty.handler.ssl.SslClosedEngineException;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.handler.ssl.SslProvider;
 import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.spi.tls.DefaultSslContextFactory;
 import io.vertx.core.spi.tls.SslContextFactory;
 import java.util.function.BiConsumer;
-import javax.crypto.BadPaddingException;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
@@ -64,12 +61,7 @@ public final class FailureReportingSslEngineOptions extends JdkSSLEngineOptions 
     }
 
     private void report(SSLEngine engine, SSLException failure) {
-        if (failure instanceof SslHandshakeTimeoutException || failure instanceof SslClosedEngineException) {
-            return;
-        }
-        // A TLS 1.3 client that cancels before it has read the ServerHello sends its alert unencrypted, and the JDK
-        // fails to decrypt it. A member that rejects a certificate encrypts its alert, so that is still reported.
-        if (failure.getCause() instanceof BadPaddingException) {
+        if (TlsAuthorizationGate.isAbandoned(failure)) {
             return;
         }
         // The message of NotSslRecordException would quote all received bytes.

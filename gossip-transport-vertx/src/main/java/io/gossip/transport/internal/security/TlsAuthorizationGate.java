@@ -8,12 +8,14 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslClosedEngineException;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.ReferenceCountUtil;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import javax.crypto.BadPaddingException;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -99,9 +101,7 @@ final class TlsAuthorizationGate extends ChannelInboundHandlerAdapter {
             if (done.isSuccess()) {
                 limit.lift();
                 admit(handler);
-            } else if (done.cause() instanceof SSLException failure
-                    && channel.isActive()
-                    && !(failure instanceof SslClosedEngineException)) {
+            } else if (done.cause() instanceof SSLException failure && channel.isActive() && !isAbandoned(failure)) {
                 // The message of NotSslRecordException would quote all received bytes.
                 rejectHandshake(
                         failure instanceof NotSslRecordException
@@ -157,12 +157,25 @@ final class TlsAuthorizationGate extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Adds advice to the JDK's TLS errors. A rejected certificate already comes with its own. */
+    /** {@return whether a handshake failed only because the peer cancelled it or stayed silent} */
+    static boolean isAbandoned(SSLException failure) {
+        // A TLS 1.3 client that cancels before it has read the ServerHello sends its alert unencrypted, and the JDK
+        // fails to decrypt it. A member that rejects a certificate encrypts its alert, so that is still reported.
+        return failure instanceof SslHandshakeTimeoutException
+                || failure instanceof SslClosedEngineException
+                || failure.getCause() instanceof BadPaddingException;
+    }
+
+    /** Adds advice to the JDK's alerts about a certificate. One that this member rejects already comes with its own. */
     private static String describe(SSLException failure) {
-        return failure.getCause() instanceof CertificateException
-                ? String.valueOf(failure.getMessage())
-                : "TLS failed (" + failure.getMessage()
-                        + "). If the peer is a member, compare the secret files and cluster ids";
+        String message = String.valueOf(failure.getMessage());
+        if (failure.getCause() instanceof CertificateException) {
+            return message;
+        }
+        return "TLS failed (" + message + ")"
+                + (message.contains("certificate")
+                        ? ". If the peer is a member, compare the secret files and cluster ids"
+                        : "");
     }
 
     // Netty reports a failed handshake before it writes the TLS alert. A client must not close before that, because the

@@ -4,6 +4,7 @@ package io.gossip.transport.internal.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.gossip.testkit.CapturedWarnings;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.buffer.Unpooled;
@@ -121,6 +122,25 @@ class MutualTlsConnectionSecurityTest {
             sendAll(engine, socket);
 
             assertThatCode(in::readAllBytes).doesNotThrowAnyException();
+        }
+    }
+
+    @Test
+    void warnsAboutAnotherSecretButNotAboutACancelledHandshake() throws Exception {
+        int port = serve(server);
+        SSLEngine engine = member(CLUSTER, OLD).credentials().engine(true);
+        try (CapturedWarnings warnings = new CapturedWarnings("tls");
+                Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            sendAll(engine, socket);
+            assertThat(socket.getInputStream().read()).isNotNegative();
+
+            engine.closeOutbound(); // before it has seen the ServerHello, so the alert is not encrypted
+            sendAll(engine, socket);
+            socket.getInputStream().readAllBytes();
+            assertThat(warnings.lines()).isEmpty();
+
+            assertThat(call(member(CLUSTER, NEW), port).echo("let me in")).isEqualTo(CLOSED);
+            assertThat(warnings.await("TLS failed")).contains("compare the secret files");
         }
     }
 
