@@ -6,14 +6,18 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.consistent.ClusterSingleton;
+import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.GossipLock;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.virtual.Fault;
 import io.gossip.virtual.Member;
 import io.gossip.virtual.Simulation;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
+import java.util.logging.Level;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -237,5 +241,26 @@ class SingletonTest {
     private static Future<Void> watchLock(Simulation simulation, Member member) {
         GossipLock lock = simulation.await(lock(member));
         return member.call(vertx -> lock.lost());
+    }
+
+    @Test
+    void closingVertxStopsASingletonWithAChildAndLogsNoError() {
+        for (long seed = 1; seed <= 5; seed++) {
+            Simulation.run(seed, simulation -> {
+                SingletonCluster cluster = new SingletonCluster(simulation, 1, 0);
+                Member member = cluster.members.get(0);
+                SingletonCluster.Run child = cluster.new Run(member, 0);
+                Deployable job = context -> context.owner().deployVerticle(child);
+                simulation.await(member.call(vertx ->
+                        vertx.deployVerticle(new ClusterSingleton(ConsistentData.of(vertx), "job", token -> job))));
+                simulation.sleep(Duration.ofSeconds(5));
+                assertThat(cluster.running()).hasSize(1);
+
+                simulation.await(member.stop());
+
+                assertThat(child.isStopped).isTrue();
+                assertThat(simulation.timeline().entries()).noneMatch(entry -> entry.level().equals(Level.SEVERE));
+            });
+        }
     }
 }

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.vertx;
 
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.deployment.DeploymentContext;
@@ -20,8 +23,13 @@ import java.util.concurrent.RejectedExecutionException;
  * <p>Vert.x never stops a verticle whose child fails or hangs in {@code stop()}, so its timers, consumers and servers would outlive
  * the lock. This class therefore undeploys each verticle itself, children first. No API lists the children, and Vert.x detaches a
  * child before it calls its {@code stop()}. So they are found by their private reference to the parent.
+ *
+ * <p>A closing Vert.x undeploys the tree too, and logs an error for a verticle that someone else has undeployed. It therefore goes
+ * first, and this class takes over only where it has not called {@code stop()} soon after the children have ended.
  */
 public final class VerticleTreeUndeployer {
+    private static final long CLOSING_GRACE_MILLIS = 1_000;
+
     private final String name;
     private final Logger log;
     private final DeploymentContext root;
@@ -58,6 +66,7 @@ public final class VerticleTreeUndeployer {
 
     private Future<?> undeploy(DeploymentContext deployment) {
         return undeployChildren(deployment)
+                .transform(done -> yieldToClosingVertx(deployment))
                 .transform(done -> deployment.undeploy(caller))
                 .recover(failure -> {
                     if (!"Already undeployed".equals(failure.getMessage())) {
@@ -68,11 +77,25 @@ public final class VerticleTreeUndeployer {
                                 failure);
                     }
                     deployment.undeploy(caller); // has an effect only if a child that was not listed caused the failure
-                    return Future.join(resources(deployment).stream()
-                                    .map(CloseFuture::future)
-                                    .toList())
-                            .mapEmpty();
+                    return ended(deployment);
                 });
+    }
+
+    private Future<Void> yieldToClosingVertx(DeploymentContext deployment) {
+        // Vert.x undeploys all verticles as soon as its close hooks have completed.
+        if (!caller.owner().closeFuture().future().isComplete()) {
+            return Future.succeededFuture();
+        }
+        Promise<Void> waited = caller.promise();
+        TimerHandle timer = TimerHandleFactory.setTimer(caller, CLOSING_GRACE_MILLIS, waited::tryComplete);
+        ended(deployment).onComplete(done -> waited.tryComplete());
+        return waited.future().andThen(done -> timer.cancel());
+    }
+
+    private static Future<Void> ended(DeploymentContext deployment) {
+        return Future.join(
+                        resources(deployment).stream().map(CloseFuture::future).toList())
+                .mapEmpty();
     }
 
     private Future<?> undeployChildren(DeploymentContext parent) {

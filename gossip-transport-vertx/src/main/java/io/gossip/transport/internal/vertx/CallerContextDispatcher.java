@@ -50,7 +50,8 @@ public final class CallerContextDispatcher {
         if (caller == null) {
             caller = target();
         }
-        return caller == null ? Promise.promise() : caller.promise();
+        // A future of a context that has ended would throw at every listener that is added to it.
+        return caller == null || caller.nettyEventLoop().isShutdown() ? Promise.promise() : caller.promise();
     }
 
     /**
