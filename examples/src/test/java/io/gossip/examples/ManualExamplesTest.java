@@ -54,6 +54,7 @@ class ManualExamplesTest {
             import io.vertx.ext.web.sstore.*;
             import java.time.*;
             import java.util.*;
+            import java.util.concurrent.TimeUnit;
 
             class Example {
                 Vertx vertx;

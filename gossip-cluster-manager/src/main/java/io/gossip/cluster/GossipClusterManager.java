@@ -95,7 +95,7 @@ public class GossipClusterManager implements ClusterManager {
      * <p>The settings are read at the join, which fails if they are invalid. They are not read here, because Vert.x
      * instantiates every cluster manager on the class path, even those that it does not use.
      *
-     * @throws IllegalStateException if the version of Vert.x is older than 5
+     * @throws IllegalStateException if Vert.x is older than 5.0.0, or Netty older than 4.2
      */
     public GossipClusterManager() {
         MinimumVertxVersionCheck.require(); // Vert.x 4 calls no other method before it fails
@@ -112,7 +112,7 @@ public class GossipClusterManager implements ClusterManager {
      *
      * @param options the options of the gossip node, which are copied. A cluster of several machines needs a seed node.
      *     Start from {@link GossipNodeOptions#ofProcess}, or settings such as {@code GOSSIP_SEED} are ignored
-     * @throws IllegalStateException if the version of Vert.x is older than 5
+     * @throws IllegalStateException if Vert.x is older than 5.0.0, or Netty older than 4.2
      */
     public GossipClusterManager(GossipNodeOptions options) {
         MinimumVertxVersionCheck.require();
