@@ -37,7 +37,7 @@ class ClosedVertxIT {
         Map<String, Supplier<Future<?>>> calls = new LinkedHashMap<>();
         for (String name : new String[] {"eventual", "consistent"}) {
             AsyncMap<String, String> map = result(vertx.sharedData().getAsyncMap(name));
-            calls.put(name + " get", () -> map.get("key"));
+            calls.put(name + " keys", map::keys);
             calls.put(name + " put", () -> map.put("key", "value"));
             calls.put(name + " remove", () -> map.remove("key"));
             calls.put(name + " size", map::size);

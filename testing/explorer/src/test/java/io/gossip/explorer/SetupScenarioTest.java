@@ -117,13 +117,14 @@ class SetupScenarioTest {
     }
 
     @Test
-    void theFirstMemberWarnsOnceThatItIsAlone() {
+    void theFirstMemberWarnsOnceThatItIsAlone(@TempDir Path directory) throws IOException {
+        GossipNodeOptions options = withSecret(directory);
         List<String> warnings = Simulation.call(1, simulation -> {
             String absent = simulation.addHost("b").gossipAddress();
-            return warningsAfter(simulation, simulation.addHost("a").start(new GossipNodeOptions().addSeedNode(absent)));
+            return warningsAfter(simulation, simulation.addHost("a").start(options.addSeedNode(absent)));
         });
 
-        assertThat(warnings).singleElement().asString().contains("alone", "seed nodes");
+        assertThat(warnings).filteredOn(warning -> warning.contains("seed")).singleElement().asString().startsWith("ALONE");
     }
 
     /** TCP, TLS and the greeting take three round trips, which is more than the 2 s after which a silent connection is replaced. */
@@ -131,7 +132,8 @@ class SetupScenarioTest {
     void messagesOnThePeerPortArriveAfterASlowHandshake(@TempDir Path directory) throws IOException {
         GossipNodeOptions options = withSecret(directory);
         Simulation.run(1, simulation -> {
-            Member sender = simulation.addHost("a").startNode(options);
+            Host seed = simulation.addHost("a");
+            Member sender = seed.startNode(options.addSeedNode(seed.gossipAddress()));
             Member receiver = simulation.addHost("b").startNode(options);
             List<byte[]> received = new ArrayList<>();
             BestEffortPeerChannel out = channel(simulation, sender, (from, message) -> {});

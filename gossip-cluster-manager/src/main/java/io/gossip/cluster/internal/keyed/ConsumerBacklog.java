@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.keyed;
 
-import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
+import io.vertx.core.Timer;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -74,10 +73,8 @@ public final class ConsumerBacklog {
         if (calls == 0) {
             return false;
         }
-        TimerHandle timer = TimerHandleFactory.setTimer(
-                context,
-                callTimeout.toMillis(),
-                () -> drained.tryFail(new TimeoutException("The handler did not return within "
+        Timer timer = context.owner().timer(callTimeout.toMillis());
+        timer.onSuccess(due -> drained.tryFail(new TimeoutException("The handler did not return within "
                         + callTimeout.toMillis() + " ms, and the messages behind it are discarded."
                         + " Check what it awaits")));
         afterCall = () -> {
