@@ -56,9 +56,8 @@ class ClosedVertxIT {
         result(vertx.close());
 
         assertSoftly(softly -> {
-            calls.forEach((name, call) -> softly.assertThatCode(() -> failure(call.get()))
-                    .as(name)
-                    .doesNotThrowAnyException());
+            calls.forEach((name, call) ->
+                    softly.assertThatCode(() -> failure(call.get())).as(name).doesNotThrowAnyException());
             softly.assertThatCode(lock::release).doesNotThrowAnyException();
             softly.assertThatCode(() -> result(lock.lost())).doesNotThrowAnyException();
             softly.assertThatCode(() -> result(consumer.unregister())).doesNotThrowAnyException();

@@ -42,8 +42,8 @@ class UnsupportedVertxIT {
         Path folder = Files.createDirectories(directory.resolve("META-INF/vertx"));
         Files.writeString(folder.resolve("vertx-version.txt"), "5.0.0.CR2\n");
 
-        try (URLClassLoader loader = new URLClassLoader(
-                classPath(directory.toFile(), name -> true), ClassLoader.getPlatformClassLoader())) {
+        try (URLClassLoader loader =
+                new URLClassLoader(classPath(directory.toFile(), name -> true), ClassLoader.getPlatformClassLoader())) {
             assertRejected(loader, "requires Vert.x 5.0.0 or later, but the class path has Vert.x 5.0.0.CR2.");
         }
     }

@@ -108,11 +108,13 @@ public final class ConsistentData implements GroupPart {
         if (!ClusteredVertxMarker.isIn(vertx)) {
             throw new IllegalStateException("ConsistentData.of needs GossipClusterManager, but this Vert.x instance "
                     + (vertx.isClustered() ? "uses another cluster manager" : "is not clustered") + ". "
-                    + ClusteredVertxMarker.ADVICE + ". For a node without the cluster manager, use ConsistentData.join");
+                    + ClusteredVertxMarker.ADVICE
+                    + ". For a node without the cluster manager, use ConsistentData.join");
         }
         GossipNode node = ClusteredVertxMarker.node(vertx)
-                .orElseThrow(() -> new IllegalStateException(
-                        "Cannot use consistent data: this member has left the cluster. Use it only until Vert.x is closed"));
+                .orElseThrow(
+                        () -> new IllegalStateException(
+                                "Cannot use consistent data: this member has left the cluster. Use it only until Vert.x is closed"));
         Future<ConsistentData> joined = NodeInternals.of(node)
                 .attachIfAbsent(Joined.class, Joined::new)
                 .instance

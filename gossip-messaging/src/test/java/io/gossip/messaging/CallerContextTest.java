@@ -89,12 +89,14 @@ class CallerContextTest {
         MessageNode one = start(true);
         on(request, () -> one.peers().onChange(peers -> changed.tryComplete(Vertx.currentContext())));
         MessageNode two = start(true);
-        on(request, () -> two.incoming()
-                .endHandler(end -> ended.complete(Vertx.currentContext()))
-                .handler(message -> {
-                    received.complete(Vertx.currentContext());
-                    message.reply(PING).onSuccess(sent -> replied.complete(Vertx.currentContext()));
-                }));
+        on(
+                request,
+                () -> two.incoming()
+                        .endHandler(end -> ended.complete(Vertx.currentContext()))
+                        .handler(message -> {
+                            received.complete(Vertx.currentContext());
+                            message.reply(PING).onSuccess(sent -> replied.complete(Vertx.currentContext()));
+                        }));
 
         Future<Context> answered =
                 on(request, () -> one.request("node-2", PING, TIMEOUT).map(reply -> Vertx.currentContext()));
@@ -126,10 +128,12 @@ class CallerContextTest {
         MessageNode two = start(true);
         CompletableFuture<Void> mayProceed = new CompletableFuture<>();
         List<Integer> received = new CopyOnWriteArrayList<>();
-        on(verticle(ThreadingModel.WORKER), () -> two.incoming().handler(message -> {
-            mayProceed.join();
-            received.add(message.payload().getInt(0));
-        }));
+        on(
+                verticle(ThreadingModel.WORKER),
+                () -> two.incoming().handler(message -> {
+                    mayProceed.join();
+                    received.add(message.payload().getInt(0));
+                }));
         List<Integer> numbers = IntStream.range(0, 1_000).boxed().toList();
 
         List<Future<Void>> sent = numbers.stream()
@@ -157,10 +161,12 @@ class CallerContextTest {
         Waiting.until(() -> result(two.statistics()).dataReceived() == 2, () -> "the messages did not arrive");
         List<IncomingMessage> received = new CopyOnWriteArrayList<>();
 
-        on(verticle, () -> stream.handler(message -> {
-            received.add(message);
-            stream.pause();
-        }));
+        on(
+                verticle,
+                () -> stream.handler(message -> {
+                    received.add(message);
+                    stream.pause();
+                }));
 
         result(first);
         assertThat(on(verticle, received::size)).isEqualTo(1);
@@ -174,9 +180,12 @@ class CallerContextTest {
         MessageNode one = start(true);
         MessageNode two = start(true);
         one.incoming().handler(message -> message.reply(Buffer.buffer("pong")));
-        on(verticle(ThreadingModel.VIRTUAL_THREAD), () -> two.incoming()
-                .handler(message ->
-                        message.reply(two.request("node-1", PING, TIMEOUT).await()).await()));
+        on(
+                verticle(ThreadingModel.VIRTUAL_THREAD),
+                () -> two.incoming()
+                        .handler(message -> message.reply(
+                                        two.request("node-1", PING, TIMEOUT).await())
+                                .await()));
 
         assertThat(result(one.request("node-2", PING, TIMEOUT))).hasToString("pong");
     }

@@ -20,7 +20,8 @@ class FrameConnectionIT {
     private static final Buffer FRAME = Buffer.buffer(new byte[5_000]);
 
     private final Vertx vertx = Vertx.vertx();
-    private final EventLoopExecutor loop = new EventLoopExecutor(vertx.getOrCreateContext(), false, IllegalStateException::new);
+    private final EventLoopExecutor loop =
+            new EventLoopExecutor(vertx.getOrCreateContext(), false, IllegalStateException::new);
     private final Promise<NetSocket> reader = Promise.promise();
     private final Promise<Void> drained = Promise.promise();
 

@@ -98,7 +98,13 @@ class SlowReaderIT {
     private ReliableReceiver<Frame.Data> newReceiver() {
         Promise<ReliableReceiver<Frame.Data>> created = Promise.promise();
         context.runOnContext(turn -> created.complete(new ReliableReceiver<>(
-                SELF, new EventLoopExecutor(context, false, IllegalStateException::new), options::limits, counters, data -> data, more -> {}, reply -> {})));
+                SELF,
+                new EventLoopExecutor(context, false, IllegalStateException::new),
+                options::limits,
+                counters,
+                data -> data,
+                more -> {},
+                reply -> {})));
         return Waiting.result(created.future());
     }
 

@@ -84,7 +84,13 @@ class UnreadAcknowledgementsIT {
         Promise<NetServer> listening = Promise.promise();
         context.runOnContext(turn -> {
             ReliableReceiver<Frame.Data> receiver = new ReliableReceiver<>(
-                    SELF, new EventLoopExecutor(context, false, IllegalStateException::new), MessagingCluster.options()::limits, counters, data -> data, more -> {}, reply -> {});
+                    SELF,
+                    new EventLoopExecutor(context, false, IllegalStateException::new),
+                    MessagingCluster.options()::limits,
+                    counters,
+                    data -> data,
+                    more -> {},
+                    reply -> {});
             receiver.stream().handler(message -> {});
             server.connectHandler(socket -> opened.complete(new FrameConnection(
                             vertx, socket, MessagingCluster.options()::limits, new ReceiverListener(receiver))))

@@ -16,10 +16,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> thread-safe, because a signal may stop it during a start.
  */
 final class InProcessMemberRunner {
-    private static final Duration PENDING_START_TIMEOUT = Duration.ofSeconds(3);
-
     // Without class path resolving, Vert.x needs no cache directory.
     private final Vertx vertx = Vertx.vertx(new VertxOptions()
             .setPreferNativeTransport(true)
@@ -38,16 +34,9 @@ final class InProcessMemberRunner {
     private final Collection<GossipServer> servers = new ConcurrentLinkedQueue<>();
     private Future<?> starting = Future.succeededFuture(); // guarded by this
     private @Nullable Future<Void> stopped; // guarded by this
-    private final Duration pendingStartTimeout;
     private volatile Runnable afterLeave = () -> {};
 
     InProcessMemberRunner() {
-        this(PENDING_START_TIMEOUT);
-    }
-
-    /** For tests, which must not depend on how fast a member starts. */
-    InProcessMemberRunner(Duration pendingStartTimeout) {
-        this.pendingStartTimeout = pendingStartTimeout;
         ProcessSettings.system().claim(); // the program has more keys than a node, and flags override them
     }
 
@@ -107,7 +96,7 @@ final class InProcessMemberRunner {
 
     /**
      * Stops HTTP, then the members, then Vert.x, so that the members can still announce their graceful leave. It first
-     * waits briefly for pending starts, which Vert.x cannot undeploy. Repeated calls return the same future, and later
+     * waits for pending starts, which Vert.x cannot undeploy, so the caller needs a time limit. Repeated calls return the same future, and later
      * starts fail.
      */
     synchronized Future<Void> stop() {
@@ -126,7 +115,7 @@ final class InProcessMemberRunner {
     /** Completes without a Vert.x context, because a context runs no more handlers once Vert.x has closed. */
     private Future<Void> started() {
         Promise<Void> started = Promise.promise();
-        starting.timeout(pendingStartTimeout.toMillis(), TimeUnit.MILLISECONDS).onComplete(done -> started.complete());
+        starting.onComplete(done -> started.complete());
         return started.future();
     }
 }

@@ -10,7 +10,6 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
 import io.gossip.web.GossipServer;
 import io.vertx.core.Future;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class InProcessMemberRunnerIT {
     private final List<Throwable> unhandled = new CopyOnWriteArrayList<>();
-    private final InProcessMemberRunner process = new InProcessMemberRunner(Duration.ofMinutes(1));
+    private final InProcessMemberRunner process = new InProcessMemberRunner();
 
     @Test
     void stopWaitsForAPendingStartAndRejectsLaterOnes() throws Exception {

@@ -124,7 +124,11 @@ class SetupScenarioTest {
             return warningsAfter(simulation, simulation.addHost("a").start(options.addSeedNode(absent)));
         });
 
-        assertThat(warnings).filteredOn(warning -> warning.contains("seed")).singleElement().asString().startsWith("ALONE");
+        assertThat(warnings)
+                .filteredOn(warning -> warning.contains("seed"))
+                .singleElement()
+                .asString()
+                .startsWith("ALONE");
     }
 
     /** TCP, TLS and the greeting take three round trips, which is more than the 2 s after which a silent connection is replaced. */

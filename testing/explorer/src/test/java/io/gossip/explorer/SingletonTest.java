@@ -259,7 +259,8 @@ class SingletonTest {
                 simulation.await(member.stop());
 
                 assertThat(child.isStopped).isTrue();
-                assertThat(simulation.timeline().entries()).noneMatch(entry -> entry.level().equals(Level.SEVERE));
+                assertThat(simulation.timeline().entries())
+                        .noneMatch(entry -> entry.level().equals(Level.SEVERE));
             });
         }
     }

@@ -75,8 +75,8 @@ public final class ConsumerBacklog {
         }
         Timer timer = context.owner().timer(callTimeout.toMillis());
         timer.onSuccess(due -> drained.tryFail(new TimeoutException("The handler did not return within "
-                        + callTimeout.toMillis() + " ms, and the messages behind it are discarded."
-                        + " Check what it awaits")));
+                + callTimeout.toMillis() + " ms, and the messages behind it are discarded."
+                + " Check what it awaits")));
         afterCall = () -> {
             timer.cancel();
             if (!drained.future().isComplete()) {

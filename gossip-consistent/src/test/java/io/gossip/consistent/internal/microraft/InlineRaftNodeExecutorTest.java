@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class InlineRaftNodeExecutorTest {
     private final List<Throwable> bugs = new ArrayList<>();
-    private final InlineRaftNodeExecutor tasks =
-            new InlineRaftNodeExecutor((delayMillis, task) -> TimerHandle.NONE, (task, millis) -> millis, task -> task, bugs::add);
+    private final InlineRaftNodeExecutor tasks = new InlineRaftNodeExecutor(
+            (delayMillis, task) -> TimerHandle.NONE, (task, millis) -> millis, task -> task, bugs::add);
     private final List<String> done = new ArrayList<>();
 
     @Test

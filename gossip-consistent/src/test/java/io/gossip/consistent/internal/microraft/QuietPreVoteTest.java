@@ -51,7 +51,10 @@ class QuietPreVoteTest {
         }
 
         assertThat(bugs).isEmpty();
-        assertThat(rounds).hasSizeBetween(85, 100).extracting(Round::request).containsOnly(rounds.get(0).request());
+        assertThat(rounds)
+                .hasSizeBetween(85, 100)
+                .extracting(Round::request)
+                .containsOnly(rounds.get(0).request());
         assertThat(rounds).filteredOn(Round::isLogged).hasSize(1);
     }
 

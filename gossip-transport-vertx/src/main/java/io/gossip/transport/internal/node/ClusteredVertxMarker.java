@@ -33,7 +33,8 @@ public final class ClusteredVertxMarker {
 
     /** {@return the node of this library's cluster manager; empty if there is none, or if it has not joined or has left} */
     public static Optional<GossipNode> node(Vertx vertx) {
-        return Optional.ofNullable(marks(vertx).get(KEY)).flatMap(mark -> mark.node().get());
+        return Optional.ofNullable(marks(vertx).get(KEY))
+                .flatMap(mark -> mark.node().get());
     }
 
     private static LocalMap<String, Mark> marks(Vertx vertx) {

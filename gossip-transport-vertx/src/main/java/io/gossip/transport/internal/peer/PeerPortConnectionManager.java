@@ -120,8 +120,8 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
         if (acceptor == null) {
             acceptor = liveness -> IGNORE;
         }
-        BestEffortPeerChannel opened =
-                new BestEffortPeerChannel(context, environment::nanoTime, this, receiver, number(), !security.equals(ConnectionSecurity.NONE));
+        BestEffortPeerChannel opened = new BestEffortPeerChannel(
+                context, environment::nanoTime, this, receiver, number(), !security.equals(ConnectionSecurity.NONE));
         messages = opened;
         return opened;
     }

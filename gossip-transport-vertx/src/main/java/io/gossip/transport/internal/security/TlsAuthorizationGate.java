@@ -160,7 +160,8 @@ final class TlsAuthorizationGate extends ChannelInboundHandlerAdapter {
     /** {@return whether a handshake failed only because the peer cancelled it or stayed silent} */
     static boolean isAbandoned(SSLException failure) {
         // A TLS 1.3 client that cancels before it has read the ServerHello sends its alert unencrypted, and the JDK
-        // fails to decrypt it; JDK 25 names it. A member that rejects a certificate encrypts its alert, so that is still reported.
+        // fails to decrypt it; JDK 25 names it. A member that rejects a certificate encrypts its alert, so that is
+        // still reported.
         return failure instanceof SslHandshakeTimeoutException
                 || failure instanceof SslClosedEngineException
                 || failure.getCause() instanceof BadPaddingException
