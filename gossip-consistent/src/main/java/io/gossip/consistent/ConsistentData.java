@@ -111,7 +111,7 @@ public final class ConsistentData implements GroupPart {
                     + ClusteredVertxMarker.ADVICE
                     + ". For a node without the cluster manager, use ConsistentData.join");
         }
-        GossipNode node = ClusteredVertxMarker.node(vertx)
+        GossipNode node = ClusteredVertxMarker.node(vertx, GossipNode.class)
                 .orElseThrow(
                         () -> new IllegalStateException(
                                 "Cannot use consistent data: this member has left the cluster. Use it only until Vert.x is closed"));

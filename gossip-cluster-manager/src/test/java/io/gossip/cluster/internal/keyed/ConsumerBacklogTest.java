@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,16 +27,16 @@ class ConsumerBacklogTest {
     @Test
     void waitsForASuspendedCall() {
         ConsumerBacklog backlog = new ConsumerBacklog(context, Duration.ofHours(1));
-        AtomicReference<Future<Void>> drained = new AtomicReference<>(Future.failedFuture("not called"));
+        Promise<Void> drained = Promise.promise();
 
         backlog.watch(message -> {
-                    drained.set(backlog.drained());
+                    backlog.drained().onComplete(drained);
                     result(Future.<Void>future(reached -> context.runOnContext(reached::complete)));
-                    assertThat(drained.get().isComplete()).isFalse();
+                    assertThat(drained.future().isComplete()).isFalse();
                 })
                 .handle("message");
 
-        result(drained.get());
+        result(drained.future());
     }
 
     @Test

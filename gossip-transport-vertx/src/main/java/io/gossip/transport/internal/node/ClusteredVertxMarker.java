@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.node;
 
-import io.gossip.transport.GossipNode;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
@@ -17,12 +16,12 @@ public final class ClusteredVertxMarker {
 
     private static final String KEY = "present";
 
-    private record Mark(Supplier<Optional<GossipNode>> node) implements Shareable {}
+    private record Mark(Supplier<Optional<?>> node) implements Shareable {}
 
     private ClusteredVertxMarker() {}
 
     /** Records the cluster manager for the lifetime of the instance. {@code node} is empty unless it has joined. */
-    public static void mark(Vertx vertx, Supplier<Optional<GossipNode>> node) {
+    public static void mark(Vertx vertx, Supplier<Optional<?>> node) {
         marks(vertx).put(KEY, new Mark(node));
     }
 
@@ -31,10 +30,14 @@ public final class ClusteredVertxMarker {
         return marks(vertx).containsKey(KEY);
     }
 
-    /** {@return the node of this library's cluster manager; empty if there is none, or if it has not joined or has left} */
-    public static Optional<GossipNode> node(Vertx vertx) {
-        return Optional.ofNullable(marks(vertx).get(KEY))
-                .flatMap(mark -> mark.node().get());
+    /**
+     * {@return the node of this library's cluster manager; empty if there is none, or if it has not joined or has left}
+     *
+     * @param type {@code GossipNode}, on which this layer must not depend
+     */
+    public static <T> Optional<T> node(Vertx vertx, Class<T> type) {
+        Mark mark = marks(vertx).get(KEY);
+        return mark == null ? Optional.empty() : mark.node().get().map(type::cast);
     }
 
     private static LocalMap<String, Mark> marks(Vertx vertx) {
