@@ -29,12 +29,12 @@
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
     </dependency>
-    <!-- Needed only if the application passes a meter registry, and for GET /metrics. -->
+    <!-- For the metrics of the admin server. Everything else works if an application excludes it. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
-      <optional>true</optional>
     </dependency>
+    <!-- Needed only if the application passes a Prometheus registry of its own. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>

@@ -7,6 +7,9 @@ module io.gossip.common {
 
     exports io.gossip.common.status;
 
+    exports io.gossip.common.internal.admin to
+            io.gossip.cluster,
+            io.gossip.web;
     exports io.gossip.common.internal.keys to
             io.gossip.cluster,
             io.gossip.consistent,

@@ -10,6 +10,8 @@ module io.gossip.cluster {
 
     exports io.gossip.cluster;
 
+    uses io.gossip.common.internal.admin.AdminServer;
+
     provides io.vertx.core.spi.VertxServiceProvider with
             io.gossip.cluster.GossipClusterManager;
 }

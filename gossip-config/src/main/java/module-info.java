@@ -11,7 +11,8 @@ module io.gossip.config {
     exports io.gossip.transport.option;
 
     exports io.gossip.config.internal.file to
-            io.gossip.transport;
+            io.gossip.transport,
+            io.gossip.web;
     exports io.gossip.config.internal.fileparser to
             io.gossip.transport;
     exports io.gossip.config.internal.key to

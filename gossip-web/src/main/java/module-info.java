@@ -13,4 +13,7 @@ module io.gossip.web {
     requires static micrometer.registry.prometheus;
 
     exports io.gossip.web;
+
+    provides io.gossip.common.internal.admin.AdminServer with
+            io.gossip.web.internal.admin.AdminVerticle;
 }

@@ -15,6 +15,7 @@ import io.vertx.ext.web.Session;
 import io.vertx.ext.web.sstore.ClusteredSessionStore;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.util.Optional;
 
 /** Uses each module once, and prints the results. The argument is a secret file. */
 public final class Main {
@@ -22,6 +23,7 @@ public final class Main {
         GossipClusterManager manager = new GossipClusterManager(new GossipNodeOptions()
                 .setListenAddress("127.0.0.1:0")
                 .setSecretFile(args[0])
+                .setAdminAddress("127.0.0.1:0")
                 .setExpectedMembers(1));
         Vertx vertx =
                 Vertx.builder().withClusterManager(manager).buildClustered().await();
@@ -52,17 +54,30 @@ public final class Main {
             sessions.put(session).await();
             System.out.println("session " + sessions.get(session.id()).await().get("user"));
 
+            Optional<String> admin = Optional.empty();
+            while (admin.isEmpty()) {
+                admin = manager.node()
+                        .withState(access -> access.getVersioned(access.self(), "gossip:http"))
+                        .await()
+                        .map(announced -> announced.value());
+            }
+            System.out.println("admin /metrics " + status(admin.get(), "/metrics"));
+
             vertx.deployVerticle(new GossipVerticle(new GossipOptions(), manager.node()))
                     .await();
             MessageNode.join(vertx, "gossip", new MessagingOptions()).await();
             GossipWebVerticle web = new GossipWebVerticle(new GossipWebOptions().setPort(0));
             vertx.deployVerticle(web).await();
             for (String path : new String[] {"/members", "/dashboard"}) {
-                URI uri = URI.create("http://127.0.0.1:" + web.actualPort() + path);
-                System.out.println(path + " " + ((HttpURLConnection) uri.toURL().openConnection()).getResponseCode());
+                System.out.println(path + " " + status("127.0.0.1:" + web.actualPort(), path));
             }
         } finally {
             vertx.close().await();
         }
+    }
+
+    private static int status(String address, String path) throws Exception {
+        URI uri = URI.create("http://" + address + path);
+        return ((HttpURLConnection) uri.toURL().openConnection()).getResponseCode();
     }
 }

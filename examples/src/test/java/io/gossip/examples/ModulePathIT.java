@@ -47,6 +47,7 @@ class ModulePathIT {
                             "counter 1",
                             "map {\"n\":1}",
                             "session guest",
+                            "admin /metrics 200",
                             "/members 200",
                             "/dashboard 200");
             assertThat(ended).isTrue();

@@ -8,6 +8,7 @@ import io.gossip.cluster.internal.eventbus.AdvertisedEventBusAddress;
 import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.ManagerListenerDispatcher;
 import io.gossip.cluster.internal.keyed.SharedKeyedBusState;
+import io.gossip.cluster.internal.lifecycle.AdminHook;
 import io.gossip.cluster.internal.lifecycle.ClusterManagerRuntime;
 import io.gossip.cluster.internal.maps.EventuallyConsistentMap;
 import io.gossip.cluster.internal.maps.conflict.KindConflictCheckingMap;
@@ -76,6 +77,7 @@ public class GossipClusterManager implements ClusterManager {
 
     private final Supplier<GossipNodeOptions> options;
     private final ManagerListenerDispatcher listeners;
+    private final AdminHook admin = new AdminHook();
     private volatile @Nullable Vertx vertx;
     private volatile @Nullable EventBusMemberAndConsumerRegistry members;
     private volatile @Nullable ClusterManagerRuntime runtime;
@@ -186,6 +188,7 @@ public class GossipClusterManager implements ClusterManager {
         SharedKeyedBusState keyedBusState = new SharedKeyedBusState(owner.getOrCreateContext(), this);
         keyed = keyedBusState;
         owner.executeBlocking(options::get) // it may read a file
+                .compose(own -> admin.listen(owner, own))
                 .compose(own -> ClusterManagerRuntime.start(owner, own, registry -> {
                     listeners.listenTo(registry);
                     registry.keyedRoutes(keyedBusState.routes());
@@ -268,7 +271,9 @@ public class GossipClusterManager implements ClusterManager {
     @Override
     public void setNodeInfo(NodeInfo own, Completable<Void> promise) {
         Objects.requireNonNull(tls, ClusterManagerLookup.NOT_JOINED).verify();
-        whileJoined(running -> announce(running, AdvertisedEventBusAddress.resolve(own, running.node())), promise);
+        whileJoined(
+                running -> announce(running, AdvertisedEventBusAddress.resolve(own, running.node())),
+                admin.serveAfter(promise, node()));
     }
 
     private Future<Void> announce(ClusterManagerRuntime running, NodeInfo own) {

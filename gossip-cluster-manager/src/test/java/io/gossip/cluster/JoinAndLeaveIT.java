@@ -4,6 +4,8 @@ package io.gossip.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.internal.vertx.EventBusReconnector;
+import io.gossip.testkit.Waiting;
+import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -54,6 +56,18 @@ class JoinAndLeaveIT {
 
     private static Future<List<RegistrationInfo>> consumers(Vertx vertx, String address) {
         return Future.future(found -> manager(vertx).getRegistrations(address, found));
+    }
+
+    @Test
+    void anAdminAddressWithoutTheWebModuleFailsTheJoin() {
+        GossipNodeOptions options =
+                new GossipNodeOptions().setListenAddress("127.0.0.1:0").setAdminAddress("127.0.0.1:0");
+
+        Future<Vertx> built = Vertx.builder()
+                .withClusterManager(new GossipClusterManager(options))
+                .buildClustered();
+
+        assertThat(Waiting.failure(built)).hasMessageContainingAll("admin-addr", "io.gossip:gossip-web");
     }
 
     @Test

@@ -908,6 +908,57 @@ public class GossipNodeOptions {
         return set(BUS_PORT, value);
     }
 
+    /** {@return the address of the cluster manager's admin server, or null if it has none} */
+    public @Nullable String getAdminAddress() {
+        return values.find(ADMIN_ADDRESS);
+    }
+
+    /**
+     * Sets the address at which the cluster manager serves the dashboard, the HTTP API, the health checks and the
+     * Prometheus metrics. The join fails if {@code gossip-web} is missing, if the port is taken, or if the address is not
+     * a loopback address and no {@linkplain #setAdminReadTokenFile token file} is set. Only the cluster manager uses this
+     * option.
+     *
+     * @param value {@code HOST:PORT}, where port 0 takes any free port; null (the default) for no admin server
+     * @return these options
+     */
+    public GossipNodeOptions setAdminAddress(@Nullable String value) {
+        return set(ADMIN_ADDRESS, value);
+    }
+
+    /** {@return the path of the file of tokens that allow reading from the admin server, or null} */
+    public @Nullable String getAdminReadTokenFile() {
+        return values.find(ADMIN_READ_TOKEN_FILE);
+    }
+
+    /**
+     * Sets the file of bearer tokens that allow reading from the {@linkplain #setAdminAddress admin server}. It holds one
+     * token per line, and is read at the start and whenever it changes. If either token file is set, clients need a token
+     * for everything but the health checks and pages without data.
+     *
+     * @param value the path, or null (the default) for no such tokens
+     * @return these options
+     */
+    public GossipNodeOptions setAdminReadTokenFile(@Nullable String value) {
+        return set(ADMIN_READ_TOKEN_FILE, value);
+    }
+
+    /** {@return the path of the file of tokens that allow writing at the admin server, or null} */
+    public @Nullable String getAdminWriteTokenFile() {
+        return values.find(ADMIN_WRITE_TOKEN_FILE);
+    }
+
+    /**
+     * Like {@link #setAdminReadTokenFile}, for tokens that also allow writing keys, removing dead members and restarting
+     * the Raft group.
+     *
+     * @param value the path, or null (the default) for no such tokens
+     * @return these options
+     */
+    public GossipNodeOptions setAdminWriteTokenFile(@Nullable String value) {
+        return set(ADMIN_WRITE_TOKEN_FILE, value);
+    }
+
     /** {@return the number of members at the first start of the cluster, or null without consistent data} */
     public @Nullable Integer getExpectedMembers() {
         return values.find(EXPECTED_MEMBERS);

@@ -10,6 +10,7 @@ import static io.gossip.transport.option.ConfigKeyMetadata.Topic.CONSISTENT_DATA
 import static io.gossip.transport.option.ConfigKeyMetadata.Topic.DIAGNOSTICS;
 import static io.gossip.transport.option.ConfigKeyMetadata.Topic.FAILURE_DETECTION;
 import static io.gossip.transport.option.ConfigKeyMetadata.Topic.GOSSIP;
+import static io.gossip.transport.option.ConfigKeyMetadata.Topic.HTTP;
 import static io.gossip.transport.option.ConfigKeyMetadata.Topic.IDENTITY;
 import static io.gossip.transport.option.ConfigKeyMetadata.Topic.LIMITS;
 import static io.gossip.transport.option.ConfigKeyMetadata.Topic.NETWORK;
@@ -422,6 +423,31 @@ public final class NodeOptionTable {
                             + "ports 10000 to 10009.")
             .guidance("This suits development, but unrelated applications on one machine may join each other. If it is "
                     + "false, such a member uses port 10000 and contacts nobody.")
+            .fixed();
+
+    static final Option<String> ADMIN_ADDRESS = OPTIONS.define(HTTP, "adminAddress", new AddressType(HostPort::parse))
+            .key("admin-addr")
+            .scopes(CLUSTER_MANAGER)
+            .defaultText("none; no HTTP port is opened")
+            .description("The address of the admin server, which serves the dashboard, the HTTP API, the health checks "
+                    + "and the metrics. Port 0 takes any free port.")
+            .guidance("It needs the dependency `gossip-web`. An address other than the loopback also needs "
+                    + "`admin-read-token-file` or `admin-write-token-file`.")
+            .fixed();
+
+    static final Option<String> ADMIN_READ_TOKEN_FILE = OPTIONS.define(HTTP, "adminReadTokenFile", PathType.FILE)
+            .scopes(CLUSTER_MANAGER)
+            .description(
+                    "The file of bearer tokens that allow reading from the admin server, one per line. The content "
+                            + "is reloaded when it changes.")
+            .guidance("If either token file is set, clients need a token for everything but the health checks.")
+            .fixed();
+
+    static final Option<String> ADMIN_WRITE_TOKEN_FILE = OPTIONS.define(HTTP, "adminWriteTokenFile", PathType.FILE)
+            .scopes(CLUSTER_MANAGER)
+            .description("The file of bearer tokens that allow reading and writing at the admin server, one per line. "
+                    + "The content is reloaded when it changes.")
+            .guidance("Such a token can restart the Raft group, so give monitoring systems a token for reading.")
             .fixed();
 
     static final Option<Integer> EXPECTED_MEMBERS = OPTIONS.define(

@@ -41,6 +41,7 @@ public class GossipWebVerticle extends VerticleBase {
 
     private final @Nullable GossipWebOptions givenOptions;
     private final Promise<Void> termination = Promise.promise();
+    private final Promise<Void> serving = Promise.promise();
     private volatile WriteSchemaConstraints constraints = WriteSchemaConstraints.of(new GossipOptions());
     private volatile int actualPort = -1;
     private @Nullable HttpServer server;
@@ -50,6 +51,7 @@ public class GossipWebVerticle extends VerticleBase {
     private @Nullable MeterRegistry registry;
     private @Nullable Supplier<Future<JsonObject>> reloader;
     private Runnable afterLeave = () -> {};
+    private @Nullable Future<?> nodeStarted;
     private Future<Reconfiguration> pendingChange = Future.succeededFuture(Reconfiguration.NOTHING);
     private volatile @Nullable WebApiRuntime api;
 
@@ -133,6 +135,20 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     /**
+     * Declares that the node starts later. The deployment then only binds the port, and does not need the event bus. Until
+     * {@code started} has succeeded, {@code /health/live} passes, and readiness and reads get status 503. Call this method
+     * before deployment.
+     *
+     * @param started succeeds when the {@link io.gossip.eventbus.GossipVerticle} has been deployed
+     * @return a future that completes when this verticle serves the node and has advertised its address. It fails if
+     *     {@code started} fails, or if the verticle has stopped by then
+     */
+    public Future<Void> serveAfter(Future<?> started) {
+        nodeStarted = started;
+        return serving.future();
+    }
+
+    /**
      * Binds the HTTP port and starts tracking the cluster.
      *
      * @return a future that completes when the port is bound and, if a node is already running, its snapshot is
@@ -162,8 +178,25 @@ public class GossipWebVerticle extends VerticleBase {
             actualPort = bound.actualPort();
             currentOptions = new GossipWebOptions(options);
             webApi.constraints(constraints); // nodeOptions() may have been called during startup
-            return webApi.start();
+            return track(webApi);
         });
+    }
+
+    private Future<Void> track(WebApiRuntime webApi) {
+        Future<?> awaited = nodeStarted;
+        if (awaited == null) {
+            return webApi.start();
+        }
+        awaited.onComplete(started -> context.runOnContext(ignored -> {
+            if (started.failed()) {
+                serving.fail(started.cause());
+            } else if (currentOptions == null) {
+                serving.fail(new IllegalStateException(NOT_RUNNING));
+            } else {
+                webApi.start().onComplete(serving);
+            }
+        }));
+        return Future.succeededFuture();
     }
 
     /**

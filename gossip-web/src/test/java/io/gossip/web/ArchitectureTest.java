@@ -33,12 +33,16 @@ class ArchitectureTest {
             "monitoring",
             "security");
 
+    /** The package above the root, which uses the API as an application does. */
+    private static final String ADMIN = packageOf("admin");
+
     private static final JavaClasses WEB = productionClasses();
 
     @Test
     void everyPackageIsAKnownLayer() {
-        Set<String> packages =
-                packagesOf(WEB).stream().filter(name -> !name.equals(ROOT)).collect(Collectors.toSet());
+        Set<String> packages = packagesOf(WEB).stream()
+                .filter(name -> !name.equals(ROOT) && !name.equals(ADMIN))
+                .collect(Collectors.toSet());
 
         assertThat(packages)
                 .containsExactlyInAnyOrderElementsOf(
@@ -60,6 +64,17 @@ class ArchitectureTest {
                 .orShould()
                 .dependOnClassesThat()
                 .resideInAnyPackage(after)
+                .check(WEB);
+    }
+
+    @Test
+    void nothingDependsOnTheAdminServer() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(ADMIN)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(ADMIN)
                 .check(WEB);
     }
 

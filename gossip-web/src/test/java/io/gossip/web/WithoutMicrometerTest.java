@@ -3,7 +3,9 @@ package io.gossip.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.cluster.GossipClusterManager;
 import io.gossip.eventbus.GossipOptions;
+import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.UdpTransport;
 import io.vertx.core.Vertx;
@@ -15,26 +17,39 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that everything except metrics works without Micrometer on the class path. */
 class WithoutMicrometerTest {
     @Test
     void everythingElseIsServed() throws Exception {
+        assertThat(run(Program.class, "micrometer", "prometheus")).isEqualTo(List.of(200, 200, 404));
+    }
+
+    @Test
+    void theAdminServerServesEverythingElse() throws Exception {
+        assertThat(run(Application.class, "micrometer", "prometheus")).isEqualTo(List.of(200, 200, 404));
+    }
+
+    @Test
+    void theAdminServerHasMetricsWithoutTheOptionalPrometheusRegistry() throws Exception {
+        assertThat(run(Application.class, "prometheus")).isEqualTo(List.of(200, 200, 200));
+    }
+
+    private static Object run(Class<? extends Supplier<?>> type, String... absentJars) throws Exception {
         URL[] classPath = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .filter(entry -> !entry.contains("micrometer") && !entry.contains("prometheus"))
+                .filter(entry -> Arrays.stream(absentJars).noneMatch(entry::contains))
                 .map(WithoutMicrometerTest::url)
                 .toArray(URL[]::new);
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         try (URLClassLoader restricted = new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {
             thread.setContextClassLoader(restricted); // Vert.x loads verticles from here
-            Class<?> program = restricted.loadClass(Program.class.getName());
-
-            Object statuses = ((Supplier<?>) program.getConstructor().newInstance()).get();
-
-            assertThat(statuses).isEqualTo(List.of(200, 200, 404));
+            Class<?> program = restricted.loadClass(type.getName());
+            return ((Supplier<?>) program.getConstructor().newInstance()).get();
         } finally {
             thread.setContextClassLoader(before);
         }
@@ -45,6 +60,38 @@ class WithoutMicrometerTest {
             return Path.of(entry).toUri().toURL();
         } catch (MalformedURLException e) {
             throw new AssertionError(entry, e);
+        }
+    }
+
+    /** Waits until the member is served, and returns the statuses of the API, the readiness check and the metrics. */
+    private static List<Integer> statuses(Vertx vertx, int port) {
+        WebClient client = WebClient.create(vertx);
+        Function<String, Integer> status = path ->
+                WebFixture.await(client.get(port, "127.0.0.1", path).send()).statusCode();
+        WebFixture.await("the member is served", () -> status.apply("/members") != 503);
+        List<Integer> statuses =
+                Stream.of("/members", "/health/ready", "/metrics").map(status).toList();
+        client.close();
+        return statuses;
+    }
+
+    /** Runs a cluster manager with its admin server in the restricted class loader. */
+    public static final class Application implements Supplier<List<Integer>> {
+        /** Creates the application; called by reflection. */
+        public Application() {}
+
+        @Override
+        public List<Integer> get() {
+            int port = FreePorts.next();
+            GossipClusterManager manager = new GossipClusterManager(
+                    new GossipNodeOptions().setListenAddress("127.0.0.1:0").setAdminAddress("127.0.0.1:" + port));
+            Vertx vertx =
+                    WebFixture.await(Vertx.builder().withClusterManager(manager).buildClustered());
+            try {
+                return statuses(vertx, port);
+            } finally {
+                WebFixture.await(vertx.close());
+            }
         }
     }
 
@@ -61,14 +108,7 @@ class WithoutMicrometerTest {
                         new GossipOptions().setNode(new GossipNodeOptions().setListenAddress("127.0.0.1:0"));
                 GossipServerOptions options = new GossipServerOptions(gossip, new GossipWebOptions().setPort(0));
                 GossipServer server = WebFixture.await(GossipServer.start(vertx, options, new UdpTransport(65_536)));
-                WebClient client = WebClient.create(vertx);
-                List<Integer> statuses = List.of("/members", "/health/ready", "/metrics").stream()
-                        .map(path -> WebFixture.await(client.get(server.httpPort(), "127.0.0.1", path)
-                                        .send())
-                                .statusCode())
-                        .toList();
-                client.close();
-                return statuses;
+                return statuses(vertx, server.httpPort());
             } finally {
                 WebFixture.await(vertx.close());
             }

@@ -3,7 +3,6 @@ package io.gossip.cli.config;
 
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.log.LogSettings;
-import io.gossip.config.internal.file.CredentialReloadCorruptionCheck;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.ConfigException;
 import io.gossip.config.internal.source.LayeredConfiguration;
@@ -13,6 +12,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.web.AccessToken;
 import io.gossip.web.TokenRole;
+import io.gossip.web.internal.admin.TokenFile;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -31,7 +31,6 @@ import java.util.Set;
  */
 public record ValidatedNodeConfig(LayeredConfiguration configuration, MemberLibraryOptions member, LogSettings log) {
     /** The minimum length of an {@link AccessToken}. */
-    private static final int MIN_TOKEN_LENGTH = 16;
 
     /** For each flag, the flags that its checks depend on. While one of those is invalid, an error would only be a follow-up error. */
     private static final Map<String, Set<String>> DEPENDENCIES = Map.of(
@@ -137,18 +136,9 @@ public record ValidatedNodeConfig(LayeredConfiguration configuration, MemberLibr
      */
     public void rejectDamagedTokens(ValidatedNodeConfig running) {
         for (TokenRole role : TokenRole.values()) {
-            CredentialReloadCorruptionCheck change =
-                    new CredentialReloadCorruptionCheck(running.tokens(role), tokens(role), MIN_TOKEN_LENGTH);
-            if (change.joinsTwoLines()) {
-                throw damagedTokens(
-                        role,
-                        "two tokens are on one line, probably because the file had no final newline. Put each on its own line");
-            }
-            if (change.truncatesALine()) {
-                throw damagedTokens(
-                        role,
-                        "a token is a prefix of a previous token, so the file looks truncated. Write the complete file again");
-            }
+            TokenFile.damage(running.tokens(role), tokens(role)).ifPresent(reason -> {
+                throw damagedTokens(role, reason);
+            });
         }
     }
 

@@ -19,6 +19,7 @@ import io.gossip.web.GossipWebOptions;
 import io.gossip.web.TokenRole;
 import io.gossip.web.WebOptionTable;
 import io.gossip.web.WebSecurityOptions;
+import io.gossip.web.internal.admin.TokenFile;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,27 +71,12 @@ final class WebOptionsTranslator {
 
     private static List<AccessToken> readTokens(Path file, TokenRole role, ValidationErrorCollector errors) {
         String flag = ProgramOptionTable.key(tokenFileOption(role)).flag();
-        List<String> lines;
         try {
-            lines = SmallFileReader.text(file).lines().toList();
+            return TokenFile.read(file, role, error -> errors.add(flag, error));
         } catch (IOException unreadable) {
             addUnreadable(flag, file, unreadable, errors);
             return List.of();
         }
-        if (lines.stream().allMatch(String::isBlank)) {
-            errors.add(flag, file + " contains no token; write one token per line");
-        }
-        List<AccessToken> tokens = new ArrayList<>();
-        for (int i = 0; i < lines.size(); i++) {
-            try {
-                if (!lines.get(i).isBlank()) {
-                    tokens.add(new AccessToken(lines.get(i).strip(), role));
-                }
-            } catch (IllegalArgumentException malformed) {
-                errors.add(flag, file + ":" + (i + 1) + ": " + malformed.getMessage());
-            }
-        }
-        return tokens;
     }
 
     private static void configureTls(

@@ -27,6 +27,7 @@ public final class HostlessServiceAddressUpdater {
     private final boolean staysAtHttp;
     private String current;
     private boolean isExplicit;
+    private boolean servesHttp;
 
     /**
      * Creates the address for a member that has just started.
@@ -57,6 +58,11 @@ public final class HostlessServiceAddressUpdater {
         return current;
     }
 
+    /** {@return whether the member has announced an HTTP address through this verticle} */
+    public boolean servesHttp() {
+        return servesHttp;
+    }
+
     /** Records whether the service has an explicit host, which is never rewritten. */
     public void setExplicit(boolean value) {
         isExplicit = value;
@@ -73,6 +79,7 @@ public final class HostlessServiceAddressUpdater {
 
     /** Updates the service key when the member starts or stops serving HTTP. */
     public void onHttpAddressChanged(ClusterAccess access, Optional<HttpAddress> address) {
+        servesHttp = address.isPresent();
         if (staysAtHttp && address.isEmpty()) {
             return;
         }

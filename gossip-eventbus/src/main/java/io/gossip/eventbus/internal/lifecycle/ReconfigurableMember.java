@@ -151,7 +151,10 @@ public final class ReconfigurableMember {
         return node.withState(access -> {
                     keys.forEach(access::delete);
                     access.setReserved(ReservedKeys.MESSAGES, Optional.empty());
-                    return access.setReserved(ReservedKeys.HTTP, Optional.empty());
+                    if (host.servesHttp()) { // otherwise, the address may be that of the admin server
+                        access.setReserved(ReservedKeys.HTTP, Optional.empty());
+                    }
+                    return true;
                 })
                 .<Void>mapEmpty()
                 .otherwiseEmpty(); // the node may already have stopped

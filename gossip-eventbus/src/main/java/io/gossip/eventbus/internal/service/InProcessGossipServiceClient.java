@@ -23,6 +23,8 @@ import io.gossip.transport.group.SingletonStatus;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonObject;
@@ -257,14 +259,20 @@ public final class InProcessGossipServiceClient implements GossipService {
         JsonObject request = addFields.apply(new JsonObject().put("action", action));
         request.mergeIn(JsonFieldCodec.condition(condition)); // actions that write nothing ignore these fields
         request.getMap().values().removeIf(Objects::isNull);
-        Future<?> result = vertx.eventBus()
-                .request(
-                        addresses.service(),
-                        request,
-                        LocalDeliveryOptionsFactory.options().addHeader("reply", "record"))
+        Future<?> result = send(request)
                 .map(reply -> result(reply.body(), action.equals("get")))
                 .recover(failure -> Future.failedFuture(withCode(failure)));
         return (Future<T>) result;
+    }
+
+    private Future<Message<Object>> send(JsonObject request) {
+        DeliveryOptions options = LocalDeliveryOptionsFactory.options().addHeader("reply", "record");
+        try {
+            return vertx.eventBus().request(addresses.service(), request, options);
+        } catch (IllegalStateException busNotStarted) {
+            return Future.failedFuture(
+                    new NoNodeException("the event bus has not started; retry when the member has joined its cluster"));
+        }
     }
 
     private static @Nullable Object result(Object reply, boolean isSingleKey) {

@@ -15,6 +15,9 @@ final class PrometheusRegistryLookup {
 
     /** Returns the scrape function of the registry or of its first Prometheus component, or empty if there is none. */
     static Optional<Supplier<String>> of(MeterRegistry registry) {
+        if (registry instanceof TextMeterRegistry text) {
+            return Optional.of(text::scrape);
+        }
         try {
             return find(registry).map(found -> found::scrape);
         } catch (NoClassDefFoundError notOnTheClassPath) {

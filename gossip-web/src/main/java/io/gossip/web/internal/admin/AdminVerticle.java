@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.admin;
+
+import io.gossip.common.internal.admin.AdminServer;
+import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.GossipVerticle;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.HostPort;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.web.GossipWebOptions;
+import io.gossip.web.GossipWebVerticle;
+import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The admin server of a cluster manager: the parent of a {@link GossipWebVerticle} and of a {@link GossipVerticle} on the
+ * manager's node. They have an address prefix of their own, so the application can still deploy both with their defaults.
+ *
+ * <p><b>Threads:</b> confined to its context, except for the methods of {@link AdminServer}.
+ */
+public final class AdminVerticle extends VerticleBase implements AdminServer {
+    private static final Logger LOG = VertxAwareLoggerFactory.of(AdminVerticle.class);
+    private static final String PREFIX = "gossip.admin";
+    private static final long TOKEN_POLL_MILLIS = 1_000;
+
+    private final Promise<Void> nodeStarted = Promise.promise();
+    private volatile GossipNodeOptions options = new GossipNodeOptions();
+    private volatile Future<Void> serving = Future.succeededFuture();
+    private @Nullable AdminMeters meters;
+
+    @Override
+    public Future<Void> listen(Vertx owner, GossipNodeOptions given) {
+        options = given;
+        return owner.deployVerticle(this).mapEmpty();
+    }
+
+    @Override
+    public Future<?> start() {
+        return vertx.executeBlocking(() -> new AdminTokens(options), false).compose(this::deployWeb);
+    }
+
+    private Future<?> deployWeb(AdminTokens tokens) {
+        HostPort address = HostPort.parse("adminAddress", Objects.requireNonNull(options.getAdminAddress()));
+        if (tokens.current().isEmpty() && !HttpAddressAdvertiser.isLoopback(address.host())) {
+            throw new IllegalArgumentException("admin-addr is " + address + ", which other machines can reach, but no"
+                    + " token protects it. Set admin-read-token-file (GOSSIP_ADMIN_READ_TOKEN_FILE) or"
+                    + " admin-write-token-file to a file with one token per line, or use 127.0.0.1:" + address.port());
+        }
+        GossipWebOptions webOptions = webOptions(address, options);
+        webOptions.getSecurity().setTokens(tokens.current());
+        GossipWebVerticle web = new GossipWebVerticle(webOptions);
+        serving = web.serveAfter(nodeStarted.future());
+        measure(web);
+        return vertx.deployVerticle(web)
+                .recover(failure -> Future.failedFuture(new IllegalStateException(
+                        "Cannot start the admin server of admin-addr (GOSSIP_ADMIN_ADDR): " + failure.getMessage(),
+                        failure)))
+                .onSuccess(deployed -> {
+                    if (!tokens.current().isEmpty()) {
+                        watch(tokens, web);
+                    }
+                });
+    }
+
+    static GossipWebOptions webOptions(HostPort address, GossipNodeOptions node) {
+        GossipWebOptions web = new GossipWebOptions()
+                .setHost(address.host())
+                .setPort(address.port())
+                .setAddressPrefix(PREFIX)
+                .setGossipIntervalMillis(node.getGossipIntervalMillis())
+                .setSetKeyByGet(false);
+        // The default is the host of the gossip address, at which a server on another interface is not reachable.
+        boolean isOneInterface = !HttpAddressAdvertiser.isLoopback(address.host())
+                && address.literal().filter(ip -> !ip.isWildcard()).isPresent();
+        boolean isBehindNat = !node.getAdvertiseAddress().equals(node.getListenAddress());
+        return isOneInterface && !isBehindNat ? web.setAdvertiseAddress(address.toString()) : web;
+    }
+
+    private void measure(GossipWebVerticle web) {
+        try {
+            AdminMeters created = new AdminMeters();
+            created.measure(web);
+            meters = created;
+        } catch (LinkageError missing) {
+            LOG.log(
+                    Level.WARNING,
+                    "The admin server has no metrics, because Micrometer is missing. Do not exclude"
+                            + " io.micrometer:micrometer-core, and on the module path, require micrometer.core");
+        }
+    }
+
+    /** The timer ends with the verticle. */
+    private void watch(AdminTokens tokens, GossipWebVerticle web) {
+        vertx.setTimer(
+                TOKEN_POLL_MILLIS,
+                timer -> vertx.executeBlocking(tokens::reload, false).onComplete(reloaded -> {
+                    if (!isDeployed()) {
+                        return;
+                    }
+                    watch(tokens, web);
+                    if (reloaded.failed()) {
+                        LOG.log(
+                                Level.WARNING,
+                                "The admin server keeps its previous tokens. "
+                                        + reloaded.cause().getMessage());
+                    } else if (reloaded.result()) {
+                        GossipWebOptions wanted = web.options();
+                        wanted.getSecurity().setTokens(tokens.current());
+                        web.reconfigure(wanted)
+                                .onSuccess(applied -> LOG.log(Level.INFO, "The admin server has reloaded its tokens"));
+                    }
+                }));
+    }
+
+    @Override
+    public Future<Void> serve(GossipNode node) {
+        context.runOnContext(now -> deployMember(node));
+        return serving;
+    }
+
+    private void deployMember(GossipNode node) {
+        // The join has already waited for peers, and the first member of a cluster must become ready without one.
+        GossipVerticle member =
+                new GossipVerticle(new GossipOptions().setAddressPrefix(PREFIX).setReadyTimeoutMillis(1), node);
+        if (meters != null) {
+            meters.measure(member);
+        }
+        vertx.deployVerticle(member).<Void>mapEmpty().onComplete(nodeStarted);
+    }
+
+    private boolean isDeployed() {
+        return vertx.deploymentIDs().contains(deploymentID());
+    }
+}
