@@ -30,7 +30,7 @@ export class Connection {
 
   live() {
     this.#since = null;
-    this.#show('live', 'Live', '');
+    this.#show('live', 'Connected', '');
   }
 
   /** @param {import('./api.js').ApiError} failure */

@@ -24,6 +24,7 @@ export class KeysPanel {
   #missed = []; // publications that arrived while a page was loading; the page may not include them
   #error = '';
   #wanted = null; // a newly set key to scroll to
+  #needed = false; // once set, the panel stays open, so that it does not close while the user works in it
 
   /** @param {import('./cluster-model.js').ClusterModel} model */
   constructor(model) {
@@ -37,6 +38,10 @@ export class KeysPanel {
         if (this.#list.more && last > this.#list.items.length - NEAR_THE_END) this.#loadMore();
       },
     });
+    byId('keys-show').addEventListener('click', () => {
+      this.open();
+      byId('key-member').focus();
+    });
     const search = () => {
       if (this.#list.prefix !== byId('key-prefix').value || this.#list.reserved !== byId('key-reserved').checked) this.load();
     };
@@ -48,6 +53,18 @@ export class KeysPanel {
       this.#nodeId = field.value || field.defaultValue;
       this.load();
     });
+  }
+
+  /** Opens the panel even if no member has keys. */
+  open() {
+    this.#needed = true;
+    byId('keys').classList.remove('collapsed');
+  }
+
+  #collapseIfUnused() {
+    if (this.#needed || this.#model.members.size === 0) return;
+    if (this.#model.totals().keys > 0 || byId('key-reserved').checked) this.open();
+    else byId('keys').classList.add('collapsed');
   }
 
   /** Shows the keys of a member. @param {string} nodeId */
@@ -101,8 +118,9 @@ export class KeysPanel {
     return this.#model.byNodeId(this.#nodeId)?.key ?? '';
   }
 
-  /** Reloads when the node id refers to another generation. */
+  /** Reloads when the node id refers to another generation, and collapses the panel while it is unused. */
   follow() {
+    this.#collapseIfUnused();
     const identityKey = this.#selectedIdentityKey();
     if (identityKey === this.#identityKey) return;
     this.#identityKey = identityKey;

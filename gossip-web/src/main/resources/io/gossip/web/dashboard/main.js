@@ -39,6 +39,7 @@ const agreement = new Agreement(model);
 const overview = new OverviewPanel(model, agreement);
 const keys = new KeysPanel(model);
 const members = new MembersPanel(model, (nodeId) => {
+  keys.open();
   keys.choose(nodeId);
   byId('keys').scrollIntoView({ block: 'nearest' });
 });

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The offered services, with the number of providers of each shard. */
+/** The offered services, with the number of providers of each shard. Hidden while there are none. */
 
 import { byId, el, setText } from './dom.js';
 import { count, plural } from './format.js';
@@ -28,8 +28,8 @@ export class ServicesPanel {
     this.#shown = image;
     const unserved = services.flatMap((service) => service.shards).filter(isUnserved).length;
     setText(byId('services-tally'), plural(services.length, 'service') + (unserved ? ` · ${plural(unserved, 'shard')} without a provider` : ''));
-    setText(byId('services-empty'), 'No member offers a service.');
-    byId('services-empty').hidden = services.length > 0;
+    byId('services-empty').hidden = true;
+    byId('services').hidden = byId('services-link').hidden = services.length === 0;
     const focused = document.activeElement?.dataset?.service;
     byId('service-list').replaceChildren(...services.map((service) => this.#item(service)));
     if (focused) byId('service-list').querySelector(`[data-service="${CSS.escape(focused)}"]`)?.focus();

@@ -66,7 +66,7 @@ final class Browser implements AutoCloseable {
     /** Opens the dashboard and waits until it is connected. */
     void openDashboard(int port) {
         openPage(port);
-        awaitText("#connection-text", "Live");
+        awaitText("#connection-text", "Connected");
     }
 
     /** Opens the dashboard without waiting for data, because the node may deny access. */

@@ -275,7 +275,7 @@ class DashboardIT {
         GossipWebVerticle again = new GossipWebVerticle(options.setPort(port));
         deployment = DashboardCluster.await(cluster.vertx().deployVerticle(again));
 
-        browser.awaitText("#connection-text", "Live");
+        browser.awaitText("#connection-text", "Connected");
         browser.await("the error is hidden", () -> !browser.find("#trouble").isDisplayed());
         browser.awaitText("#event-view", "Reconnected");
         DashboardCluster.await(second.service().delete("while/away")); // other tests count this member's keys

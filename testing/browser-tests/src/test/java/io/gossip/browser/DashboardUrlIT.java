@@ -77,7 +77,7 @@ class DashboardUrlIT {
     void worksBelowAPathOfAnHttpsProxy(@TempDir Path directory) {
         HttpsProxy proxy = new HttpsProxy(cluster.vertx(), cluster.member(0).httpPort(), directory);
         browser.go(proxy.url("/dashboard"));
-        browser.awaitText("#connection-text", "Live");
+        browser.awaitText("#connection-text", "Connected");
         browser.awaitText("#member-view", "ledger-1");
         browser.type("#new-key", "through");
         browser.type("#new-value", "the proxy" + Keys.ENTER);

@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.browser;
+
+import static io.gossip.browser.DashboardCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.transport.internal.node.NodeInternals;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What the dashboard shows without scrolling: the verdict first, and no empty panels. */
+class FirstScreenIT {
+    private static final Problem NO_QUORUM = new Problem(Kind.GROUP_UNAVAILABLE, "No quorum. Start the voters");
+    private static final Problem NO_DATA = new Problem(Kind.MISSING_DATA, "No data. Check the peer port");
+
+    @Test
+    void beginsWithTheVerdictAndCollapsesUnusedPanels() {
+        try (DashboardCluster cluster = DashboardCluster.of("shop-1");
+                Browser browser = Browser.open()) {
+            DashboardCluster.Member member = cluster.member(0);
+            await(member.service().withdrawService());
+            browser.resize(1_280, 720);
+            browser.openDashboard(member.httpPort());
+
+            browser.awaitText("#verdict", "no problems");
+            browser.await("the keys collapse", () -> browser.find("#keys-show").isDisplayed());
+            assertThat(browser.find("#key-form").isDisplayed()).isFalse();
+            assertThat(browser.find("#services").isDisplayed()).isFalse();
+            assertThat(browser.accessibilityViolations()).isEmpty();
+
+            report(member, NO_QUORUM);
+            browser.awaitText("#verdict", "degraded, with 1 problem");
+            assertThat(browser.accessibilityViolations()).isEmpty();
+
+            report(member, NO_QUORUM, NO_DATA);
+            browser.awaitText("#verdict", "down, with 2 problems");
+            assertThat(browser.text("#problems")).containsSubsequence(NO_DATA.message(), NO_QUORUM.message());
+            assertThat(browser.run("return document.querySelector('#health').getBoundingClientRect().bottom < 240"))
+                    .isEqualTo(true);
+
+            browser.click("#keys-show");
+            assertThat(browser.find("#key-form").isDisplayed()).isTrue();
+            await(member.service().setService("searcher", 1, null));
+            browser.await("the service appears", () -> browser.find("#services").isDisplayed());
+            assertThat(browser.consoleErrors()).isEmpty();
+
+            await(member.server().close());
+            browser.await("the verdict is gone", () -> !browser.find("#health").isDisplayed());
+        }
+    }
+
+    private static void report(DashboardCluster.Member member, Problem... problems) {
+        ClusterManagerStatus status =
+                new ClusterManagerStatus(List.of(problems), List.of(), 0, 1 << 20, List.of(), List.of(), 0, Map.of());
+        NodeInternals.of(member.server().node()).attach(ClusterManagerStatusSupplier.class, () -> status);
+    }
+}
