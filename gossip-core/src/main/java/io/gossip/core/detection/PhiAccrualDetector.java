@@ -46,6 +46,7 @@ public final class PhiAccrualDetector {
     private boolean[] heard = {};
     private long[] lastSignNanos = {};
     private long[] expectedNanos = {};
+    private long[] minMeanNanos = {};
     private double[] meanNanos = {}; // cached, because it is read far more often than samples are recorded
 
     /**
@@ -72,9 +73,11 @@ public final class PhiAccrualDetector {
             heard = Arrays.copyOf(heard, slots);
             lastSignNanos = Arrays.copyOf(lastSignNanos, slots);
             expectedNanos = Arrays.copyOf(expectedNanos, slots);
+            minMeanNanos = Arrays.copyOf(minMeanNanos, slots);
             meanNanos = Arrays.copyOf(meanNanos, slots);
         }
         expectedNanos[member] = Long.MAX_VALUE;
+        minMeanNanos[member] = 0;
         heard[member] = false;
         lastSignNanos[member] = 0;
         updateMean(member);
@@ -103,6 +106,20 @@ public final class PhiAccrualDetector {
     public void expect(int member, long gapNanos) {
         if (expectedNanos[member] != gapNanos) {
             expectedNanos[member] = gapNanos;
+            updateMean(member);
+        }
+    }
+
+    /**
+     * Sets a lower limit for the mean inter-arrival time of a member. In a small cluster, heartbeats arrive several times
+     * in a round, which would leave too little time for a pause.
+     *
+     * @param member the member's slot
+     * @param nanos the limit in nanoseconds, or 0 for none
+     */
+    public void limitMean(int member, long nanos) {
+        if (minMeanNanos[member] != nanos) {
+            minMeanNanos[member] = nanos;
             updateMean(member);
         }
     }
@@ -266,6 +283,7 @@ public final class PhiAccrualDetector {
             isComparisonWanted = true;
             drawTowardsUsual(member, samples, Math.min(unseen, compared));
         }
+        meanNanos[member] = Math.max(meanNanos[member], (double) minMeanNanos[member]); // NaN stays
     }
 
     // The first samples keep their longer timeout, and twice the typical value indicates a bad link rather than chance.

@@ -91,6 +91,26 @@ class LostMachineTest {
         assertNoDeaths(size, ofSeconds(3), cluster -> cluster.members.get(1).pause());
     }
 
+    /** The members of a small cluster hear of each other several times in a round, and the assumed interval fades. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4})
+    void aPausedProcessStaysLiveInAnOldSmallCluster(int size) {
+        for (long seed = 1; seed <= 3; seed++) {
+            Simulation.run(seed, simulation -> {
+                Cluster cluster = new Cluster(simulation, size, new GossipNodeOptions());
+                for (Member member : cluster.members) {
+                    simulation.sleep(ofMillis(300_370));
+                    Fault pause = member.pause();
+                    simulation.sleep(ofSeconds(3));
+                    pause.end();
+                }
+                simulation.sleep(ofSeconds(3));
+
+                assertThat(cluster.deaths).isEmpty();
+            });
+        }
+    }
+
     @Test
     void aPausedProcessBehindABlockedPeerPortStaysLive() {
         run(6, cluster -> {

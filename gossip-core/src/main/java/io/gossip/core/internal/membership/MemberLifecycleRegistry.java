@@ -448,6 +448,9 @@ public final class MemberLifecycleRegistry {
         long intervalNanos = TimeUnit.MILLISECONDS.toNanos(member.capabilities().intervalMillis());
         long expectedNanos = Math.max(intervalNanos, config.gossipInterval().toNanos()) / 10 * 7;
         detector.expect(member.slot(), isUsed && intervalNanos > 0 ? expectedNanos : Long.MAX_VALUE);
+        // With the default threshold, that is time for a pause of three rounds, the gap before it, and a margin.
+        long minMeanNanos = Math.min(intervalNanos, config.gossipInterval().toNanos()) / 10 * 6;
+        detector.limitMean(member.slot(), isUsed ? minMeanNanos : 0);
     }
 
     private static GossipAddress addressOf(TrackedMember member) {
