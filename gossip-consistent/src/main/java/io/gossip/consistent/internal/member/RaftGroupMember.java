@@ -465,6 +465,9 @@ public final class RaftGroupMember {
                 environment.warn("This member leaves although consistent maps and counters may be lost: it knows no"
                         + " reachable member that can take its vote. This is normal when the whole cluster stops;"
                         + " otherwise stop a member only while another one is ready");
+            } else if (hasLeaveTimedOut && voter != null && voter.hasData()) {
+                environment.warn("This member leaves although consistent maps and counters may be lost: no member has"
+                        + " taken its vote in time. Keep the other voters running, and check 'gossip group status'");
             }
             stop();
         }

@@ -147,9 +147,10 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
      * running.
      */
     public CompletableFuture<Void> leave() {
+        boolean isFirstCall = !isLeaving;
         isLeaving = true;
         return member.leave().thenRun(() -> {
-            if (member.hasLeaveTimedOut()) {
+            if (isFirstCall && member.hasLeaveTimedOut()) {
                 LOG.log(
                         Level.WARNING,
                         "The Raft group did not confirm in time that this member left. Its locks stay held until their"
