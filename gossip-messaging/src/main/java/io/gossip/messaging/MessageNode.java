@@ -262,7 +262,7 @@ public final class MessageNode {
      * @return a future that completes when everything is closed
      */
     public Future<Void> close() {
-        return messenger
+        Future<Void> closed = messenger
                 .drain()
                 .otherwise(0) // Vert.x is closed, and has closed the node
                 .onSuccess(left -> {
@@ -276,6 +276,7 @@ public final class MessageNode {
                 })
                 .eventually(deployment::close)
                 .mapEmpty();
+        return messenger.relay(closed);
     }
 
     String deploymentId() {

@@ -48,7 +48,7 @@ final class MessageNodeSendOperations {
 
     /** Rejects further sends and waits up to the close timeout for acknowledgements. Returns how many are missing. */
     Future<Integer> drain() {
-        return endpoint.loop.call(() -> {
+        return endpoint.loop.direct().call(() -> {
             closing = true;
             Promise<Void> finished = Promise.promise();
             TimerHandle timer = TimerHandleFactory.setTimer(
@@ -211,5 +211,9 @@ final class MessageNodeSendOperations {
                             + " peers().");
         }
         return peer;
+    }
+
+    <T> Future<T> relay(Future<T> result) {
+        return endpoint.loop.relay(result);
     }
 }

@@ -33,7 +33,17 @@ public record EventLoopExecutor(Context context, boolean followsCaller, Supplier
         if (!isAccepted) {
             return Future.failedFuture(closed.get());
         }
-        return followsCaller ? Contexts.relay(promise.future()) : promise.future();
+        return relay(promise.future());
+    }
+
+    /** {@return a future with the same outcome, on the context that the caller expects} */
+    public <T> Future<T> relay(Future<T> result) {
+        return followsCaller ? Contexts.relay(result) : result;
+    }
+
+    /** {@return an executor whose futures complete on the loop, for steps that must not depend on the caller's context} */
+    public EventLoopExecutor direct() {
+        return new EventLoopExecutor(context, false, closed);
     }
 
     /** {@return the context for a handler that the caller sets; null if the loop calls it directly} */

@@ -25,16 +25,17 @@ import org.jspecify.annotations.Nullable;
  * takes the messages from the one buffer, one at a time. Handing each message to the other context instead would acknowledge it too
  * early, evade the limits, and ignore a pause.
  *
- * <p><b>Threads:</b> the {@link ReadStream} methods may be called from any thread, and take effect at once. The lock of this object guards
+ * <p><b>Threads:</b> the {@link ReadStream} methods may be called from any thread. The lock of this object guards
  * the buffer and what they change. The sizes and the callbacks to the receiver belong to the event loop.
  *
  * @param <T> the type in which the application receives a message
  */
 final class ReceivedMessageStream<T> implements ReadStream<T> {
-    /** After this many messages, the other tasks of the handler's context get a turn. */
+    /** After this many messages, the other tasks of a handler's own context get a turn. */
     private static final int BATCH = 256;
 
     private final EventLoopExecutor loop;
+    private final Thread loopThread = Thread.currentThread();
     private final Consumer<Frame.Data> onDelivered;
     private final Runnable onDrained;
     private final Supplier<MessagingLimitsSnapshot> limits;
@@ -45,6 +46,8 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
     private @Nullable Reader reader;
     private @Nullable Runnable endNotification;
     private long demand = Long.MAX_VALUE;
+    private boolean isCalling; // also by a handler that has been replaced meanwhile
+
     private boolean ended; // written only on the event loop, which may read it without the lock
     private volatile @Nullable Handler<Throwable> exceptionHandler;
 
@@ -53,7 +56,7 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
     private boolean full;
 
     /**
-     * Creates an empty stream.
+     * Creates an empty stream. Must be called on the event loop.
      *
      * @param converter converts a frame to the type that the application receives
      * @param depthListener receives each change in the number of buffered messages
@@ -76,15 +79,14 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
     }
 
     @Override
-    public synchronized ReceivedMessageStream<T> handler(@Nullable Handler<T> handler) {
-        reader = handler == null ? null : new Reader(handler, loop.handlerContext());
-        return wake();
+    public ReceivedMessageStream<T> handler(@Nullable Handler<T> handler) {
+        Reader next = handler == null ? null : new Reader(handler, loop.handlerContext());
+        return apply(() -> reader = next);
     }
 
     @Override
-    public synchronized ReceivedMessageStream<T> pause() {
-        demand = 0;
-        return this;
+    public ReceivedMessageStream<T> pause() {
+        return apply(() -> demand = 0);
     }
 
     @Override
@@ -93,12 +95,11 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
     }
 
     @Override
-    public synchronized ReceivedMessageStream<T> fetch(long amount) {
+    public ReceivedMessageStream<T> fetch(long amount) {
         if (amount < 0) {
             throw new IllegalArgumentException("The amount of fetch() must not be negative, was " + amount);
         }
-        demand = demand + amount < 0 ? Long.MAX_VALUE : demand + amount;
-        return wake();
+        return apply(() -> demand = demand + amount < 0 ? Long.MAX_VALUE : demand + amount);
     }
 
     @Override
@@ -163,13 +164,33 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
         }
     }
 
+    /** If the handler runs on the event loop, a call from another thread delivers what it allows before the next one takes effect. */
+    private ReceivedMessageStream<T> apply(Runnable change) {
+        if (loop.followsCaller() || loopThread.equals(Thread.currentThread())) {
+            synchronized (this) {
+                change.run();
+            }
+            wake();
+        } else {
+            Contexts.offer(loop.context(), () -> {
+                synchronized (this) {
+                    change.run();
+                }
+                Reader idle = claimReader();
+                if (idle != null) {
+                    idle.read();
+                }
+            });
+        }
+        return this;
+    }
+
     /** Defers the delivery, so that the handler never runs inside a call to the stream. */
-    private ReceivedMessageStream<T> wake() {
+    private void wake() {
         Reader idle = claimReader();
         if (idle != null) {
             idle.readLater();
         }
-        return this;
     }
 
     /** {@return the reader, if it was idle and has work} The caller must make it read. */
@@ -189,11 +210,17 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
             return null;
         }
         demand -= demand == Long.MAX_VALUE ? 0 : 1;
+        isCalling = true;
         return buffered.poll();
     }
 
+    private synchronized void called() {
+        isCalling = false;
+        wake(); // a new reader; the current one is still busy
+    }
+
     private boolean hasWork() {
-        return demand > 0 && !ended && !buffered.isEmpty();
+        return demand > 0 && !isCalling && !ended && !buffered.isEmpty();
     }
 
     private void resize(int messages, long payloadBytes) {
@@ -229,12 +256,13 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
         }
 
         void read() {
+            int limit = isOnLoop ? Integer.MAX_VALUE : BATCH;
             int count = 0;
-            while (count < BATCH && readOne()) {
+            while (count < limit && readOne()) {
                 count++;
             }
             onLoop(ReceivedMessageStream.this::resumeIfDrained);
-            if (count == BATCH) {
+            if (count == limit) {
                 readLater();
             }
         }
@@ -245,8 +273,12 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
                 return false;
             }
             onLoop(() -> resize(-1, -next.payload().length()));
-            call(converter.apply(next));
-            onLoop(() -> onDelivered.accept(next));
+            try {
+                call(converter.apply(next));
+                onLoop(() -> onDelivered.accept(next));
+            } finally {
+                called();
+            }
             return true;
         }
 
