@@ -28,7 +28,8 @@ import java.util.concurrent.RejectedExecutionException;
  * first, and this class takes over only where it has not called {@code stop()} soon after the children have ended.
  */
 public final class VerticleTreeUndeployer {
-    private static final long CLOSING_GRACE_MILLIS = 1_000;
+    /** Short, because each ancestor of a verticle that fails to stop waits this long while the lease may be running out. */
+    private static final long CLOSING_GRACE_MILLIS = 100;
 
     private final String name;
     private final Logger log;

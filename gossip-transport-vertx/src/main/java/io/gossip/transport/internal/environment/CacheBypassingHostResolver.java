@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * application. But the cache is keyed by the exact spelling, whereas DNS ignores case (RFC 4343). A retry therefore
  * asks for the name with some letters in the other case, and its answer replaces the cached one, whose addresses may
  * have passed to another cluster. The configured spelling is asked for if that fails, and whenever its cache entry has
- * expired, so a name service that does distinguish case loses nothing but speed. The JDK's own hosts file
+ * expired, so a name service that does distinguish case is still heard every 40 s. The JDK's own hosts file
  * ({@code -Djdk.net.hosts.file}) is such a service, so a retry reads that file directly.
  *
  * <p><b>Threads:</b> thread-safe. Lookups block.

@@ -186,7 +186,7 @@ class AdminServerIT {
 
     @Test
     void aTakenPortFailsTheStart() throws IOException {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
             String address = "127.0.0.1:" + taken.getLocalPort();
 
             assertThat(failureOf(options("a").setAdminAddress(address)))
