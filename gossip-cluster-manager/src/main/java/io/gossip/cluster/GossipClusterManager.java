@@ -77,7 +77,7 @@ public class GossipClusterManager implements ClusterManager {
 
     private final Supplier<GossipNodeOptions> options;
     private final ManagerListenerDispatcher listeners;
-    private final AdminHook admin = new AdminHook();
+    private final AdminHook admin;
     private volatile @Nullable Vertx vertx;
     private volatile @Nullable EventBusMemberAndConsumerRegistry members;
     private volatile @Nullable ClusterManagerRuntime runtime;
@@ -102,6 +102,7 @@ public class GossipClusterManager implements ClusterManager {
     public GossipClusterManager() {
         MinimumVertxVersionCheck.require(); // Vert.x 4 calls no other method before it fails
         listeners = new ManagerListenerDispatcher();
+        admin = new AdminHook();
         options = () -> withManagerDefaults(GossipNodeOptions.ofProcess());
     }
 
@@ -119,6 +120,7 @@ public class GossipClusterManager implements ClusterManager {
     public GossipClusterManager(GossipNodeOptions options) {
         MinimumVertxVersionCheck.require();
         listeners = new ManagerListenerDispatcher();
+        admin = new AdminHook();
         GossipNodeOptions own = withManagerDefaults(options);
         this.options = () -> own;
     }
