@@ -57,7 +57,7 @@ class HealthCheckScriptTest {
                 GOSSIP_PID=$1
                 . "$2"
                 listeners() { printf 'localhost %s\\n' 7281 8080 10000; }
-                { candidates || true; } | cut -d ' ' -f 2 | xargs
+                { candidates || true; } | cut -d ' ' -f 2 | tr '\\n' ' '
                 """;
         String healthcheck = SourceTree.path("deploy/docker/healthcheck").toString();
         return SourceTree.run(List.of("bash", "-c", script, "test", Long.toString(member.pid()), healthcheck))

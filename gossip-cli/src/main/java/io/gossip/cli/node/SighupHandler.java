@@ -40,7 +40,7 @@ final class SighupHandler {
                     });
             Object previous = signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance("HUP"), proxyHandler);
-            if (Objects.equals(previous, handler.getField("SIG_IGN").get(null))) {
+            if (Objects.equals(handler.getField("SIG_IGN").get(null), previous)) {
                 System.getLogger(SighupHandler.class.getName())
                         .log(
                                 System.Logger.Level.INFO,
