@@ -182,16 +182,14 @@ final class ScriptedCluster {
                     assertThat(known.withoutHeartbeat())
                             .as("%s to %s", member, reader)
                             .isEqualTo(owner.withoutHeartbeat());
+                    states.put(member + " to " + reader, known.withoutHeartbeat());
                 }
-                states.put(
-                        member + " to " + reader,
-                        isLatest(member) ? known.withoutHeartbeat() : new ObservedCluster.NodeState(0, 0, 0, Map.of()));
             });
         });
         return states;
     }
 
-    // Java members do not propagate superseded generations, so a new member may or may not know their state.
+    // Java members do not propagate superseded generations, so a new member may or may not list them.
     private boolean isLatest(NodeIdentity member) {
         return member.generation() == generations[member.gossipAddress().port() - FIRST_PORT];
     }
