@@ -310,6 +310,18 @@ class SessionScenarioTest {
     }
 
     @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void aMemberThatJoinsThroughTheFallbackGetsTheEntriesOfOneThatHasJustCrashed(long randomSeed) {
+        Scenario scenario = cluster(randomSeed, 2, Seeds.ALL).sleep(5_000);
+        for (int member = 1; member <= 3; member++) {
+            scenario = scenario.blockPeerPort(member, 60_000);
+        }
+        scenario = scenario.kill(2).start(2).awaitReady(2).fill(2, 20).sleep(5_000);
+
+        passes(scenario.kill(2).start(3).awaitReady(3), Checker.JOIN);
+    }
+
+    @ParameterizedTest
     @ValueSource(longs = {2, 4})
     void theEntriesOfALeavingMemberReachThoseThatItNeverMet(long randomSeed) {
         Scenario scenario = cluster(randomSeed, 2, Seeds.PLAIN_NODE)

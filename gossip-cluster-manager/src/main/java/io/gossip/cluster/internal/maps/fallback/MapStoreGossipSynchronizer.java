@@ -408,7 +408,7 @@ final class MapStoreGossipSynchronizer {
                 .map(Copy::publisher)
                 .filter(publisher -> publisher.wasLive() && sinceChange(publisher) < TAKEOVER_MILLIS)
                 .toList();
-        return justGone.isEmpty() ? selector.isOwner(key) : justGone.stream().anyMatch(selector::isSuccessorOf);
+        return selector.isPublisher(key, justGone);
     }
 
     private long sinceChange(GossipedReplicationPeerInfo member) {

@@ -22,7 +22,19 @@ import java.util.stream.Stream;
  */
 record OrphanedEntryPublisherSelector(
         NodeIdentity self, Collection<GossipedReplicationPeerInfo> others, List<NodeIdentity> connected) {
-    boolean isOwner(QualifiedMapKey key) {
+    /** @param justGone the members that published the entry until a moment ago */
+    boolean isPublisher(QualifiedMapKey key, List<GossipedReplicationPeerInfo> justGone) {
+        return justGone.isEmpty() || isReaderJoining()
+                ? isOwner(key)
+                : justGone.stream().anyMatch(this::isSuccessorOf);
+    }
+
+    /** Such a member may be the successor without having the entries, and completes its join when the shares are published. */
+    private boolean isReaderJoining() {
+        return others.stream().anyMatch(member -> member.isPresent() && !member.isReady() && member.cannotReach(self));
+    }
+
+    private boolean isOwner(QualifiedMapKey key) {
         long own = score(self, key);
         return connected.stream().allMatch(other -> score(other, key) < own);
     }
@@ -32,7 +44,7 @@ record OrphanedEntryPublisherSelector(
                 member.generation() + ReplicationHashFunctions.mix(key.hashCode()), member.nodeId());
     }
 
-    boolean isSuccessorOf(GossipedReplicationPeerInfo gone) {
+    private boolean isSuccessorOf(GossipedReplicationPeerInfo gone) {
         NodeIdentity former = gone.identity();
         Comparator<NodeIdentity> ring = Comparator.comparing((NodeIdentity member) -> member.compareTo(former) < 0)
                 .thenComparing(Comparator.naturalOrder());
