@@ -18,6 +18,9 @@ import java.util.Set;
 /**
  * Checks {@code confirmed-is-known}. A member must have received the awaited writes if it was live throughout the wait,
  * is still running, and is not reported as missing.
+ *
+ * <p>A reader that has removed the writer from its list still stores the writer's keys, but reports them only when it lists
+ * the writer again. Its confirmation is checked then.
  */
 final class WriteReceiptChecker {
     private record Wait(NodeIdentity writer, long version, Set<NodeIdentity> readers) {}
@@ -39,6 +42,9 @@ final class WriteReceiptChecker {
     private final Set<Pair> awaited = new HashSet<>();
     /** The highest version that a forged datagram can have confirmed, which is the writer's version at that time. */
     private final Map<Pair, Long> forgedUpTo = new HashMap<>();
+
+    /** The pairs whose reader has removed the writer, each with the highest version that it has confirmed since. */
+    private final Map<Pair, Long> unlisted = new HashMap<>();
 
     private long lastId;
 
@@ -73,8 +79,16 @@ final class WriteReceiptChecker {
         if (event instanceof ClusterEvent.KeysChanged keys) {
             if (versions != null) {
                 versions.merge(keys.identity(), keys.maxVersion(), Math::max);
+                Pair pair = new Pair(keys.identity(), self);
+                Long confirmed = unlisted.remove(pair);
+                if (confirmed != null) {
+                    check(pair, confirmed);
+                }
             }
         } else if (!(event instanceof ClusterEvent.MemberAlive)) {
+            if (event instanceof ClusterEvent.MemberRemoved && versions != null) {
+                unlisted.putIfAbsent(new Pair(event.identity(), self), 0L);
+            }
             waits.values().stream()
                     .filter(wait -> wait.writer.equals(self))
                     .forEach(wait -> wait.readers.remove(event.identity()));
@@ -127,17 +141,25 @@ final class WriteReceiptChecker {
         }
         for (NodeIdentity reader : wait.readers) {
             Pair pair = new Pair(wait.writer, reader);
-            long had = reached(pair);
-            if (had < wait.version
-                    && histories.isRunning(reader)
-                    && !settled.missing().contains(reader)) {
-                boolean mayBeForged = wait.version <= forgedUpTo.getOrDefault(pair, 0L);
-                log.report(
-                        LawBook.CONFIRMED_IS_KNOWN,
-                        waivers.covers(LawBook.CONFIRMED_IS_KNOWN, mayBeForged ? wait.writer : null),
-                        "%s reports its version %d as confirmed by %s, which has reached only version %d"
-                                .formatted(wait.writer, wait.version, reader, had));
+            if (histories.isRunning(reader) && !settled.missing().contains(reader)) {
+                if (unlisted.containsKey(pair)) {
+                    unlisted.merge(pair, wait.version, Math::max);
+                } else {
+                    check(pair, wait.version);
+                }
             }
+        }
+    }
+
+    private void check(Pair pair, long confirmed) {
+        long had = reached(pair);
+        if (had < confirmed) {
+            boolean mayBeForged = confirmed <= forgedUpTo.getOrDefault(pair, 0L);
+            log.report(
+                    LawBook.CONFIRMED_IS_KNOWN,
+                    waivers.covers(LawBook.CONFIRMED_IS_KNOWN, mayBeForged ? pair.writer : null),
+                    "%s reports its version %d as confirmed by %s, which has reached only version %d"
+                            .formatted(pair.writer, confirmed, pair.reader, had));
         }
     }
 }
