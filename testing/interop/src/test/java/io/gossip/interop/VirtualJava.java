@@ -31,17 +31,21 @@ final class VirtualJava implements VirtualMember {
         this.interval = gossiper.config().gossipInterval();
     }
 
-    /** Starts a member and runs its first round. The datagrams of that round are returned by the next call. */
+    /** Starts a member in chitchat's detector mode, because the default mode declares members dead at different times. */
     static VirtualJava start(PeerOptions options, Random random) {
+        return start(options, random, DetectorRule.REFERENCE);
+    }
+
+    /** Starts a member and runs its first round. The datagrams of that round are returned by the next call. */
+    static VirtualJava start(PeerOptions options, Random random, DetectorRule rule) {
         NodeIdentity identity = new NodeIdentity(
                 options.nodeId, options.generation, GossipAddress.parse(options.host + ":" + options.port));
-        // Uses chitchat's detector mode, because the default mode declares members dead at different times.
         DetectorSettings detector = new DetectorSettings(
                 options.phiThreshold,
                 DetectorSettings.DEFAULT.samplingWindow(),
                 DetectorSettings.DEFAULT.maxInterval(),
                 options.initialInterval,
-                DetectorRule.REFERENCE);
+                rule);
         GossipConfig config = GossipConfig.builder(identity, options.clusterId)
                 .protocolVersion(options.protocol)
                 .gossipInterval(options.interval)
