@@ -30,8 +30,6 @@ import java.util.Set;
  * @param log the resulting log levels
  */
 public record ValidatedNodeConfig(LayeredConfiguration configuration, MemberLibraryOptions member, LogSettings log) {
-    /** The minimum length of an {@link AccessToken}. */
-
     /** For each flag, the flags that its checks depend on. While one of those is invalid, an error would only be a follow-up error. */
     private static final Map<String, Set<String>> DEPENDENCIES = Map.of(
             "--service", Set.of("--service-type"),

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <li>A new member is a learner first. It is promoted when it has the state, and only then is the voter that it
  * replaces removed. In the other order, two failures within seconds would cost the quorum.
  * <li>Nothing changes unless a quorum of the voters responds, before and after the change.
- * <li>An unreachable voter stays until it can be replaced, because it may come back.  A voter that is known to be gone
+ * <li>An unreachable voter stays until it can be replaced, because it may come back. A voter that is known to be gone
  * is removed. So is one that has long been silent when another voter leaves, because those that stay would have no quorum.
  * <li>One of two voters is removed only at its own request. Otherwise the other could commit alone without its
  * knowledge, and lossless quorum recovery could not trust its log.
