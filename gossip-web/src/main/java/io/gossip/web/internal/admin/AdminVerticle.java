@@ -2,6 +2,7 @@
 package io.gossip.web.internal.admin;
 
 import io.gossip.common.internal.admin.AdminServer;
+import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.transport.GossipNode;
@@ -49,8 +50,8 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
 
     private Future<?> deployWeb(AdminTokens tokens) {
         HostPort address = HostPort.parse("adminAddress", Objects.requireNonNull(options.getAdminAddress()));
-        if (tokens.current().isEmpty() && !HttpAddressAdvertiser.isLoopback(address.host())) {
-            throw new IllegalArgumentException("admin-addr is " + address + ", which other machines can reach, but no"
+        if (tokens.current().isEmpty() && !isPrivate(address)) {
+            throw new IllegalArgumentException("admin-addr is " + address + ", which other machines may reach, but no"
                     + " token protects it. Set admin-read-token-file (GOSSIP_ADMIN_READ_TOKEN_FILE) or"
                     + " admin-write-token-file to a file with one token per line, or use 127.0.0.1:" + address.port());
         }
@@ -70,6 +71,12 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
                 });
     }
 
+    /** A name below {@code localhost} is resolved like any other, and so could lead to another interface. */
+    private static boolean isPrivate(HostPort address) {
+        return HttpAddressAdvertiser.isLoopback(address.host())
+                && (address.literal().isPresent() || address.host().equalsIgnoreCase("localhost"));
+    }
+
     static GossipWebOptions webOptions(HostPort address, GossipNodeOptions node) {
         GossipWebOptions web = new GossipWebOptions()
                 .setHost(address.host())
@@ -77,11 +84,13 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
                 .setAddressPrefix(PREFIX)
                 .setGossipIntervalMillis(node.getGossipIntervalMillis())
                 .setSetKeyByGet(false);
-        // The default is the host of the gossip address, at which a server on another interface is not reachable.
-        boolean isOneInterface = !HttpAddressAdvertiser.isLoopback(address.host())
-                && address.literal().filter(ip -> !ip.isWildcard()).isPresent();
-        boolean isBehindNat = !node.getAdvertiseAddress().equals(node.getListenAddress());
-        return isOneInterface && !isBehindNat ? web.setAdvertiseAddress(address.toString()) : web;
+        // The default is the advertised gossip host, which also works behind NAT, but leads only to gossip's interface.
+        String gossipHost =
+                HostPort.parse("listenAddress", node.getListenAddress()).host();
+        boolean isOtherInterface = !HttpAddressAdvertiser.isLoopback(address.host())
+                && address.literal().filter(GossipAddress::isWildcard).isEmpty()
+                && !address.host().equals(gossipHost);
+        return isOtherInterface ? web.setAdvertiseAddress(address.toString()) : web;
     }
 
     private void measure(GossipWebVerticle web) {

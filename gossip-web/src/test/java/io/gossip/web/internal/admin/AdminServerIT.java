@@ -207,7 +207,7 @@ class AdminServerIT {
 
     @Test
     void needsATokenFileOffTheLoopback() {
-        assertThat(List.of("0.0.0.0:0", "[::]:0", "192.0.2.7:7380"))
+        assertThat(List.of("0.0.0.0:0", "[::]:0", "192.0.2.7:7380", "app.localhost:0"))
                 .allSatisfy(address -> assertThat(failureOf(options("a").setAdminAddress(address)))
                         .hasMessageContainingAll(address, "admin-read-token-file"));
     }
@@ -269,6 +269,9 @@ class AdminServerIT {
         assertThat(announced("127.0.0.1:7380", node)).isEmpty();
         assertThat(announced("192.0.2.1:7380", node.setAdvertiseAddress("203.0.113.1:7280")))
                 .isEmpty();
+        assertThat(announced("198.51.100.1:7380", node.setListenAddress("0.0.0.0:7280")))
+                .contains("198.51.100.1:7380");
+        assertThat(announced("admin.test:7380", node)).contains("admin.test:7380");
     }
 
     /** Returns the address that overrides the choice of the web verticle. */
