@@ -2,7 +2,7 @@
 /** The status of a cluster manager, and internal code that it shares with other modules. */
 @SuppressWarnings("module") // The targets of qualified exports are compiled after this module.
 module io.gossip.common {
-    requires io.gossip.transport;
+    requires transitive io.gossip.transport;
     requires static micrometer.core;
 
     exports io.gossip.common.status;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /** Linearizable maps and counters, fenced locks and cluster singletons, replicated with Raft. */
 module io.gossip.consistent {
+    requires transitive io.gossip.common;
     requires transitive io.gossip.transport;
-    requires io.gossip.common;
     requires microraft;
     requires org.slf4j;
 

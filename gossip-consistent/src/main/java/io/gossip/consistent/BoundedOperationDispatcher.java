@@ -76,8 +76,9 @@ final class BoundedOperationDispatcher {
         return run(operation, () -> {});
     }
 
+    /** Runs an operation whose caller has a limit of its own. {@code finished} runs before the future completes. */
     @SuppressWarnings("FutureReturnValueIgnored") // the outcome goes to the promise
-    private <T> Future<T> run(Supplier<CompletableFuture<T>> operation, Runnable finished) {
+    <T> Future<T> run(Supplier<CompletableFuture<T>> operation, Runnable finished) {
         Promise<T> result = callbacks.promise();
         BiConsumer<@Nullable T, @Nullable Throwable> completion = (value, failure) -> {
             finished.run();

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
+import io.gossip.common.internal.status.ConsistentBytes;
 import io.gossip.common.internal.status.VoterReadiness;
+import io.gossip.common.status.ConsistentDirectory;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.consistent.internal.node.GossipRaftMemberEnvironment;
@@ -82,18 +84,20 @@ public final class ConsistentData implements GroupPart {
     private final RaftGroupMember member;
     private final CallerContextDispatcher callbacks;
     private final SingletonGossipAdapter singletons;
-    private final SingletonDirectory directory;
+    private final SingletonDirectory singletonDirectory;
+    private final ConsistentDirectory directory;
     private final Duration singletonMaxBlockedTime;
 
     private ConsistentData(GossipNode node, RaftMemberSettings settings, GossipRaftMemberEnvironment environment) {
         this.callbacks = NodeInternals.of(node).callbacks();
         this.singletons = new SingletonGossipAdapter(node, environment);
-        this.directory = new SingletonDirectory(node);
+        this.singletonDirectory = new SingletonDirectory(node);
         this.singletonMaxBlockedTime = node.options().getSingletonMaxBlockedTime();
         this.settings = settings;
         this.environment = environment;
         this.operations = new BoundedOperationDispatcher(environment.context(), callbacks);
         this.member = environment.member();
+        this.directory = new RaftDirectory(environment, operations);
     }
 
     /**
@@ -175,6 +179,12 @@ public final class ConsistentData implements GroupPart {
         return GossipRaftMemberEnvironment.join(node, settings).map(joined -> {
             ConsistentData data = new ConsistentData(node, settings, joined);
             node.termination().onComplete(ended -> joined.context().runOnContext(now -> data.stop()));
+            NodeInternals.of(node).attach(ConsistentDirectory.class, data.directory);
+            NodeInternals.of(node)
+                    .attach(
+                            ConsistentBytes.class,
+                            () -> data.operations.run(
+                                    () -> CompletableFuture.completedFuture(data.member.stateBytes())));
             NodeInternals.of(node).registerGroup(data);
             NodeInternals.of(node).attach(VoterReadiness.class, () -> data.operations.run(data.member::awaitVoters));
             return data;
@@ -227,6 +237,11 @@ public final class ConsistentData implements GroupPart {
 
     /** {@return the directory that reports which member runs each {@link ClusterSingleton}} */
     public SingletonDirectory singletons() {
+        return singletonDirectory;
+    }
+
+    /** {@return the directory that lists the held locks, the maps, the counters and the voters of the cluster} */
+    public ConsistentDirectory directory() {
         return directory;
     }
 

@@ -4,6 +4,7 @@ package io.gossip.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.common.status.ConsistentDirectory;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.ConsistentDataMessageCodec;
 import io.gossip.consistent.internal.node.GossipRaftMemberEnvironment;
@@ -97,6 +98,22 @@ class ConsistentDataIT {
         await(nodes.get(0).close());
         assertThat(await(members.get(1).counter("visits").get())).isEqualTo(30);
         assertThat(await(members.get(1).status()).isSplit()).isFalse();
+    }
+
+    @Test
+    void rejectsListingsBeyondItsLimitUntilEarlierOnesHaveFinished() {
+        ConsistentData alone = join(options().setExpectedMembers(1));
+        await(alone.counter("c").incrementAndGet());
+
+        // None can finish while this task occupies the node's event loop.
+        List<Future<ConsistentDirectory.Summary>> requests = await(nodes.get(0)
+                .withState(access ->
+                        Stream.generate(alone.directory()::summary).limit(17).toList()));
+
+        assertThat(requests.get(16).cause()).isInstanceOf(OverloadedException.class);
+        await(Future.all(requests.subList(0, 16)));
+        assertThat(await(alone.directory().summary()).counters()).isOne();
+        assertThat(alone.directory().locks("", null, 0).cause()).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

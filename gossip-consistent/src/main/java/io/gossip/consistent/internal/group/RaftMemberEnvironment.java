@@ -23,6 +23,11 @@ public interface RaftMemberEnvironment extends TimerScheduler {
         return new ObservedRaftMemberAttributes("", member, true, false, true, null);
     }
 
+    /** {@return whether another member announces that it responds to requests for listings} */
+    default boolean canList(String member) {
+        return false;
+    }
+
     /** {@return the last announcement of each member that is not live, but has neither left nor been restarted} */
     default Map<String, String> unreachableMembers() {
         return Map.of();

@@ -18,10 +18,12 @@ import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Outcome;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.VoterId;
+import io.gossip.consistent.internal.message.VoterReport;
 import io.gossip.consistent.internal.recovery.QuorumRecoveryPolicy;
 import io.gossip.consistent.internal.routing.RaftMessageRoute;
 import io.gossip.consistent.internal.routing.RelayingRaftMessageRouter;
 import io.gossip.consistent.internal.server.RaftReplicaServer;
+import io.gossip.consistent.internal.state.ListingQuery;
 import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
@@ -69,6 +71,7 @@ public final class RaftGroupMember {
     private final ClientSessionLease lease;
     private final RaftGroupClient client;
     private final LockAcquireReleaseTracker locks;
+    private final ListingClient listings;
     private PeerRaftRoleTable peers = new PeerRaftRoleTable(Map.of(), Set.of());
     private @Nullable String group;
     private @Nullable String otherGroup;
@@ -108,6 +111,7 @@ public final class RaftGroupMember {
         this.client =
                 new RaftGroupClient(self, environment, this::send, lease, this::sessionEnded, bootstrap::describeWait);
         this.locks = new LockAcquireReleaseTracker(client, lease, environment);
+        this.listings = new ListingClient(self, environment, this::send);
     }
 
     private void sessionEnded(long session) {
@@ -252,6 +256,13 @@ public final class RaftGroupMember {
             becomeVoter(start.initialVoters(), start.admission(), List.of());
         } else if (message instanceof ConsistentDataMessage.GroupExists existing) {
             joinGroup(existing.group());
+        } else if (message instanceof ConsistentDataMessage.ListRequest request) {
+            VoterReport report = node != null && node.votes() && request.group().equals(group)
+                    ? node.report(request.query(), settings.maxStateBytes())
+                    : null;
+            send(from, new ConsistentDataMessage.ListReply(request.number(), report));
+        } else if (message instanceof ConsistentDataMessage.ListReply reply) {
+            listings.replied(from.member(), reply);
         } else {
             receivedBootstrap(from.member(), message);
         }
@@ -538,6 +549,18 @@ public final class RaftGroupMember {
         return unlessUnavailable(() -> PagedMapReader.read(client, map, isKeysOnly));
     }
 
+    /** {@return a listing from one of the voters} It needs no quorum. */
+    public CompletableFuture<VoterReport> list(ListingQuery query) {
+        return hasLeft()
+                ? CompletableFuture.failedFuture(ListingClient.failure(RaftFailureMessages.LEFT))
+                : listings.fetch(view(), query);
+    }
+
+    /** {@return the size of the maps and counters in this member's copy of the state, or 0 if it has none} */
+    public long stateBytes() {
+        return voter == null ? 0 : voter.bytes();
+    }
+
     /** Requests a lock. The future fails after {@code timeoutMillis}, and cancelling it withdraws the request. */
     public CompletableFuture<HeldLock> acquire(String lock, long timeoutMillis) {
         return unlessUnavailable(() -> locks.acquire(lock, timeoutMillis));
@@ -645,6 +668,7 @@ public final class RaftGroupMember {
             timer.cancel();
             locks.failAll(RaftFailureMessages.LEFT);
             client.stop();
+            listings.stop();
             reviewRollCall();
         }
         if (gracefulLeave != null) {

@@ -2,6 +2,7 @@
 package io.gossip.consistent.internal.message;
 
 import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.ListingQuery;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.microraft.model.message.RaftMessage;
 import org.jspecify.annotations.Nullable;
@@ -93,4 +94,10 @@ public sealed interface ConsistentDataMessage {
 
     /** A message from {@code origin} that the sender relays. Never sent to 0.2.0. */
     record Forwarded(String origin, ConsistentDataMessage message) implements ConsistentDataMessage {}
+
+    /** Asks a voter for a listing of its state. Only sent to members that announce that they support it. */
+    record ListRequest(long number, String group, ListingQuery query) implements ConsistentDataMessage {}
+
+    /** The response to a {@link ListRequest}. {@code report} is null if the sender is not a voter of that group. */
+    record ListReply(long number, @Nullable VoterReport report) implements ConsistentDataMessage {}
 }

@@ -78,6 +78,19 @@ public final class ConsistentDataMessageCodec {
             out.code(11);
             out.text(forwarded.origin());
             write(out, forwarded.message());
+        } else if (message instanceof ConsistentDataMessage.ListRequest request) {
+            out.code(12);
+            out.number(request.number());
+            out.text(request.group());
+            ListingCodec.write(out, request.query());
+        } else if (message instanceof ConsistentDataMessage.ListReply reply) {
+            out.code(13);
+            out.number(reply.number());
+            VoterReport report = reply.report();
+            out.flag(report != null);
+            if (report != null) {
+                ListingCodec.write(out, report);
+            }
         } else {
             throw new AssertionError("Unknown message: " + message);
         }
@@ -104,6 +117,8 @@ public final class ConsistentDataMessageCodec {
             case 9 -> new ConsistentDataMessage.StartReplica(readInitialVoters(in), in.number());
             case 10 -> new ConsistentDataMessage.Forward(in.text(), readClientMessage(in.code(), in));
             case 11 -> new ConsistentDataMessage.Forwarded(in.text(), readClientMessage(in.code(), in));
+            case 12 -> new ConsistentDataMessage.ListRequest(in.number(), in.text(), ListingCodec.readQuery(in));
+            case 13 -> new ConsistentDataMessage.ListReply(in.number(), in.flag() ? ListingCodec.readReport(in) : null);
             default -> readClientMessage(code, in);
         };
         if (!in.isAtEnd()) {

@@ -99,7 +99,11 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     /** Must precede the group key, so that no peer that sees that key mistakes this member for an earlier release. */
     private static void announceCapability(ClusterAccess access) {
         String others = access.get(ReservedKeys.CAN).orElse("");
-        String own = GossipRaftMemberTracker.CAPABILITY + "," + GossipRaftMemberTracker.LINEAGE_CAPABILITY;
+        String own = String.join(
+                ",",
+                GossipRaftMemberTracker.CAPABILITY,
+                GossipRaftMemberTracker.LINEAGE_CAPABILITY,
+                GossipRaftMemberTracker.LIST_CAPABILITY);
         String capabilities = others.isEmpty() ? own : others + "," + own;
         access.setReserved(ReservedKeys.CAN, Optional.of(capabilities));
     }
@@ -128,6 +132,11 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
                 view.refused() + rejected,
                 view.trouble(),
                 member.warnings());
+    }
+
+    /** {@return the node id of a member, or its full name if gossip has removed it} */
+    public String nodeId(String name) {
+        return membership.nodeId(name);
     }
 
     public boolean restart(boolean allowEmpty) {
@@ -218,6 +227,11 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     @Override
     public ObservedRaftMemberAttributes describe(String name) {
         return membership.describe(name);
+    }
+
+    @Override
+    public boolean canList(String name) {
+        return membership.canList(name);
     }
 
     @Override

@@ -34,6 +34,9 @@ final class GossipRaftMemberTracker {
     /** The capability of a member whose recoveries and restarts keep the lineage in the name of the group. */
     static final String LINEAGE_CAPABILITY = "raft-lineage";
 
+    /** The capability of a member that can list locks, maps and counters while it votes. */
+    static final String LIST_CAPABILITY = "raft-list";
+
     private static final Member.Key<Optional<RaftGroupMembershipAnnouncement>> GROUP = new Member.Key<>(
             ReservedKeys.GROUP, value -> Optional.ofNullable(value).flatMap(RaftGroupMembershipAnnouncement::read));
 
@@ -118,6 +121,11 @@ final class GossipRaftMemberTracker {
                         member.wasReplaced(),
                         member.announced(CAPABILITIES).contains(LINEAGE_CAPABILITY),
                         member.announced(SUPERSEDING).orElse(null));
+    }
+
+    boolean canList(String name) {
+        Member member = members.named(name);
+        return member != null && member.announced(CAPABILITIES).contains(LIST_CAPABILITY);
     }
 
     /** {@return whether a live member has this gossip address} */

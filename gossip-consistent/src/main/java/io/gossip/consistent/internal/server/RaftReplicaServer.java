@@ -6,9 +6,11 @@ import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.VoterId;
+import io.gossip.consistent.internal.message.VoterReport;
 import io.gossip.consistent.internal.microraft.PatchedMicroRaftNode;
 import io.gossip.consistent.internal.routing.RaftMessageRoute;
 import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.ListingQuery;
 import io.gossip.consistent.internal.state.RaftStateMachine;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.gossip.consistent.internal.voters.VoterChangeExecutor;
@@ -153,6 +155,28 @@ public final class RaftReplicaServer {
     /** {@return whether it has map entries or counters} */
     public boolean hasData() {
         return state.bytes() > 0;
+    }
+
+    /** {@return the size of its maps and counters} */
+    public long bytes() {
+        return state.bytes();
+    }
+
+    /** {@return a page of its own state, which no quorum has confirmed, and the progress of the replicas if it leads} */
+    public VoterReport report(ListingQuery query, long limitBytes) {
+        List<VoterReport.Replica> replicas = raft.progress().stream()
+                .map(progress -> new VoterReport.Replica(
+                        ((VoterId) progress.member()).member(),
+                        progress.votes(),
+                        progress.lag() == Long.MAX_VALUE ? VoterReport.UNKNOWN : Math.max(0, progress.lag()),
+                        progress.silentMillis()))
+                .toList();
+        if (replicas.isEmpty()) {
+            replicas = voters().stream()
+                    .map(voter -> new VoterReport.Replica(voter, true, VoterReport.UNKNOWN, VoterReport.UNKNOWN))
+                    .toList();
+        }
+        return new VoterReport(self.member(), leader(), replicas, limitBytes, state.list(query));
     }
 
     /** {@return whether it knows that it was removed} */

@@ -4,12 +4,15 @@ package io.gossip.consistent.internal.state;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /**
- * The holder and the FIFO queue of each lock. Acquiring and releasing take constant time, and ending a session takes
+ * The holder and the FIFO queue of each lock. Acquiring and releasing take logarithmic time, and ending a session takes
  * time in proportion to its own requests. Not thread-safe.
  */
 final class LockTable {
@@ -31,6 +34,7 @@ final class LockTable {
     private final Map<String, Set<LockRequest>> queues = new LinkedHashMap<>();
 
     private final Map<Long, SessionRequests> sessions = new HashMap<>();
+    private final NameIndex names = new NameIndex();
     private final Listener listener;
 
     LockTable(Listener listener) {
@@ -45,6 +49,9 @@ final class LockTable {
     }
 
     private void add(LockRequest request, long token) {
+        if (!isHeld(request.lock)) {
+            names.add(request.lock);
+        }
         queues.computeIfAbsent(request.lock, added -> new LinkedHashSet<>(2)).add(request);
         SessionRequests own = requestsOf(request.session);
         own.all.add(request);
@@ -79,6 +86,7 @@ final class LockTable {
         Set<LockRequest> queue = queues.get(request.lock);
         if (queue != null && queue.remove(request) && queue.isEmpty()) {
             queues.remove(request.lock);
+            names.remove(request.lock);
         }
     }
 
@@ -111,6 +119,26 @@ final class LockTable {
             own.tokens.forEach((request, token) -> tokens.put(Long.toString(request.number), Long.toString(token)));
         }
         return tokens;
+    }
+
+    int count() {
+        return queues.size();
+    }
+
+    /** Adds a page to {@code rows}, and returns whether more follow. {@code owner} gives the member of a session. */
+    boolean list(ListingQuery query, LongFunction<String> owner, List<Listing.Row> rows) {
+        return names.page(
+                query,
+                (label, lock) -> {
+                    Set<LockRequest> queue = Objects.requireNonNull(queues.get(lock));
+                    LockRequest first = queue.iterator().next();
+                    return new Listing.Row(
+                            label,
+                            owner.apply(first.session),
+                            queue.size() - 1,
+                            token(lock, first.session, first.number));
+                },
+                rows);
     }
 
     void snapshot(Consumer<StateMachineSnapshotEntry> records) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -73,6 +74,7 @@ public final class RaftStateMachine {
     private ReplicatedMapTable maps = new ReplicatedMapTable();
     private LockTable locks = newLocks();
     private final Map<String, Long> counters = new LinkedHashMap<>();
+    private final NameIndex counterNames = new NameIndex();
     private final Map<Long, Session> sessions = new LinkedHashMap<>();
     /** The session to which the following response records of a snapshot belong. */
     private Session restored = new Session("", 0, 0);
@@ -182,9 +184,27 @@ public final class RaftStateMachine {
 
     private long setCounter(String name, long value) {
         if (counters.put(name, value) == null) {
-            counterBytes += ENTRY_OVERHEAD_BYTES + name.length();
+            counterBytes += counterBytes(name);
+            counterNames.add(name);
         }
         return value;
+    }
+
+    private static long counterBytes(String name) {
+        return ENTRY_OVERHEAD_BYTES + name.length();
+    }
+
+    /** {@return one page of names} The work is in proportion to the page. */
+    public Listing list(ListingQuery query) {
+        List<Listing.Row> rows = new ArrayList<>();
+        boolean hasMore = switch (query.kind()) {
+            case NOTHING -> false;
+            case LOCKS -> locks.list(query, session -> Objects.requireNonNullElse(owner(session), ""), rows);
+            case MAPS -> maps.list(query, rows);
+            case COUNTERS ->
+                counterNames.page(query, (label, name) -> new Listing.Row(label, "", 0, counterBytes(name)), rows);
+        };
+        return new Listing(locks.count(), maps.count(), counters.size(), bytes(), rows, hasMore);
     }
 
     /** {@return the response to a read-only command} */
@@ -241,10 +261,7 @@ public final class RaftStateMachine {
     public long growth(StateMachineOperation command) {
         return switch (command.verb()) {
             case PUT, PUT_IF_ABSENT, PUT_IF_PRESENT, PUT_IF_EQUAL -> Math.max(0, maps.growth(command));
-            case ADD, SET_IF_EQUAL ->
-                counters.containsKey(command.name())
-                        ? 0
-                        : ENTRY_OVERHEAD_BYTES + command.name().length();
+            case ADD, SET_IF_EQUAL -> counters.containsKey(command.name()) ? 0 : counterBytes(command.name());
             default -> 0;
         };
     }
@@ -370,6 +387,7 @@ public final class RaftStateMachine {
         maps = new ReplicatedMapTable();
         locks = newLocks();
         counters.clear();
+        counterNames.clear();
         counterBytes = 0;
         sessions.clear();
         chunks.forEach(this::restore);

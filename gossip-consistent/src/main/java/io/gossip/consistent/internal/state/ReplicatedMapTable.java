@@ -2,8 +2,11 @@
 package io.gossip.consistent.internal.state;
 
 import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -27,6 +30,8 @@ final class ReplicatedMapTable {
 
     private final Map<String, Map<String, Value>> maps = new LinkedHashMap<>();
     private final TreeSet<Expiry> expiries = new TreeSet<>();
+    private final NameIndex names = new NameIndex();
+    private final Map<String, Long> bytesByMap = new HashMap<>();
     private long bytes;
 
     long bytes() {
@@ -97,19 +102,19 @@ final class ReplicatedMapTable {
     void clear(String map) {
         Map<String, Value> cleared = maps.remove(map);
         if (cleared != null) {
-            bytes -= bytes(map, "");
-            cleared.forEach((key, value) -> {
-                bytes -= bytes(key, value.text);
-                expiries.remove(new Expiry(value.expiresAtMillis, map, key));
-            });
+            forget(map);
+            cleared.forEach((key, value) -> expiries.remove(new Expiry(value.expiresAtMillis, map, key)));
         }
     }
 
     private void set(String map, String key, @Nullable Value value) {
         Map<String, Value> entries = maps.computeIfAbsent(map, added -> new LinkedHashMap<>());
-        bytes += entries.isEmpty() ? bytes(map, "") : 0;
+        if (entries.isEmpty()) {
+            names.add(map);
+            grow(map, bytes(map, ""));
+        }
         Value former = value == null ? entries.remove(key) : entries.put(key, value);
-        bytes += bytes(key, value == null ? null : value.text) - bytes(key, former == null ? null : former.text);
+        grow(map, bytes(key, value == null ? null : value.text) - bytes(key, former == null ? null : former.text));
         if (former != null && former.expiresAtMillis != 0) {
             expiries.remove(new Expiry(former.expiresAtMillis, map, key));
         }
@@ -118,8 +123,28 @@ final class ReplicatedMapTable {
         }
         if (entries.isEmpty()) {
             maps.remove(map);
-            bytes -= bytes(map, "");
+            forget(map);
         }
+    }
+
+    private void grow(String map, long growth) {
+        bytes += growth;
+        bytesByMap.merge(map, growth, Long::sum);
+    }
+
+    private void forget(String map) {
+        bytes -= Objects.requireNonNull(bytesByMap.remove(map));
+        names.remove(map);
+    }
+
+    int count() {
+        return maps.size();
+    }
+
+    /** Adds a page to {@code rows}, and returns whether more follow. */
+    boolean list(ListingQuery query, List<Listing.Row> rows) {
+        return names.page(
+                query, (label, map) -> new Listing.Row(label, "", size(map), bytesByMap.getOrDefault(map, 0L)), rows);
     }
 
     void snapshot(Consumer<StateMachineSnapshotEntry> listener) {

@@ -9,6 +9,8 @@ import io.gossip.consistent.internal.message.ConsistentDataMessage.Call;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Forward;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Forwarded;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.GroupExists;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.ListReply;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.ListRequest;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.LockGranted;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Outcome;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Prepare;
@@ -17,6 +19,8 @@ import io.gossip.consistent.internal.message.ConsistentDataMessage.Raft;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Reply;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.StartReplica;
 import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.Listing;
+import io.gossip.consistent.internal.state.ListingQuery;
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.RaftStateMachine;
 import io.gossip.consistent.internal.state.StateMachineOperation;
@@ -64,6 +68,7 @@ final class GoldenMessages {
         GoldenMessages golden = new GoldenMessages();
         golden.addBootstrap();
         golden.addClientMessages();
+        golden.addListings();
         golden.addElection();
         golden.addReplication();
         golden.addVoterChanges();
@@ -83,6 +88,17 @@ final class GoldenMessages {
         add("bootstrap/accepted", new Accepted(ballot));
         add("bootstrap/group-exists", new GroupExists(GROUP));
         add("bootstrap/start-replica", new StartReplica(voters, 300));
+    }
+
+    private void addListings() {
+        for (ListingQuery.Kind kind : ListingQuery.Kind.values()) {
+            add("list/request-" + kind, new ListRequest(6, GROUP, new ListingQuery(kind, "p", "pa", 300)));
+        }
+        add("list/first-page", new ListRequest(6, GROUP, ListingQuery.SUMMARY));
+        add("list/not-a-voter", new ListReply(6, null));
+        List<VoterReport.Replica> replicas = List.of(new VoterReport.Replica("b", true, VoterReport.UNKNOWN, 20));
+        Listing listing = new Listing(1, 2, 3, 4, List.of(new Listing.Row("lock", "c", 5, 300)), true);
+        add("list/reply", new ListReply(6, new VoterReport("a", "b", replicas, 64 << 20, listing)));
     }
 
     private void addClientMessages() {

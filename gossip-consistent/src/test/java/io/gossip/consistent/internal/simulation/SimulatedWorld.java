@@ -99,6 +99,7 @@ public final class SimulatedWorld {
         private int generation = 1;
         private boolean supportsRaftV2 = true;
         public boolean knowsLineage = true;
+        public boolean announcesListing = true;
 
         /** As in 0.2.0 and 0.3.0, if the first gossip snapshot shows the group. */
         public boolean losesNextAnnouncement;
@@ -185,6 +186,12 @@ public final class SimulatedWorld {
                     hasHeardSuccessorOf(other),
                     other.knowsLineage,
                     other.superseding);
+        }
+
+        @Override
+        public boolean canList(String member) {
+            Machine other = everStarted.get(member);
+            return other != null && other.announcesListing;
         }
 
         private boolean hasHeardSuccessorOf(Machine other) {
@@ -344,6 +351,7 @@ public final class SimulatedWorld {
         Machine machine = start(name);
         machine.supportsRaftV2 = false;
         machine.knowsLineage = false;
+        machine.announcesListing = false;
         return machine;
     }
 

@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossip.consistent.internal.state.Listing.Row;
+import io.gossip.consistent.internal.state.ListingQuery.Kind;
+import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The listings of one state machine. */
+class ListingTest {
+    private final RaftStateMachine state = new RaftStateMachine((member, session, requestId, token) -> {});
+    private long index;
+    private final long first =
+            apply(0, StateMachineOperation.openSession("first", 5_000)).number();
+    private final long second =
+            apply(0, StateMachineOperation.openSession("second", 5_000)).number();
+
+    private StateMachineResponse apply(long session, StateMachineOperation command) {
+        index++;
+        return Objects.requireNonNull(state.apply(
+                index, new RaftLogRequest(1_000 + index, new ClientRequest(session, index, index, command))));
+    }
+
+    private static List<Row> all(RaftStateMachine source, Kind kind, String prefix, int limit) {
+        List<Row> rows = new ArrayList<>();
+        Listing page;
+        do {
+            String after = rows.isEmpty() ? null : rows.get(rows.size() - 1).name();
+            page = source.list(new ListingQuery(kind, prefix, after, limit));
+            assertThat(page.rows()).hasSizeLessThanOrEqualTo(limit);
+            rows.addAll(page.rows());
+        } while (page.hasMore());
+        return rows;
+    }
+
+    @Test
+    void followsALockFromHolderToHolder() {
+        long token = apply(first, StateMachineOperation.acquire("door", 1)).number();
+        apply(second, StateMachineOperation.acquire("door", 1));
+        assertThat(all(state, Kind.LOCKS, "", 1)).containsExactly(new Row("door", "first", 1, token));
+
+        apply(0, StateMachineOperation.endSession(first));
+        assertThat(all(state, Kind.LOCKS, "", 1)).containsExactly(new Row("door", "second", 0, state.highestToken()));
+
+        apply(second, StateMachineOperation.release("door", 1));
+        assertThat(all(state, Kind.LOCKS, "", 1)).isEmpty();
+    }
+
+    @Test
+    void agreesWithTheSnapshotAfterRandomWritesAndAfterItsInstallation() {
+        SplittableRandom random = new SplittableRandom(45);
+        RaftStateMachine copy = new RaftStateMachine((member, session, requestId, token) -> {});
+        for (int i = 0; i < 3_000; i++) {
+            String name = Integer.toString(random.nextInt(30), 3);
+            String value = random.nextBoolean() ? null : "x".repeat(random.nextInt(20));
+            apply(
+                    first,
+                    switch (random.nextInt(10)) {
+                        case 0 -> StateMachineOperation.clear(name);
+                        case 1 -> StateMachineOperation.add(name, 7);
+                        default ->
+                            StateMachineOperation.put(
+                                    Verb.PUT, name, "k" + random.nextInt(3), null, value, random.nextInt(3) * 40L);
+                    });
+            copy.install(index, state.snapshot());
+            String prefix = List.of("", "1", "20", "3").get(random.nextInt(4));
+            for (Kind kind : List.of(Kind.MAPS, Kind.COUNTERS)) {
+                List<Row> expected = fromSnapshot(kind).stream()
+                        .filter(row -> row.name().startsWith(prefix))
+                        .toList();
+                assertThat(all(state, kind, prefix, 1 + random.nextInt(5))).isEqualTo(expected);
+                assertThat(all(copy, kind, prefix, 1_000)).isEqualTo(expected);
+            }
+            assertThat(Stream.concat(fromSnapshot(Kind.MAPS).stream(), fromSnapshot(Kind.COUNTERS).stream())
+                            .mapToLong(Row::amount)
+                            .sum())
+                    .isEqualTo(state.bytes());
+        }
+        assertThat(fromSnapshot(Kind.MAPS)).isNotEmpty();
+    }
+
+    private List<Row> fromSnapshot(Kind kind) {
+        TreeMap<String, Row> rows = new TreeMap<>();
+        state.snapshot().stream().flatMap(List::stream).forEach(item -> {
+            Row row = rows.getOrDefault(
+                    item.name(), new Row(item.name(), "", 0, 200L + item.name().length()));
+            if (kind == Kind.COUNTERS && item.kind() == StateMachineSnapshotEntry.Kind.COUNTER) {
+                rows.put(item.name(), row);
+            } else if (kind == Kind.MAPS && item.kind() == StateMachineSnapshotEntry.Kind.ENTRY) {
+                long bytes = 200L
+                        + item.key().length()
+                        + Objects.requireNonNull(item.text()).length();
+                rows.put(item.name(), new Row(item.name(), "", row.count() + 1, row.amount() + bytes));
+            }
+        });
+        return List.copyOf(rows.values());
+    }
+
+    @Test
+    void pagesThroughLongNamesThatDifferOnlyAtTheirEnds() {
+        String common = "x".repeat(199) + "😀" + "y".repeat(10_000);
+        for (int i = 0; i < 1_000; i++) {
+            apply(first, StateMachineOperation.acquire(common + i, i));
+        }
+        apply(first, StateMachineOperation.release(common + 0, 0));
+
+        assertThat(state.list(new ListingQuery(Kind.LOCKS, "", null, 1_000)).rows())
+                .hasSizeBetween(1, 300);
+        assertThat(all(state, Kind.LOCKS, "xx", 1_000))
+                .extracting(Row::name)
+                .hasSize(999)
+                .doesNotHaveDuplicates()
+                .allMatch(name -> name.matches("x{199}…[0-9a-f]{16}"));
+    }
+
+    @Test
+    void looksUpOnlyTheRowsOfOnePageAmong100000Locks() {
+        LockTable locks = new LockTable((session, request, token) -> {});
+        for (int i = 0; i < 100_000; i++) {
+            locks.acquire("lock-%05d".formatted(i), i, 1, 1);
+        }
+        List<Long> visited = new ArrayList<>();
+
+        boolean hasMore = locks.list(
+                new ListingQuery(Kind.LOCKS, "lock-", "lock-90000", 3),
+                session -> {
+                    visited.add(session);
+                    return "member";
+                },
+                new ArrayList<>());
+
+        assertThat(visited).containsExactly(90_001L, 90_002L, 90_003L);
+        assertThat(hasMore).isTrue();
+    }
+
+    @Test
+    void rejectsQueriesThatAreOutOfRange() {
+        String text = "x".repeat(218);
+        assertThatThrownBy(() -> new ListingQuery(Kind.LOCKS, "", null, 0)).hasMessageContaining("'limit'");
+        assertThatThrownBy(() -> new ListingQuery(Kind.LOCKS, "", null, 1_001)).hasMessageContaining("'limit'");
+        assertThatThrownBy(() -> new ListingQuery(Kind.LOCKS, text, null, 1)).hasMessageContaining("'prefix'");
+        assertThatThrownBy(() -> new ListingQuery(Kind.LOCKS, "", text, 1)).hasMessageContaining("'after'");
+    }
+}
