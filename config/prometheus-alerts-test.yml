@@ -110,6 +110,24 @@ tests:
       - expr: *firing
         eval_time: 1h
         exp_samples: []
+  - name: GossipConsistentDataAlmostFull fires
+    interval: 1m
+    input_series:
+      - {series: 'gossip_consistent_used_bytes', values: 81x60}
+      - {series: 'gossip_consistent_limit_bytes', values: 100x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipConsistentDataAlmostFull"}', value: 1}]
+  - name: GossipConsistentDataAlmostFull stays quiet
+    interval: 1m
+    input_series:
+      - {series: 'gossip_consistent_used_bytes', values: 80x60}
+      - {series: 'gossip_consistent_limit_bytes', values: 100x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
   - name: GossipSingletonNotRunning fires
     interval: 1m
     input_series:

@@ -41,6 +41,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The Raft group of {{ $labels.cluster }} has fewer than three live voters, so it cannot tolerate a crash. Run gossip group status."
+      - alert: GossipConsistentDataAlmostFull
+        expr: gossip_consistent_used_bytes > 0.8 * gossip_consistent_limit_bytes
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Consistent maps and counters use more than 80 % of max-consistent-bytes on {{ $labels.instance }}. At the limit, writes that add data fail. Find the largest with gossip group maps, and raise the limit or store less."
       - alert: GossipSingletonNotRunning
         expr: max by (namespace, job, cluster, singleton) (gossip_singleton_available) == 0
         for: 2m

@@ -14,11 +14,15 @@ import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -146,9 +150,77 @@ final class RaftGroupCommandIT {
     }
 
     @Test
+    @Tag("slow")
+    void listsLocksMapsAndCountersAtAMemberThatDoesNotVote() {
+        GossipNode one = start("one", 1);
+        List<GossipNode> nodes = List.of(one, start("two", 1, one), start("three", 1, one));
+        await(
+                "three vote",
+                () -> await(one.group().orElseThrow().status()).voters().size() == 3);
+        GossipNode four = start("four", 1, one);
+        serve(four);
+        awaitGroup(four);
+        ConsistentData data = await(ConsistentData.join(nodes.get(1)));
+        long token = await(data.lock("door\u001b[2J", Duration.ofMinutes(1))).token();
+        await(ConsistentData.join(four)).lock("door\u001b[2J", Duration.ofMinutes(10));
+        await(data.map("orders").put("secret-key", "secret-value"));
+        await(Future.all(IntStream.range(0, 1_200)
+                .mapToObj(i -> data.counter("c&%04d".formatted(i)).addAndGet(987_654_321))
+                .toList()));
+
+        await(
+                "the waiter is listed",
+                () -> group("locks")
+                        .out()
+                        .matches("NAME +HOLDER +TOKEN +WAITERS\ndoor\\\\u001b\\[2J +two +" + token + " +1\n"));
+        assertThat(group("maps").out()).matches("NAME +ENTRIES +BYTES\norders +1 +4\\d\\d\n");
+        assertThat(group("counters --limit 5000").out().lines()).hasSize(1_201).doesNotHaveDuplicates();
+        CommandResult page = group("counters --prefix c&11 --after c&1100 --limit 1");
+        assertThat(page.out()).isEqualTo("NAME    BYTES\nc&1101  206\n");
+        assertThat(page.err()).contains("more counters follow");
+        assertThat(group("maps --json").out() + group("counters --json").out())
+                .contains("orders", "c&0000")
+                .doesNotContain("secret", "987654321");
+        assertThat(group("summary").out())
+                .contains("locks:    1\n", "counters: 1200\n")
+                .containsPattern("bytes: +\\d+ of \\d+\n")
+                .containsPattern("leader +0 +0 ms\n")
+                .containsPattern("voter +\\d+ +\\d+ ms\n")
+                .doesNotContain("four");
+        assertThat(group("locks --limit 0").status()).isEqualTo(2);
+        assertThat(group("locks --prefix " + "x".repeat(201)).err()).contains("'prefix' may have at most 200");
+        assertThat(send("GET", "/api/v1/consistent/locks?limit=1001", url).statusCode())
+                .isEqualTo(400);
+    }
+
+    @Test
+    void measuresTheSizeOfTheStateWithoutItsNames() {
+        GossipNode one = start("one", 1);
+        serve(one);
+        await(await(ConsistentData.join(one)).counter("alice").incrementAndGet());
+
+        await(
+                "it is measured",
+                () -> meters.get("gossip.consistent.used.bytes").gauge().value() == 205);
+        assertThat(meters.get("gossip.consistent.limit.bytes").gauge().value())
+                .isEqualTo((double) one.options().getMaxConsistentBytes());
+        assertThat(meters.getMeters())
+                .noneMatch(meter -> meter.getId().toString().contains("alice"));
+    }
+
+    @Test
+    void saysWhyNothingCanBeListed() {
+        serve(start("one", 3));
+
+        assertThat(group("locks").err()).contains("Cannot list consistent data", "not bootstrapped");
+        assertThat(send("GET", "/api/v1/consistent", url).statusCode()).isEqualTo(503);
+    }
+
+    @Test
     void reportsMemberWithoutConsistentData() {
         url = new LocalNode(vertx, "plain").start().url();
         assertThat(group("status").err()).contains("does not use consistent data");
+        assertThat(group("locks").err()).contains("does not use consistent data");
         assertThat(group("restart --node plain").err()).contains("does not use consistent data");
         assertThat(CommandResult.of("group").status()).isEqualTo(2);
     }

@@ -2,6 +2,7 @@
 package io.gossip.eventbus;
 
 import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.common.status.ConsistentDirectory;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.internal.service.InProcessGossipServiceClient;
@@ -101,6 +102,11 @@ public interface GossipService {
 
     /** {@return the status of the Raft group as this member sees it, or empty if it does not use consistent data} */
     default Future<Optional<GroupStatus>> group() {
+        return Future.succeededFuture(Optional.empty());
+    }
+
+    /** {@return the directory of the cluster's locks, consistent maps and counters, or empty if this member does not use them} */
+    default Future<Optional<ConsistentDirectory>> consistentDirectory() {
         return Future.succeededFuture(Optional.empty());
     }
 

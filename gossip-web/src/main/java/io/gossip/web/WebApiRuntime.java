@@ -8,6 +8,7 @@ import io.gossip.transport.group.GroupStatus;
 import io.gossip.web.internal.api.ChitchatReadRoutes;
 import io.gossip.web.internal.api.ChitchatWriteRoutes;
 import io.gossip.web.internal.api.ConfigReloadResource;
+import io.gossip.web.internal.api.ConsistentDataResources;
 import io.gossip.web.internal.api.EventBusTopologyResource;
 import io.gossip.web.internal.api.FailureDetectorStatusResource;
 import io.gossip.web.internal.api.KeyResources;
@@ -146,6 +147,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
                 new CachedNodeQuery<>(service::group, STATUS_MAX_AGE, System::nanoTime);
         health.addGroupTo(resources, groups);
         new RaftGroupResources(service, cluster, groups).addTo(resources);
+        new ConsistentDataResources(service).addTo(resources);
         new SingletonsResource(new CachedNodeQuery<>(service::singletons, STATUS_MAX_AGE, System::nanoTime))
                 .addTo(resources);
         new PrometheusMetricsResource(vertx, registry).addTo(resources);

@@ -6,6 +6,7 @@ import io.gossip.cli.client.NodeHttpClient;
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.TextTable;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import picocli.CommandLine;
@@ -24,7 +25,22 @@ public final class RaftGroupCommand {
     public static CommandLine create(CommandStreams streams) {
         return new CommandLine(new RaftGroupCommand())
                 .addSubcommand(new Status(streams))
+                .addSubcommand(new Summary(streams))
+                .addSubcommand(new ConsistentListCommand.Locks(streams))
+                .addSubcommand(new ConsistentListCommand.Maps(streams))
+                .addSubcommand(new ConsistentListCommand.Counters(streams))
                 .addSubcommand(new Restart(streams));
+    }
+
+    /** Reads a resource that has content only at a member that uses consistent data. */
+    static NodeHttpClient.Response read(NodeHttpClient node, String path, Map<String, String> parameters) {
+        NodeHttpClient.Response response = node.send("GET", path, parameters);
+        if (!response.json().path("takes_part").asBoolean()) {
+            throw new CommandException("the member at " + node.url()
+                    + " does not use consistent data. Point --url at an application's member that has"
+                    + " expected-members set; 'gossip node' does not support it");
+        }
+        return response;
     }
 
     @Command(
@@ -42,13 +58,8 @@ public final class RaftGroupCommand {
 
         @Override
         int run(NodeHttpClient node) {
-            NodeHttpClient.Response response = node.send("GET", "/api/v1/group", Map.of());
+            NodeHttpClient.Response response = read(node, "/api/v1/group", Map.of());
             JsonNode group = response.json();
-            if (!group.path("takes_part").asBoolean()) {
-                throw new CommandException("the member at " + node.url()
-                        + " does not use consistent data. Point --url at an application's member that has"
-                        + " expected-members set; 'gossip node' does not support it");
-            }
             StringJoiner voters = new StringJoiner(", ").setEmptyValue("none");
             group.path("voters").forEach(voter -> voters.add(text(voter)));
             show(
@@ -80,6 +91,41 @@ public final class RaftGroupCommand {
 
         private static String text(JsonNode value) {
             return value.isNull() ? "none" : TextTable.visible(value.asText());
+        }
+    }
+
+    @Command(
+            name = "summary",
+            description = "Show the size and the limit of the consistent data, and the lag of each voter.")
+    static final class Summary extends AbstractHttpApiCommand {
+        Summary(CommandStreams streams) {
+            super(streams);
+        }
+
+        @Override
+        int run(NodeHttpClient node) {
+            NodeHttpClient.Response response = read(node, "/api/v1/consistent", Map.of());
+            JsonNode summary = response.json();
+            StringBuilder totals = new StringBuilder();
+            for (String field : List.of("source", "leader", "locks", "maps", "counters")) {
+                totals.append("%-10s%s\n".formatted(field + ":", Status.text(summary.path(field))));
+            }
+            totals.append("bytes:    %s of %s\n\n"
+                    .formatted(
+                            summary.path("bytes").asLong(),
+                            summary.path("limit_bytes").asLong()));
+            TextTable table = new TextTable("MEMBER", "ROLE", "LAG", "SILENCE");
+            for (JsonNode replica : summary.path("replicas")) {
+                String role = replica.path("votes").asBoolean() ? "voter" : "learner";
+                table.row(
+                        replica.path("node_id").asText(),
+                        replica.path("node_id").equals(summary.path("leader")) ? "leader" : role,
+                        replica.path("lag").asText("-"),
+                        replica.hasNonNull("silence_ms")
+                                ? replica.path("silence_ms").asLong() + " ms"
+                                : "-");
+            }
+            return show(response, totals + table.toString());
         }
     }
 

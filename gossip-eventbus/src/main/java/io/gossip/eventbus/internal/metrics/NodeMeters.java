@@ -3,6 +3,7 @@ package io.gossip.eventbus.internal.metrics;
 
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.common.internal.status.ClusterManagerMeters;
+import io.gossip.common.internal.status.ConsistentBytes;
 import io.gossip.common.internal.status.Health;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
@@ -15,6 +16,7 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.Subscription;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
@@ -60,6 +62,7 @@ public final class NodeMeters {
     private volatile Sample sample;
     private volatile long refusedOperations;
     private volatile boolean groupAvailable;
+    private volatile long consistentBytes;
 
     /**
      * The values behind the meters at one point in time.
@@ -119,6 +122,9 @@ public final class NodeMeters {
                 meters.sampleManager(); // first, because the other calls may throw if the node's loop has ended
                 node.withState(sampler).onSuccess(latest -> meters.sample = latest);
                 node.group().ifPresent(part -> part.status().onSuccess(meters::updateGroupStatus));
+                NodeInternals.of(node)
+                        .extension(ConsistentBytes.class)
+                        .ifPresent(size -> size.read().onSuccess(bytes -> meters.consistentBytes = bytes));
                 node.withState(SingletonCandidateAnnouncement::readAll).onSuccess(meters.singletonMeters::update);
             });
             return () -> {
@@ -208,6 +214,17 @@ public final class NodeMeters {
     }
 
     private void group() {
+        long limitBytes = node.options().getMaxConsistentBytes();
+        gauge(
+                "gossip.consistent.used.bytes",
+                "Size of the consistent maps and counters at a voter, else 0",
+                BYTES,
+                it -> it.consistentBytes);
+        gauge(
+                "gossip.consistent.limit.bytes",
+                "Limit on the size of the consistent maps and counters",
+                BYTES,
+                it -> limitBytes);
         gauge(
                 "gossip.consistent.available",
                 "1 if operations on consistent data can succeed here, else 0",

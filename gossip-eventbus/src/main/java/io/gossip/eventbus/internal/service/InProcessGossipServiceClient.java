@@ -2,6 +2,7 @@
 package io.gossip.eventbus.internal.service;
 
 import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.common.status.ConsistentDirectory;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.BusPicture;
@@ -107,6 +108,11 @@ public final class InProcessGossipServiceClient implements GossipService {
     @Override
     public Future<Optional<GroupStatus>> group() {
         return call(GossipService::group, "group");
+    }
+
+    @Override
+    public Future<Optional<ConsistentDirectory>> consistentDirectory() {
+        return call(GossipService::consistentDirectory, "consistentDirectory");
     }
 
     @Override

@@ -7,6 +7,7 @@ import static io.gossip.eventbus.internal.service.ServiceArgumentChecks.text;
 
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.common.status.ConsistentDirectory;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.ReservedKeys;
@@ -37,6 +38,7 @@ import io.gossip.transport.TransportHealth;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -143,6 +145,11 @@ public final class LocalGossipService implements GossipService {
                 .compose(part -> part.isEmpty()
                         ? Future.succeededFuture(Optional.<GroupStatus>empty())
                         : part.get().status().map(Optional::of));
+    }
+
+    @Override
+    public Future<Optional<ConsistentDirectory>> consistentDirectory() {
+        return call(access -> NodeInternals.of(node).extension(ConsistentDirectory.class));
     }
 
     @Override

@@ -238,7 +238,16 @@ class AdminServerIT {
 
         assertThat(List.of("/health/live", "/health/ready", "/health/group"))
                 .allSatisfy(uri -> assertThat(status(port, uri, "")).isEqualTo(200));
-        assertThat(List.of("/", "/members", "/metrics", "/api/v1/members", "/api/v1/problems"))
+        assertThat(List.of(
+                        "/",
+                        "/members",
+                        "/metrics",
+                        "/api/v1/members",
+                        "/api/v1/problems",
+                        "/api/v1/consistent",
+                        "/api/v1/consistent/locks",
+                        "/api/v1/consistent/maps",
+                        "/api/v1/consistent/counters"))
                 .allSatisfy(uri -> {
                     assertThat(status(port, uri, "")).isEqualTo(401);
                     assertThat(status(port, uri, READER)).isEqualTo(200);
