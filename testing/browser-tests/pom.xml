@@ -41,6 +41,11 @@
     </dependency>
     <dependency>
       <groupId>io.gossip</groupId>
+      <artifactId>gossip-cluster-manager</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
       <artifactId>gossip-eventbus</artifactId>
       <scope>test</scope>
     </dependency>
@@ -103,6 +108,7 @@
                     <include>io.gossip:gossip-transport-vertx</include>
                     <include>io.gossip:gossip-cluster-common</include>
                     <include>io.gossip:gossip-consistent</include>
+                    <include>io.gossip:gossip-cluster-manager</include>
                     <include>io.gossip:gossip-eventbus</include>
                     <include>io.gossip:gossip-web</include>
                   </includes>

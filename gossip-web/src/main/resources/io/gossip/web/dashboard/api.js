@@ -67,13 +67,17 @@ export const api = {
   vitals: () => json('vitals'),
   /** The Raft group, as this member sees it. */
   group: () => json('group'),
+  /** The size of the consistent data, and the progress of the voters. */
+  consistent: () => json('consistent'),
+  /** One page of the locks, maps or counters, starting after a given name. */
+  consistentPage: (kind, prefix, after) => json(`consistent/${kind}?${new URLSearchParams(after === undefined ? { prefix } : { prefix, after })}`),
   singletons: () => json('singletons'),
   /** The problems of this member. */
   problems: () => json('problems'),
   /** The cluster manager's largest maps. */
   maps: () => json('maps'),
   /** The clustered event bus, with the first thousand addresses that begin with a prefix. */
-  bus: (prefix) => json(`bus?${new URLSearchParams({ prefix })}`),
+  bus: (prefix, internal) => json(`bus?${new URLSearchParams({ prefix, hide_internal: String(!internal) })}`),
   /** One page of a member's keys with a prefix, starting after a given key. */
   keys: (nodeId, { prefix, reserved, after, limit }, signal) => {
     const query = new URLSearchParams({ node_id: nodeId, prefix, reserved: String(reserved), limit: String(limit) });

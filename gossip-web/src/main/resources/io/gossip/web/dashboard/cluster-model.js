@@ -36,6 +36,7 @@ class Member {
     this.state = 'dead';
     this.since = null;
     this.zone = null;
+    this.host = null;
     this.http = null;
     this.service = null;
     this.keys = 0;
@@ -76,6 +77,7 @@ export class ClusterModel {
       member.state = shown.state;
       member.since = shown.since_ms ?? null;
       member.zone = shown.zone ?? null;
+      member.host = shown.host_name ?? null;
       member.http = shown.http;
       member.service = shown.service;
       member.keys = shown.keys;

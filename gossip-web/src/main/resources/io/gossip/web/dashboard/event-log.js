@@ -4,6 +4,7 @@
 import { byId, el, throttle, setAttribute, setName, setText } from './dom.js';
 import { count, moment, plural, shorten } from './format.js';
 import { RESERVED } from './key-list.js';
+import { nameOf } from './names.js';
 import { VirtualTable } from './virtual-table.js';
 
 const MAX_ENTRIES = 1_000;
@@ -37,7 +38,7 @@ export class EventLog {
     const announcements = [];
     for (const [list, action] of Object.entries(ACTIONS)) {
       for (const id of body[list]) this.#addMember(id, action, TONES[list], body.time_ms);
-      if (list === 'dead' || list === 'left' || list === 'alive') announcements.push(...body[list].map((id) => `${id.node_id} ${action}`));
+      if (list === 'dead' || list === 'left' || list === 'alive') announcements.push(...body[list].map((id) => `${nameOf(id.node_id)} ${action}`));
     }
     return announcements.length > 3 ? `${plural(announcements.length, 'member')} changed` : announcements.join(', ');
   }
@@ -77,6 +78,11 @@ export class EventLog {
     this.#later();
   }
 
+  /** Draws again, because the names of members arrive after their first events. */
+  refresh() {
+    this.#later();
+  }
+
   #entriesOf(kind) {
     return kind === 'reserved' ? this.#reserved : this.#entries;
   }
@@ -108,7 +114,7 @@ function updateRow(row, entry) {
   const [time, event] = row.cells;
   setText(time, moment(entry.time));
   const [title, detail] = event.children;
-  setName(title, entry.name, entry.action);
+  setName(title, nameOf(entry.name), entry.action);
   setAttribute(title, 'class', entry.tone);
   setText(detail, entry.detail);
   setAttribute(event, 'title', `${entry.name}${entry.action}\n${entry.detail}`);

@@ -35,6 +35,11 @@ export function size(bytes) {
   return power <= 0 ? `${bytes} B` : `${(bytes / 1024 ** power).toFixed(1)} ${units[power]}`;
 }
 
+/** @param {number} bytes @param {number} limitBytes */
+export function share(bytes, limitBytes) {
+  return limitBytes > 0 ? `${((100 * bytes) / limitBytes).toFixed(1)} %` : '–';
+}
+
 /** @param {number|null|undefined} phi the suspicion level; null until enough heartbeats have arrived */
 export function phiText(phi) {
   if (phi === null || phi === undefined) return '–';

@@ -12,6 +12,7 @@ import { BusPanel } from './bus-panel.js';
 import { ClusterModel } from './cluster-model.js';
 import { ComparePanel } from './compare-panel.js';
 import { Connection } from './connection.js';
+import { ConsistentPanel } from './consistent-panel.js';
 import { byId, el, throttle, setText } from './dom.js';
 import { EventLog } from './event-log.js';
 import { followEvents } from './event-stream.js';
@@ -20,6 +21,7 @@ import { KeysPanel } from './keys-panel.js';
 import { MapsPanel } from './maps-panel.js';
 import { ProblemList } from './problem-list.js';
 import { MembersPanel } from './members-panel.js';
+import { learnNames } from './names.js';
 import { OverviewPanel } from './overview-panel.js';
 import { ServicesPanel } from './services-panel.js';
 import { SingletonsPanel } from './singletons-panel.js';
@@ -45,10 +47,7 @@ const members = new MembersPanel(model, (nodeId) => {
 });
 const services = new ServicesPanel(model, (text) => members.filter(text));
 const log = new EventLog();
-new BusPanel();
-new SingletonsPanel();
-new MapsPanel();
-new ProblemList();
+const problems = new ProblemList();
 new ComparePanel();
 const connection = new Connection(() => {
   agreement.forget();
@@ -62,6 +61,7 @@ let firstSequence = null; // the sequence of the first snapshot; earlier events 
 let reloadTimer = 0;
 let opened = false;
 let following = false;
+let polling = false;
 
 const draw = throttle(() => {
   overview.draw(performance.now());
@@ -108,6 +108,15 @@ function onPublication(type, body) {
   draw();
 }
 
+/** Starts the panels that poll. They wait for the first list of members, which has the names that they show. */
+function startPolling() {
+  polling = true;
+  const consistent = new ConsistentPanel(problems.reporter());
+  new BusPanel((voters) => consistent.setAnnouncedVoters(voters));
+  new SingletonsPanel(problems.reporter());
+  new MapsPanel();
+}
+
 function reloadSoon() {
   if (!reloadTimer) reloadTimer = setTimeout(load, model.members.size > LARGE_CLUSTER ? LARGE_RELOAD_MILLIS : RELOAD_MILLIS);
 }
@@ -128,6 +137,9 @@ async function load() {
       readClock();
     }
     model.setMembers(await api.members());
+    learnNames(model.members.values());
+    log.refresh();
+    if (!polling) startPolling();
     firstSequence ??= model.sequence;
     for (const [type, body] of waiting) model.apply(type, body);
     if (following) connection.live();

@@ -3,7 +3,8 @@
 
 import { ApiError, api } from './api.js';
 import { byId, el, setAttribute, setName, setText } from './dom.js';
-import { count, plural, size } from './format.js';
+import { count, plural, share, size } from './format.js';
+import { nameOf } from './names.js';
 import { VirtualTable } from './virtual-table.js';
 
 const PERIOD_MILLIS = 2_000;
@@ -51,13 +52,9 @@ export class MapsPanel {
 }
 
 function members(nodeIds) {
-  const named = nodeIds.slice(0, MAX_NAMED_MEMBERS).join(', ');
+  const named = nodeIds.slice(0, MAX_NAMED_MEMBERS).map(nameOf).join(', ');
   if (nodeIds.length > MAX_NAMED_MEMBERS) return `${named} and ${count(nodeIds.length - MAX_NAMED_MEMBERS)} more`;
   return named || 'none';
-}
-
-function share(bytes, limitBytes) {
-  return limitBytes > 0 ? `${((100 * bytes) / limitBytes).toFixed(1)} %` : '–';
 }
 
 function updateRow(row, map, limitBytes) {

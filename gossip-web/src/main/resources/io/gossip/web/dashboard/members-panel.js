@@ -4,6 +4,7 @@
 import { repeatedNames } from './cluster-model.js';
 import { debounce, byId, el, enter, setAttribute, setName, setText } from './dom.js';
 import { count, duration, phiText, plural, serviceText } from './format.js';
+import { nameOf } from './names.js';
 import { VirtualTable } from './virtual-table.js';
 
 const SPARK_WIDTH = 120;
@@ -13,7 +14,7 @@ const STATE_ORDER = { dead: 0, left: 1, live: 2 };
 /** The sort key of each column, and its direction after the first click. */
 const COLUMNS = {
   state: { of: (member) => STATE_ORDER[member.state], descending: false },
-  name: { of: (member) => member.id.node_id, descending: false },
+  name: { of: (member) => nameOf(member.id.node_id), descending: false },
   service: { of: (member) => serviceText(member.service), descending: false },
   phi: { of: (member) => member.vitals?.phi ?? -1, descending: true },
   silence: { of: (member) => member.vitals?.silence_ms ?? -1, descending: true },
@@ -78,7 +79,7 @@ export class MembersPanel {
 
   #isFoundBy(member, text) {
     const { node_id: nodeId, gossip_advertise_addr: address } = member.id;
-    return `${nodeId} ${address} ${member.zone ?? ''} ${serviceText(member.service)}`.toLowerCase().includes(text);
+    return `${nodeId} ${nameOf(nodeId)} ${member.host ?? ''} ${address} ${member.zone ?? ''} ${serviceText(member.service)}`.toLowerCase().includes(text);
   }
 
   #order(members) {
@@ -129,15 +130,19 @@ export class MembersPanel {
     setText(since, member.since === null ? '' : duration(this.#model.age(member.since)));
     setAttribute(state, 'title', member.since === null ? null : `${member.state} since ${new Date(member.since).toLocaleString('en')}`);
     const [choose, { firstChild: address, lastChild: page }] = name.children;
-    setName(choose, id.node_id);
+    const shownName = nameOf(id.node_id);
+    setName(choose, shownName);
     choose.value = id.node_id;
     setAttribute(choose, 'aria-current', byId('key-member').value === id.node_id ? 'true' : null);
     setAttribute(choose, 'title', `Show the keys of ${id.node_id}, generation ${id.generation_id}`);
     const generation = this.#repeated.has(id.node_id) ? ` · generation ${id.generation_id}` : '';
     const zone = member.zone ? `${member.zone} · ` : ''; // first, because a narrow cell cuts off the end
-    setText(address, zone + id.gossip_advertise_addr + generation + (self ? ' · this member' : ''));
+    // A generated node id contains the address, and commands need it.
+    const host = member.host && member.host !== id.node_id ? `${member.host} · ` : '';
+    const place = shownName === id.node_id ? host + id.gossip_advertise_addr : id.node_id;
+    setText(address, zone + place + generation + (self ? ' · this member' : ''));
     setAttribute(page, 'href', self ? null : pageOf(member.http));
-    setAttribute(page, 'aria-label', `dashboard of ${id.node_id}`);
+    setAttribute(page, 'aria-label', `dashboard of ${shownName}`);
     page.hidden = !page.hasAttribute('href');
     setText(service, serviceText(member.service));
     setText(phi, self ? '–' : phiText(vitals?.phi));

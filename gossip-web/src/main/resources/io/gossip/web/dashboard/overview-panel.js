@@ -3,6 +3,7 @@
 
 import { byId, setAttribute, setName, setText } from './dom.js';
 import { count, duration, plural } from './format.js';
+import { nameOf } from './names.js';
 
 export class OverviewPanel {
   #model;
@@ -28,7 +29,7 @@ export class OverviewPanel {
     setText(byId('key-note'), changedAt === null ? 'no changes seen yet' : `last change ${duration(this.#model.age(changedAt))} ago`);
     this.#drawAgreement(now);
     setText(byId('cluster-id'), this.#model.clusterId);
-    setName(byId('self-id'), this.#model.self.node_id);
+    setName(byId('self-id'), nameOf(this.#model.self.node_id));
     setAttribute(byId('self-id'), 'title', `${this.#model.self.node_id} at ${this.#model.self.gossip_advertise_addr}`);
     document.title = `${this.#model.clusterId}: ${totals.live} live${totals.dead ? `, ${totals.dead} dead` : ''} · gossip`;
   }

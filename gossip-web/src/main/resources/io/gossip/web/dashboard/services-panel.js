@@ -28,7 +28,6 @@ export class ServicesPanel {
     this.#shown = image;
     const unserved = services.flatMap((service) => service.shards).filter(isUnserved).length;
     setText(byId('services-tally'), plural(services.length, 'service') + (unserved ? ` · ${plural(unserved, 'shard')} without a provider` : ''));
-    byId('services-empty').hidden = true;
     byId('services').hidden = byId('services-link').hidden = services.length === 0;
     const focused = document.activeElement?.dataset?.service;
     byId('service-list').replaceChildren(...services.map((service) => this.#item(service)));

@@ -12,6 +12,7 @@ const FIELDS = {
   reserved: 'key-reserved',
   events: 'event-kind',
   bus: 'bus-prefix',
+  internal: 'bus-internal',
 };
 
 /** Synchronizes the fields and the URL in both directions. */

@@ -102,13 +102,13 @@ class DashboardIT {
         ConsistentData data = DashboardCluster.await(ConsistentData.join(server.node()));
 
         browser.openDashboard(server.httpPort());
-        browser.awaitText("#bus-voters", "Consistent data is unavailable: the Raft group is not bootstrapped yet");
+        browser.awaitText("#group-state", "Consistent data is unavailable: the Raft group is not bootstrapped yet");
         browser.await(
                 "a restart is allowed",
                 () -> DashboardCluster.await(data.restart(true).map(true).otherwise(false)));
 
-        browser.awaitText("#bus-voters", "Consistent data is available. Leader: alone.");
-        assertThat(browser.text("#bus-voters")).contains("voters: alone. 0 operations rejected");
+        browser.awaitText("#group-state", "Consistent data is available. Leader: alone.");
+        assertThat(browser.text("#group-state")).contains("voters: alone. 0 operations rejected");
         assertThat(browser.consoleErrors()).isEmpty();
     }
 
@@ -144,7 +144,7 @@ class DashboardIT {
 
         browser.awaitText("#member-view", "eu-west-1a");
         browser.awaitText("#group-warnings", "<b>risk</b>");
-        assertThat(browser.text("#bus-voters")).contains("voters: alone (eu-west-1a), constructor.");
+        assertThat(browser.text("#group-state")).contains("voters: alone (eu-west-1a), constructor.");
         assertThat(browser.consoleErrors()).isEmpty();
     }
 

@@ -10,6 +10,7 @@ import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
+import io.gossip.web.internal.api.HostNames;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -134,6 +135,10 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
             meters.measure(member);
         }
         vertx.deployVerticle(member).<Void>mapEmpty().onComplete(nodeStarted);
+        // The start does not wait for the name, which is only for display and can take a DNS lookup.
+        vertx.executeBlocking(() -> HostNames.own(System.getenv()), false)
+                .onSuccess(name ->
+                        name.ifPresent(found -> node.withState(access -> access.setReserved(HostNames.KEY, name))));
     }
 
     private boolean isDeployed() {

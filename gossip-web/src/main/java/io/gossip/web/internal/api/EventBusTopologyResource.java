@@ -16,6 +16,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Serves {@code GET /api/v1/bus}: the members of the clustered event bus and the consumers of each address. Addresses
@@ -25,6 +26,7 @@ import java.util.Optional;
  */
 public final class EventBusTopologyResource {
     private static final int MAX_LIMIT = 1_000;
+    private static final List<String> INTERNAL_PREFIXES = List.of("gossip.", "__vertx.");
 
     private final CachedNodeQuery<BusPicture> snapshots;
 
@@ -37,17 +39,20 @@ public final class EventBusTopologyResource {
     }
 
     private void respond(RoutingContext context) {
-        RequestParameters parameters = RequestParameters.of(context, "prefix", "after", "limit");
+        RequestParameters parameters = RequestParameters.of(context, "prefix", "after", "limit", "hide_internal");
         String prefix = parameters.get("prefix").orElse("");
         Optional<String> after = parameters.get("after");
         int limit = parameters.limit(MAX_LIMIT).orElse(MAX_LIMIT);
+        List<String> hidden = parameters.flag("hide_internal") ? INTERNAL_PREFIXES : List.of();
+        Predicate<String> isWanted =
+                address -> address.startsWith(prefix) && hidden.stream().noneMatch(address::startsWith);
         snapshots
                 .get()
-                .map(picture -> page(picture, prefix, after, limit))
+                .map(picture -> page(picture, isWanted, after, limit))
                 .onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
     }
 
-    private static JsonObject page(BusPicture picture, String prefix, Optional<String> after, int limit) {
+    private static JsonObject page(BusPicture picture, Predicate<String> isWanted, Optional<String> after, int limit) {
         JsonArray members = new JsonArray();
         picture.members()
                 .forEach(member -> members.add(new JsonObject()
@@ -55,7 +60,7 @@ public final class EventBusTopologyResource {
                         .put("host", member.host())
                         .put("port", member.port())));
         List<Map.Entry<String, Map<NodeIdentity, Integer>>> found = picture.consumers().entrySet().stream()
-                .filter(address -> address.getKey().startsWith(prefix))
+                .filter(address -> isWanted.test(address.getKey()))
                 .filter(address -> after.isEmpty() || Utf8.compare(address.getKey(), after.get()) > 0)
                 .limit(limit + 1L)
                 .toList();
