@@ -71,7 +71,8 @@ export class ConsistentPanel {
   async #load() {
     this.#group = await api.group();
     this.#drawGroup();
-    const [summary] = this.#group.voters?.length ? await Promise.all([api.consistent().catch(ignore), this.#loadPage()]) : [];
+    const [response] = this.#group.voters?.length ? await Promise.all([api.consistent().catch(ignore), this.#loadPage()]) : [];
+    const summary = response?.takes_part ? response : undefined;
     this.#drawSummary(summary);
     this.#report(findings(this.#group, summary));
   }
