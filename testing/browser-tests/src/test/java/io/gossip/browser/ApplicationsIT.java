@@ -30,7 +30,6 @@ import org.junit.jupiter.api.TestInstance;
 class ApplicationsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String MARKUP = "<img src=x><i>door</i>";
-    private static final UnaryOperator<GossipNodeOptions> CONSISTENT = options -> options.setExpectedMembers(1);
 
     private final Browser browser = Browser.open();
     private Applications applications = new Applications();
@@ -67,10 +66,13 @@ class ApplicationsIT {
                 .isEqualTo(true);
     }
 
+    private Member startConsistent(Member... seeds) {
+        return applications.start(options -> options.setExpectedMembers(1), seeds);
+    }
+
     private List<Member> startThreeVoters() {
-        Member first = applications.start(CONSISTENT);
-        List<Member> members =
-                List.of(first, applications.start(CONSISTENT, first), applications.start(CONSISTENT, first));
+        Member first = startConsistent();
+        List<Member> members = List.of(first, startConsistent(first), startConsistent(first));
         for (int i = 0; i < members.size(); i++) {
             members.get(i).announceHost(browser, "shop-" + i);
         }
@@ -124,8 +126,8 @@ class ApplicationsIT {
 
     @Test
     void namesTwoGroups() {
-        Member one = applications.start(CONSISTENT);
-        Member two = applications.start(CONSISTENT);
+        Member one = startConsistent();
+        Member two = startConsistent();
         await(Future.all(
                 one.data().counter("c").incrementAndGet(),
                 two.data().counter("c").incrementAndGet()));
@@ -197,7 +199,7 @@ class ApplicationsIT {
 
     @Test
     void pagesThrough100000Locks() {
-        Member alone = applications.start(CONSISTENT);
+        Member alone = startConsistent();
         GossipLock watched = await(alone.data().lock(MARKUP, TIMEOUT));
         for (int i = 1; i < 100_000; i += 5_000) {
             await(Future.all(IntStream.range(i, Math.min(i + 5_000, 100_000))
