@@ -70,28 +70,28 @@
     <!-- Libraries -->
     <aircompressor.version>2.0.3</aircompressor.version> <!-- aircompressor-v3 needs JDK 22 -->
     <jspecify.version>1.0.1</jspecify.version>
-    <logback.version>1.6.6</logback.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <logback.version>1.6.10</logback.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <microraft.version>0.9</microraft.version>
     <picocli.version>4.7.7</picocli.version>
-    <slf4j.version>2.0.18</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <!-- Brings Netty and Jackson too. Never a version range: newer ones are listed but do not resolve whole. -->
     <vertx.version>5.2.3</vertx.version>
-    <zstd-jni.version>1.5.7-28</zstd-jni.version>
+    <zstd-jni.version>1.6.0-2</zstd-jni.version>
 
     <!-- Tests -->
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <axe-core-selenium.version>4.11.1</axe-core-selenium.version>
     <helm-java.version>0.0.21</helm-java.version>
-    <jackson3.version>3.2.3</jackson3.version> <!-- that of kubernetes-model; the product has Jackson 2 by Vert.x -->
+    <jackson3.version>3.3.1</jackson3.version> <!-- that of kubernetes-model; the product has Jackson 2 by Vert.x -->
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <junit.version>6.1.3</junit.version>
     <kubernetes-model.version>8.0.0</kubernetes-model.version>
-    <selenium.version>4.52.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <!-- For the test of the error that an unsupported Vert.x gets. -->
     <vertx-unsupported.version>4.5.14</vertx-unsupported.version>
     <!-- For benchmarks/sessions only, which runs it on the Vert.x of the same version. 5.2.3 does not resolve. -->
@@ -99,7 +99,7 @@
 
     <!-- Checks -->
     <errorprone.version>2.42.0</errorprone.version> <!-- 2.43.0 and later need JDK 21 -->
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
     <!-- Plugins -->
@@ -110,19 +110,19 @@
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
     <deploy-plugin.version>3.2.0</deploy-plugin.version>
     <enforcer-plugin.version>3.7.0</enforcer-plugin.version>
-    <exec-plugin.version>3.6.4</exec-plugin.version>
+    <exec-plugin.version>3.6.4</exec-plugin.version> <!-- 3.7.0 needs Maven 3.9 -->
     <forbiddenapis.version>3.11</forbiddenapis.version>
     <install-plugin.version>3.2.0</install-plugin.version>
-    <jacoco.version>0.8.15</jacoco.version> <!-- 0.8.16 did not resolve whole -->
-    <japicmp-plugin.version>0.26.1</japicmp-plugin.version> <!-- 0.26.3 and later do not resolve whole -->
+    <jacoco.version>0.8.16</jacoco.version>
+    <japicmp-plugin.version>0.27.0</japicmp-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
     <shade-plugin.version>3.6.2</shade-plugin.version>
-    <site-plugin.version>3.21.0</site-plugin.version>
+    <site-plugin.version>3.22.0</site-plugin.version>
     <source-plugin.version>3.4.0</source-plugin.version>
-    <spotless-plugin.version>3.11.0</spotless-plugin.version>
-    <surefire.version>3.6.1</surefire.version>
+    <spotless-plugin.version>3.12.0</spotless-plugin.version>
+    <surefire.version>3.6.1</surefire.version> <!-- 3.7.0 needs Maven 3.9 -->
 
     <!--
       How often a failed integration test is run again. Modules whose tests use real time, sockets and processes set it to 1, so
