@@ -74,6 +74,19 @@
 
   <build>
     <plugins>
+      <!-- The projects in the subdirectories are not modules. .ci/platforms builds and runs them. -->
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <configuration>
+          <java>
+            <includes>
+              <include>src/*/java/**/*.java</include>
+              <include>*/src/main/java/**/*.java</include>
+            </includes>
+          </java>
+        </configuration>
+      </plugin>
       <!-- For ./run. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -55,6 +55,19 @@ class VersionsTest {
                         .containsOnly(SourceTree.version()));
     }
 
+    /** They are projects of their own, so that users can copy them. */
+    @Test
+    void theExampleProjectsNameTheVersionsOfThisBuild() {
+        String parent = SourceTree.read(SourceTree.path("pom.xml"));
+        String launcher = SourceTree.read(SourceTree.path("examples/launcher/pom.xml"));
+        String spring = SourceTree.read(SourceTree.path("examples/spring-boot/pom.xml"));
+        assertThat(found("<gossip.version>([^<]+)<", launcher + spring))
+                .containsExactly(SourceTree.version(), SourceTree.version());
+        assertThat(List.of("<vertx.version>([^<]+)<", "<shade-plugin.version>([^<]+)<"))
+                .allSatisfy(property -> assertThat(found(property, launcher))
+                        .containsExactly(found(property, parent).get(0)));
+    }
+
     @Test
     void chartAndManifestsNameThisVersion() {
         String chart = SourceTree.read(SourceTree.path("deploy/helm/gossip/Chart.yaml"));

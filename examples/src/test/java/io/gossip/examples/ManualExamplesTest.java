@@ -21,16 +21,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks every Java block of the README and the manual. A block that follows {@code <!-- example:Name -->} must be a
- * quotation from that program in this module. Any other block must compile as the body of a method, with the imports and
- * variables of {@link #TEMPLATE}.
+ * quotation from that program in this module. A name with a slash is the path of a file in this module's directory, and
+ * may be quoted in XML too. Any other Java block must compile as the body of a method, with the imports and variables of
+ * {@link #TEMPLATE}.
  */
 class ManualExamplesTest {
     // Surefire runs a module's tests in the module's own folder.
     private static final Path ROOT = Path.of("..");
     private static final Path PROGRAMS = Path.of("src", "main", "java", "io", "gossip", "examples");
 
-    private static final Pattern BLOCK =
-            Pattern.compile("(?:<!-- example:(?<program>\\w+) -->\\s+)?```java\\n(?<code>.*?)\\n *```", Pattern.DOTALL);
+    private static final Pattern BLOCK = Pattern.compile(
+            "(?:<!-- example:(?<program>\\S+) -->\\s+```\\w+|```java)\\n(?<code>.*?)\\n *```", Pattern.DOTALL);
 
     private static final String TEMPLATE = """
             import io.gossip.cluster.*;
@@ -83,8 +84,7 @@ class ManualExamplesTest {
 
         assertThat(quotations)
                 .isNotEmpty()
-                .allSatisfy(block -> assertThat(
-                                unindented(Files.readString(PROGRAMS.resolve(block.program() + ".java"))))
+                .allSatisfy(block -> assertThat(unindented(Files.readString(source(block.program()))))
                         .as("%s, quoted in %s", block.program(), block.page())
                         .contains(unindented(block.code())));
     }
@@ -120,6 +120,10 @@ class ManualExamplesTest {
                     .call();
         }
         return output.toString();
+    }
+
+    private static Path source(String program) {
+        return program.contains("/") ? Path.of(program) : PROGRAMS.resolve(program + ".java");
     }
 
     private static List<Block> blocks() throws IOException {

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package com.example;
+
+import io.gossip.cluster.KeyedBus;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.shareddata.Counter;
+
+/** The singleton. It numbers the orders with a shared counter, so the next instance continues where this one stops. */
+class Customers extends VerticleBase {
+    private final KeyedBus orders;
+
+    Customers(KeyedBus orders) {
+        this.orders = orders;
+    }
+
+    @Override
+    public Future<?> start() {
+        return vertx.sharedData()
+                .getCounter("order-number")
+                .onSuccess(numbers -> vertx.setPeriodic(500, timer -> placeOrder(numbers)));
+    }
+
+    private void placeOrder(Counter numbers) {
+        numbers.incrementAndGet()
+                .compose(number -> orders.request("customer-" + number % 100, number))
+                .onSuccess(reply -> System.out.println("placed order " + reply.body()))
+                .onFailure(failure -> System.err.println("an order failed: " + failure.getMessage()));
+    }
+}
