@@ -186,6 +186,12 @@ jobs:
           - name: alerts
             command: .ci/alerts
             minutes: 10
+          - name: prometheus
+            command: .ci/prometheus
+            minutes: 30
+          - name: spring-boot
+            command: .ci/platforms spring-boot
+            minutes: 30
           - name: reproducible-javadoc
             command: .ci/reproducible --javadoc
             minutes: 45
@@ -218,10 +224,12 @@ jobs:
           "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
           echo "$RUNNER_TEMP/micromamba/bin" >>"$GITHUB_PATH"
 
-      - name: Install promtool
-        if: matrix.name == 'alerts'
+      - name: Install Prometheus and promtool
+        if: matrix.name == 'alerts' || matrix.name == 'prometheus'
         timeout-minutes: 5
-        run: sudo apt-get -qq -y install --no-install-recommends prometheus
+        run: |
+          sudo apt-get -qq -y install --no-install-recommends prometheus
+          sudo systemctl stop prometheus
 
       - name: Build
         if: matrix.build
