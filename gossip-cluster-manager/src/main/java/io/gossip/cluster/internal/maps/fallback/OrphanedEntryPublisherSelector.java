@@ -24,7 +24,7 @@ record OrphanedEntryPublisherSelector(
         NodeIdentity self, Collection<GossipedReplicationPeerInfo> others, List<NodeIdentity> connected) {
     /** @param justGone the members that published the entry until a moment ago */
     boolean isPublisher(QualifiedMapKey key, List<GossipedReplicationPeerInfo> justGone) {
-        return justGone.isEmpty() || isReaderJoining()
+        return (justGone.isEmpty() || isReaderJoining())
                 ? isOwner(key)
                 : justGone.stream().anyMatch(this::isSuccessorOf);
     }
