@@ -46,7 +46,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Consistent maps and counters use more than 80 % of max-consistent-bytes on {{ $labels.instance }}. At the limit, writes that add data fail. Find the largest with gossip group maps, and raise the limit or store less."
+          summary: "Consistent maps and counters use more than 80 % of max-consistent-bytes on {{ $labels.instance }}. At the limit, writes that add data fail. Raise the limit or store less; gossip group maps lists the size of each map."
       - alert: GossipSingletonNotRunning
         expr: max by (namespace, job, cluster, singleton) (gossip_singleton_available) == 0
         for: 2m

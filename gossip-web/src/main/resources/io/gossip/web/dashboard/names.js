@@ -11,10 +11,17 @@ let names = new Map();
 /** @param {Iterable<{id: {node_id: string, gossip_advertise_addr: string}, host: string|null}>} members all listed members */
 export function learnNames(members) {
   const named = [...members].filter(({ id, host }) => host && id.node_id.startsWith('server:'));
-  const portOf = (id) => id.gossip_advertise_addr.split(':').at(-1);
-  const ports = new Map();
-  for (const { id, host } of named) ports.set(host, (ports.get(host) ?? new Set()).add(portOf(id)));
-  names = new Map(named.map(({ id, host }) => [id.node_id, ports.get(host).size > 1 ? `${host}:${portOf(id)}` : host]));
+  const addresses = new Map();
+  for (const { id, host } of named) addresses.set(host, (addresses.get(host) ?? new Set()).add(id.gossip_advertise_addr));
+  names = new Map(named.map(({ id, host }) => [id.node_id, distinctName(host, id.gossip_advertise_addr, addresses.get(host))]));
+}
+
+/** Members with the same host name differ by their ports, or else by their addresses. */
+function distinctName(host, address, namesakes) {
+  if (namesakes.size === 1) return host;
+  const portOf = (one) => one.split(':').at(-1);
+  const ports = new Set([...namesakes].map(portOf));
+  return ports.size === namesakes.size ? `${host}:${portOf(address)}` : `${host} (${address})`;
 }
 
 /** @param {string} nodeId */

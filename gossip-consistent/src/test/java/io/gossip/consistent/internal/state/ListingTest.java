@@ -67,12 +67,15 @@ class ListingTest {
                     switch (random.nextInt(10)) {
                         case 0 -> StateMachineOperation.clear(name);
                         case 1 -> StateMachineOperation.add(name, 7);
+                        case 2 -> StateMachineOperation.acquire(name, 1 + random.nextInt(2));
+                        case 3 -> StateMachineOperation.release(name, 1 + random.nextInt(2));
                         default ->
                             StateMachineOperation.put(
                                     Verb.PUT, name, "k" + random.nextInt(3), null, value, random.nextInt(3) * 40L);
                     });
             copy.install(index, state.snapshot());
             String prefix = List.of("", "1", "20", "3").get(random.nextInt(4));
+            assertThat(all(copy, Kind.LOCKS, prefix, 2)).isEqualTo(all(state, Kind.LOCKS, prefix, 1_000));
             for (Kind kind : List.of(Kind.MAPS, Kind.COUNTERS)) {
                 List<Row> expected = fromSnapshot(kind).stream()
                         .filter(row -> row.name().startsWith(prefix))
@@ -86,6 +89,7 @@ class ListingTest {
                     .isEqualTo(state.bytes());
         }
         assertThat(fromSnapshot(Kind.MAPS)).isNotEmpty();
+        assertThat(all(copy, Kind.LOCKS, "", 1_000)).isNotEmpty();
     }
 
     private List<Row> fromSnapshot(Kind kind) {

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.eventbus.MemberPicture;
 import java.net.InetAddress;
@@ -28,7 +31,16 @@ public final class HostNames {
                 .or(() -> ofMachine().filter(VALID.asMatchPredicate()));
     }
 
+    /** Linux tells the name directly. The JDK tells it only if it resolves. */
     private static Optional<String> ofMachine() {
+        try {
+            return Optional.of(Files.readString(Path.of("/proc/sys/kernel/hostname")).strip());
+        } catch (IOException notLinux) {
+            return resolved();
+        }
+    }
+
+    private static Optional<String> resolved() {
         try {
             return Optional.of(InetAddress.getLocalHost().getHostName());
         } catch (UnknownHostException unresolved) {
