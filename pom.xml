@@ -85,13 +85,13 @@
     <assertj.version>3.27.7</assertj.version>
     <axe-core-selenium.version>4.11.1</axe-core-selenium.version>
     <helm-java.version>0.0.21</helm-java.version>
-    <jackson3.version>3.2.3</jackson3.version> <!-- that of kubernetes-model; the product has Jackson 2 by Vert.x -->
+    <jackson3.version>3.3.1</jackson3.version> <!-- that of kubernetes-model; the product has Jackson 2 by Vert.x -->
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <junit.version>6.1.3</junit.version>
     <kubernetes-model.version>8.0.0</kubernetes-model.version>
-    <selenium.version>4.52.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <!-- For the test of the error that an unsupported Vert.x gets. -->
     <vertx-unsupported.version>4.5.14</vertx-unsupported.version>
     <!-- For benchmarks/sessions only, which runs it on the Vert.x of the same version. 5.2.3 does not resolve. -->
@@ -114,7 +114,7 @@
     <forbiddenapis.version>3.11</forbiddenapis.version>
     <install-plugin.version>3.2.0</install-plugin.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <japicmp-plugin.version>0.26.1</japicmp-plugin.version>
+    <japicmp-plugin.version>0.27.0</japicmp-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
