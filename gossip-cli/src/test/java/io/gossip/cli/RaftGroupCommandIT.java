@@ -94,6 +94,7 @@ final class RaftGroupCommandIT {
 
         await(two.abort());
         await("it fails", () -> group("status").err().contains("no majority"));
+        assertThat(group("counters").err()).contains("may be out of date", "no majority");
         assertThat(CommandResult.of("doctor", "--url", url).out())
                 .contains("consistent data is unavailable", "no majority");
         assertThat(send("GET", "/health/group", url).statusCode()).isEqualTo(503);
@@ -113,6 +114,25 @@ final class RaftGroupCommandIT {
         await("it is healthy", () -> send("GET", "/health/group", url).statusCode() == 200);
         assertThat(add(one, 1)).isEqualTo(8);
         assertThat(group("restart --node one").err()).contains("nothing to restart");
+    }
+
+    @Test
+    @Tag("slow")
+    void doesNotShowARestartedMemberAsTheVoterThatItWas() {
+        GossipNode one = start("one", 2);
+        GossipNode two = start("two", 2, one);
+        serve(one);
+        await("both vote", () -> group("status").out().contains("voters:  one, two\n"));
+
+        await(two.abort());
+        await(GossipNode.start(
+                vertx,
+                new LocalNode(vertx, "two")
+                        .node
+                        .setGeneration(two.self().generation() + 1)
+                        .addSeedNode(one.listenAddress().toString())));
+
+        await("it has its generation", () -> group("status").out().contains("voters:  one, " + two.self() + "\n"));
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.TextTable;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -72,7 +73,16 @@ abstract class ConsistentListCommand extends AbstractHttpApiCommand {
             streams.print(table.toString());
         }
         if (next != null) {
-            streams.printError("more " + self.name() + " follow. Raise --limit, or pass the last name to --after");
+            boolean isShownAsItIs = TextTable.visible(next).equals(next);
+            streams.printError("more " + self.name() + " follow. Raise --limit"
+                    + (isShownAsItIs ? ", or pass the last name to --after" : ""));
+        }
+        String trouble = RaftGroupCommand.read(node, "/api/v1/group", Map.of())
+                .json()
+                .path("trouble")
+                .textValue();
+        if (trouble != null) {
+            streams.printError("this listing may be out of date: " + TextTable.visible(trouble));
         }
         return DONE;
     }

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param group the name of the group; null if the member has not found one yet
  * @param leader the node id of the leader; null if the member knows of none
- * @param voters the node ids of the voters. On a voter, the list includes lost voters that have not been replaced
+ * @param voters the node ids of the voters. On a voter, the list includes lost voters that have not been replaced. One whose
+ *     node id a restarted member has taken appears with its generation and address
  * @param isVoter whether this member is a voter
  * @param isSplit whether the cluster has a second group that works, in which case this member's operations are rejected
  * @param refused the number of this member's operations that were rejected or got no response

@@ -134,7 +134,7 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
                 member.warnings());
     }
 
-    /** {@return the node id of a member, or its full name if gossip has removed it} */
+    /** {@return the node id of a member, or its full name if gossip has removed it or it was restarted} */
     public String nodeId(String name) {
         return membership.nodeId(name);
     }
