@@ -85,7 +85,7 @@
     <assertj.version>3.27.7</assertj.version>
     <axe-core-selenium.version>4.11.1</axe-core-selenium.version>
     <helm-java.version>0.0.21</helm-java.version>
-    <jackson3.version>3.3.1</jackson3.version> <!-- that of kubernetes-model; the product has Jackson 2 by Vert.x -->
+    <jackson3.version>3.2.3</jackson3.version> <!-- that of kubernetes-model; the product has Jackson 2 by Vert.x -->
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
