@@ -8,11 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A comparison of gossip with another system, as listed in {@code benchmarks/headlines.tsv}.
+ * A comparison of gossip with another system, as listed in {@code benchmarks/headlines.tsv} or
+ * {@code benchmarks/highlights.tsv}.
  *
  * @param advantage the factor by which gossip is better, which is below 1 for a loss
  */
-record Headline(String label, String anchor, String otherSystem, double advantage) {
+record Headline(String label, String anchor, String otherSystem, String ours, String theirs, double advantage) {
     private static final int FIELDS = 7;
     private static final Pattern QUANTITY = Pattern.compile("([\\d,]+(?:\\.\\d+)?) ?(\\S*)");
     private static final Map<String, Double> UNITS =
@@ -25,8 +26,11 @@ record Headline(String label, String anchor, String otherSystem, double advantag
                     "Expected " + FIELDS + " tab-separated fields that end with 'higher' or 'lower': " + line);
         }
         RecordedResult result = results.apply(fields[2]);
-        double ratio = value(result.cell(fields[3], fields[4])) / value(result.cell(fields[3], fields[5]));
-        return new Headline(fields[0], fields[1], fields[5], fields[6].equals("higher") ? ratio : 1 / ratio);
+        String ours = result.cell(fields[3], fields[4]);
+        String theirs = result.cell(fields[3], fields[5]);
+        double ratio = value(ours) / value(theirs);
+        return new Headline(
+                fields[0], fields[1], fields[5], ours, theirs, fields[6].equals("higher") ? ratio : 1 / ratio);
     }
 
     boolean isLoss() {
@@ -42,6 +46,12 @@ record Headline(String label, String anchor, String otherSystem, double advantag
     String toMarkdownRow() {
         return "| [" + label + "](#" + anchor + ") | " + otherSystem + " | "
                 + (isLoss() ? "**" + verdict() + "**" : verdict()) + " |\n";
+    }
+
+    /** Returns the row for the README, which links to the manual and shows both values. */
+    String toValuesRow() {
+        return "| [" + label + "](" + ReportGenerator.MANUAL_PAGE + "#" + anchor + ") | " + ours + " | " + otherSystem
+                + ": " + (isLoss() ? "**" + theirs + "**" : theirs) + " |\n";
     }
 
     private static double value(String cell) {

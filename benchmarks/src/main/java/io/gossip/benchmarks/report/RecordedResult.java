@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -15,6 +16,10 @@ import java.util.stream.Stream;
  */
 record RecordedResult(String name, Map<String, String> header, List<String> table) {
     private static final String UNKNOWN = "not recorded";
+    private static final String VERSION = "\\d+\\.\\d+\\.\\d+";
+    // A version that follows the name of another system, as in "memberlist 0.7.0", is not a release of gossip.
+    private static final Pattern RELEASE = Pattern.compile("(?:^|[Rr]elease |/ )" + VERSION);
+    private static final Pattern RELEASE_REMARK = Pattern.compile(" \\(" + VERSION + "[^)]*\\)");
 
     static RecordedResult parse(String name, String text) {
         Map<String, String> header = new HashMap<>();
@@ -30,6 +35,24 @@ record RecordedResult(String name, Map<String, String> header, List<String> tabl
             throw new IllegalArgumentException("Result " + name + " has no table rows. Record it again.");
         }
         return new RecordedResult(name, header, table);
+    }
+
+    /** Returns this result without the columns, the remarks in rows and the sentences of its note about earlier releases. */
+    RecordedResult withoutEarlierReleases() {
+        List<String> titles = cells(table.get(0));
+        List<String> rows = table.stream()
+                .map(row -> cells(RELEASE_REMARK.matcher(row).replaceAll("")))
+                .map(cells -> IntStream.range(0, cells.size())
+                        .filter(column -> !RELEASE.matcher(titles.get(column)).find())
+                        .mapToObj(column -> cells.get(column).isEmpty() ? " |" : " " + cells.get(column) + " |")
+                        .collect(Collectors.joining("", "|", "")))
+                .toList();
+        String note = Arrays.stream(header.getOrDefault("note", "").split("(?<=\\.) "))
+                .filter(sentence -> !RELEASE.matcher(sentence).find())
+                .collect(Collectors.joining(" "));
+        Map<String, String> fields = new HashMap<>(header);
+        fields.compute("note", (field, old) -> note.isEmpty() ? null : note);
+        return new RecordedResult(name, fields, rows);
     }
 
     /** Returns the command, the table and the conditions of the measurement. */
@@ -71,7 +94,7 @@ record RecordedResult(String name, Map<String, String> header, List<String> tabl
     }
 
     private static List<String> cells(String line) {
-        return Arrays.stream(line.substring(1).split("\\|", -1))
+        return Arrays.stream(line.strip().substring(1).split("\\|"))
                 .map(String::strip)
                 .toList();
     }

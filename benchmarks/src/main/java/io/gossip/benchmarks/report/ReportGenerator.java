@@ -10,13 +10,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Replaces the marked regions of the benchmark page with the recorded results, and draws the chart. */
+/** Replaces the marked regions of the pages with the recorded results, and draws the chart. */
 public final class ReportGenerator {
-    static final String PAGE = "docs/reference/benchmarks.md";
+    static final String MANUAL_PAGE = "docs/reference/benchmarks.md";
+    static final List<String> PAGES = List.of(MANUAL_PAGE, "benchmarks/README.md", "README.md");
     static final String CHART = "docs/images/benchmarks.svg";
     static final String RESULTS = "benchmarks/results";
 
     private static final String HEADLINES = "benchmarks/headlines.tsv";
+    private static final String HIGHLIGHTS = "benchmarks/highlights.tsv";
     private static final Pattern REGION =
             Pattern.compile("(<!-- results: ([a-z0-9-]+) -->\n).*?(<!-- end -->)", Pattern.DOTALL);
 
@@ -27,39 +29,47 @@ public final class ReportGenerator {
     }
 
     /**
-     * Rewrites the page and the chart. The working directory must be the root of the source tree.
+     * Rewrites the pages and the chart. The working directory must be the root of the source tree.
      *
      * @param args none
      * @throws IOException if a file cannot be written
      */
     public static void main(String[] args) throws IOException {
         ReportGenerator generator = new ReportGenerator(Path.of(""));
-        Files.writeString(Path.of(PAGE), generator.page());
+        for (String page : PAGES) {
+            Files.writeString(Path.of(page), generator.page(page));
+        }
         Files.writeString(Path.of(CHART), generator.chart());
     }
 
-    String page() {
-        return REGION.matcher(read(PAGE))
+    String page(String page) {
+        return REGION.matcher(read(page))
                 .replaceAll(region -> Matcher.quoteReplacement(
-                        region.group(1) + "\n" + content(region.group(2)) + "\n" + region.group(3)));
+                        region.group(1) + "\n" + content(page, region.group(2)) + "\n" + region.group(3)));
     }
 
     String chart() {
-        return HeadlineChart.toSvg(headlines());
+        return HeadlineChart.toSvg(headlines(HEADLINES));
     }
 
-    private String content(String name) {
+    private String content(String page, String name) {
         if (name.equals("headlines")) {
             return "| measurement | compared with | gossip is |\n| --- | --- | --- |\n"
-                    + headlines().stream().map(Headline::toMarkdownRow).collect(Collectors.joining());
+                    + headlines(HEADLINES).stream().map(Headline::toMarkdownRow).collect(Collectors.joining());
         }
-        return Files.exists(root.resolve(resultFile(name)))
-                ? result(name).toMarkdown()
-                : "No result is recorded. To measure it, run `benchmarks/record " + name + "`.\n";
+        if (name.equals("highlights")) {
+            return "| measurement | gossip | compared with |\n| --- | --- | --- |\n"
+                    + headlines(HIGHLIGHTS).stream().map(Headline::toValuesRow).collect(Collectors.joining());
+        }
+        if (!Files.exists(root.resolve(resultFile(name)))) {
+            return "No result is recorded. To measure it, run `benchmarks/record " + name + "`.\n";
+        }
+        RecordedResult result = result(name);
+        return (page.equals(MANUAL_PAGE) ? result.withoutEarlierReleases() : result).toMarkdown();
     }
 
-    private List<Headline> headlines() {
-        return read(HEADLINES)
+    private List<Headline> headlines(String file) {
+        return read(file)
                 .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(line -> Headline.parse(line, this::result))

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -31,24 +32,26 @@ class ReportGeneratorTest {
     private final ReportGenerator generator = new ReportGenerator(ROOT);
 
     @Test
-    void pageAndChartMatchTheRecordedResults() throws IOException {
-        assertThat(Files.readString(ROOT.resolve(ReportGenerator.PAGE)))
-                .as("the page; run benchmarks/report to update it")
-                .isEqualTo(generator.page());
+    void pagesAndChartMatchTheRecordedResults() throws IOException {
+        for (String page : ReportGenerator.PAGES) {
+            assertThat(Files.readString(ROOT.resolve(page)))
+                    .as("%s; run benchmarks/report to update it", page)
+                    .isEqualTo(generator.page(page));
+        }
         assertThat(Files.readString(ROOT.resolve(ReportGenerator.CHART)))
                 .as("the chart; run benchmarks/report to update it")
                 .isEqualTo(generator.chart());
     }
 
     @Test
-    void pageShowsEachResultOnce() throws IOException {
-        String page = generator.page();
+    void pagesShowEachResultOnce() throws IOException {
+        String pages = ReportGenerator.PAGES.stream().map(generator::page).collect(Collectors.joining());
         try (Stream<Path> files = Files.list(ROOT.resolve(ReportGenerator.RESULTS))) {
             List<String> names = files.map(file -> file.getFileName().toString().replace(".txt", ""))
                     .toList();
             assertThat(names)
                     .isNotEmpty()
-                    .allSatisfy(name -> assertThat(page).containsOnlyOnce("<!-- results: " + name + " -->"));
+                    .allSatisfy(name -> assertThat(pages).containsOnlyOnce("<!-- results: " + name + " -->"));
         }
     }
 
@@ -57,6 +60,36 @@ class ReportGeneratorTest {
         assertThat(RESULT.toMarkdown())
                 .contains("```sh\nrun\n```", "| start | 500 ms | 2.0 s |", "*2026-01-01; 2 cores; load average 0.1.*")
                 .doesNotContain("other output");
+    }
+
+    @Test
+    void leavesOutEarlierReleasesButKeepsOtherSystems() {
+        RecordedResult result = RecordedResult.parse("releases", """
+                command: run
+                machine: 2 cores
+                date: 2026-01-01
+                load average: not recorded
+                commit: not recorded
+                note: Release 0.2.0 ran once. Medians of 3 runs.
+
+                | | gossip | release 0.1.0, V0 | 0.2.0 | other 0.7.0 | gossip / 0.2.0 |
+                | --- | --- | --- | --- | --- | --- |
+                | V2 (0.1.0 in V0) | 1 | 2 | 3 | 4 | 5 |
+                """);
+
+        assertThat(result.withoutEarlierReleases().toMarkdown()).endsWith("""
+                | | gossip | other 0.7.0 |
+                | --- | --- | --- |
+                | V2 | 1 | 4 |
+
+                *2026-01-01; 2 cores. Medians of 3 runs.*
+                """);
+    }
+
+    @Test
+    void showsBothValuesAndHighlightsThoseOfABetterSystem() {
+        assertThat(headline("start", "lower").toValuesRow()).endsWith("| 500 ms | Other: 2.0 s |\n");
+        assertThat(headline("rate", "higher").toValuesRow()).endsWith("| 1,000/s | Other: **12,000/s** |\n");
     }
 
     @Test
