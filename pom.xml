@@ -43,7 +43,7 @@
     <module>gossip-cluster-common</module>
     <module>gossip-consistent</module>
     <module>gossip-cluster-manager</module>
-    <module>testing/virtual-cluster</module>
+    <module>gossip-junit</module>
     <module>testing/explorer</module>
     <module>gossip-eventbus</module>
     <module>gossip-web</module>
@@ -219,7 +219,7 @@
       </dependency>
       <dependency>
         <groupId>io.gossip</groupId>
-        <artifactId>gossip-virtual-cluster</artifactId>
+        <artifactId>gossip-junit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -718,7 +718,7 @@
                   <exclude>io/gossip/cli/**</exclude>
                   <exclude>io/gossip/examples/**</exclude>
                   <exclude>io/gossip/transport/internal/logging/VertxAwareLoggerFactory.class</exclude>
-                  <exclude>io/gossip/virtual/LogCapture.class</exclude>
+                  <exclude>io/gossip/junit/internal/simulation/LogCapture.class</exclude>
                 </excludes>
               </configuration>
             </execution>
@@ -918,7 +918,7 @@
                 <execution>
                   <id>default-cli</id>
                   <configuration>
-                    <skippedModules>gossip-bom,gossip-test-kit,gossip-virtual-cluster,gossip-explorer,gossip-cli,gossip-distribution,gossip-examples,gossip-benchmarks,gossip-interop,gossip-browser-tests</skippedModules>
+                    <skippedModules>gossip-bom,gossip-test-kit,gossip-junit,gossip-explorer,gossip-cli,gossip-distribution,gossip-examples,gossip-benchmarks,gossip-interop,gossip-browser-tests</skippedModules>
                   </configuration>
                 </execution>
               </executions>

@@ -156,7 +156,7 @@
                     <include>io.gossip:gossip-cluster-common</include>
                     <include>io.gossip:gossip-cluster-manager</include>
                     <include>io.gossip:gossip-consistent</include>
-                    <include>io.gossip:gossip-virtual-cluster</include>
+                    <include>io.gossip:gossip-junit</include>
                     <include>io.gossip:gossip-explorer</include>
                     <include>io.gossip:gossip-eventbus</include>
                     <include>io.gossip:gossip-web</include>

@@ -81,6 +81,11 @@
       </dependency>
       <dependency>
         <groupId>io.gossip</groupId>
+        <artifactId>gossip-junit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gossip</groupId>
         <artifactId>gossip-web</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>io.gossip</groupId>
-      <artifactId>gossip-virtual-cluster</artifactId>
+      <artifactId>gossip-junit</artifactId>
     </dependency>
     <dependency>
       <groupId>io.gossip</groupId>

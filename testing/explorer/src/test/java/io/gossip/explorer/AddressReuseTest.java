@@ -3,12 +3,12 @@ package io.gossip.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.junit.Fault;
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Port;
+import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.virtual.Fault;
-import io.gossip.virtual.Host;
-import io.gossip.virtual.Member;
-import io.gossip.virtual.Port;
-import io.gossip.virtual.Simulation;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;

@@ -4,13 +4,13 @@ package io.gossip.explorer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Simulation;
+import io.gossip.junit.internal.simulation.Timeline;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
-import io.gossip.virtual.Host;
-import io.gossip.virtual.Member;
-import io.gossip.virtual.Simulation;
-import io.gossip.virtual.Timeline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

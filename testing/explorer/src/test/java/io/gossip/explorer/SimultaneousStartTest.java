@@ -3,10 +3,10 @@ package io.gossip.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.virtual.Host;
-import io.gossip.virtual.Member;
-import io.gossip.virtual.Simulation;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.shareddata.AsyncMap;

@@ -3,11 +3,11 @@ package io.gossip.explorer;
 
 import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupStatus;
-import io.gossip.virtual.Host;
-import io.gossip.virtual.Member;
-import io.gossip.virtual.Simulation;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.ArrayList;

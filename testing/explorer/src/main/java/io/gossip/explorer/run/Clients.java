@@ -6,7 +6,7 @@ import static java.time.Duration.ofMillis;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.history.Operation.Kind;
-import io.gossip.virtual.Simulation;
+import io.gossip.junit.internal.simulation.Simulation;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

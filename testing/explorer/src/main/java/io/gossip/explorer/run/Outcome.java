@@ -6,7 +6,7 @@ import io.gossip.explorer.check.Exemptions;
 import io.gossip.explorer.check.Verdict;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.scenario.Action;
-import io.gossip.virtual.Timeline;
+import io.gossip.junit.internal.simulation.Timeline;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

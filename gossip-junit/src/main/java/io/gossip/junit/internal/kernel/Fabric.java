@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.junit.internal.kernel;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The machines of a simulation, and the faults of the links between them. */
+public final class Fabric {
+    /** The machines share 192.0.2.0/24, which is reserved for documentation (RFC 5737) and so is nobody's real address. */
+    private static final int MAX_MACHINES = 254;
+
+    private final Scheduler scheduler;
+    private final Trace trace;
+    private final Map<InetAddress, Machine> machines = new HashMap<>();
+    private final List<Impairment> impairments = new ArrayList<>();
+
+    public Fabric(Scheduler scheduler, Trace trace) {
+        this.scheduler = scheduler;
+        this.trace = trace;
+    }
+
+    /** Adds a machine at the next free address. */
+    public Machine addMachine() {
+        if (machines.size() == MAX_MACHINES) {
+            throw new IllegalStateException(
+                    "A simulation has at most " + MAX_MACHINES + " hosts. Start the next member on an existing one");
+        }
+        InetAddress address = address(new byte[] {(byte) 192, 0, 2, (byte) (machines.size() + 1)});
+        Machine machine = new Machine(this, address);
+        machines.put(address, machine);
+        return machine;
+    }
+
+    static InetAddress address(byte[] ip) {
+        try {
+            return InetAddress.getByAddress(ip);
+        } catch (UnknownHostException e) {
+            throw new AssertionError("4 or 16 bytes are always an address", e);
+        }
+    }
+
+    /** Applies an impairment, and returns the action that ends it. */
+    public Runnable impair(Impairment impairment) {
+        impairments.add(impairment);
+        return () -> impairments.remove(impairment);
+    }
+
+    public Scheduler scheduler() {
+        return scheduler;
+    }
+
+    public Trace trace() {
+        return trace;
+    }
+
+    List<Impairment> impairments() {
+        return impairments;
+    }
+
+    @Nullable
+    Machine machineAt(InetAddress address) {
+        return machines.get(address);
+    }
+}

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.junit.internal.simulation;
+
+import io.gossip.junit.Fault;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Resolves the host names in the members' settings. A lookup takes 1 ms unless a fault delays it, and nothing is cached. */
+public final class NameServer {
+    private static final Duration LOOKUP_TIME = Duration.ofMillis(1);
+
+    private record Delay(String name, Duration duration) {}
+
+    private final Simulation simulation;
+    private final Map<String, Supplier<List<Host>>> records = new HashMap<>();
+    private final List<Delay> delays = new ArrayList<>();
+    private final List<String> failing = new ArrayList<>();
+
+    NameServer(Simulation simulation) {
+        this.simulation = simulation;
+    }
+
+    /** Makes a name resolve to the hosts that the supplier returns at each lookup. With no hosts, the name is unknown. */
+    public void put(String name, Supplier<List<Host>> hosts) {
+        records.put(name, hosts);
+    }
+
+    /** Makes the lookups of a name take longer. */
+    public Fault delay(String name, Duration duration) {
+        Delay delay = new Delay(name, duration);
+        delays.add(delay);
+        return simulation.begin(
+                "delay the lookups of " + name + " by " + duration.toMillis() + " ms", () -> delays.remove(delay));
+    }
+
+    /** Makes the lookups of a name fail. Add a {@link #delay} for a name server that does not respond. */
+    public Fault fail(String name) {
+        failing.add(name);
+        return simulation.begin("fail the lookups of " + name, () -> failing.remove(name));
+    }
+
+    Future<List<byte[]>> resolve(String name) {
+        List<Host> hosts = failing.contains(name)
+                ? List.of()
+                : records.getOrDefault(name, List::of).get();
+        Duration duration = delays.stream()
+                .filter(delay -> delay.name().equals(name))
+                .map(Delay::duration)
+                .reduce(LOOKUP_TIME, Duration::plus);
+        Promise<List<byte[]>> answer = Promise.promise();
+        simulation.after(duration, () -> {
+            if (hosts.isEmpty()) {
+                answer.fail(new UnknownHostException(name + ": Name or service not known"));
+            } else {
+                answer.complete(hosts.stream()
+                        .map(host -> host.machine().address().getAddress())
+                        .toList());
+            }
+        });
+        return answer.future();
+    }
+}

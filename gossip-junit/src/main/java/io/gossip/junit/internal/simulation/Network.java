@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.junit.internal.simulation;
+
+import io.gossip.junit.Fault;
+import io.gossip.junit.internal.kernel.Impairment;
+import io.gossip.junit.internal.kernel.Machine;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+
+/**
+ * The faults of the network between the hosts. Without any, each link carries 1 Gbit/s in each direction, with a latency of 0.1 to
+ * 0.3 ms and no loss. A fault applies to the packets that are sent while it lasts.
+ */
+public final class Network {
+    private final Simulation simulation;
+
+    Network(Simulation simulation) {
+        this.simulation = simulation;
+    }
+
+    /** Separates some hosts from all others, including those that are added later. */
+    public Fault partition(Collection<Host> side) {
+        Set<Machine> inside = side.stream().map(Host::machine).collect(Collectors.toSet());
+        return impair(
+                "partition " + side + " from the others",
+                Impairment.loss((source, target) -> inside.contains(source) != inside.contains(target), 1));
+    }
+
+    /** Drops all packets from one host to another. The other direction is not affected. */
+    public Fault cut(Host from, Host to) {
+        return impair(
+                "cut the link from " + from + " to " + to,
+                Impairment.loss((source, target) -> source.equals(from.machine()) && target.equals(to.machine()), 1));
+    }
+
+    /**
+     * Loses packets from and to a host. A large datagram consists of several packets.
+     *
+     * @param percent from 0 to 100
+     * @throws IllegalArgumentException if it is out of range
+     */
+    public Fault lose(Host host, int percent) {
+        require(percent >= 0 && percent <= 100, "The packet loss must be from 0 to 100 %, but is " + percent);
+        return impair(
+                "lose " + percent + " % of the packets of " + host, Impairment.loss(linksOf(host), percent / 100.0));
+    }
+
+    /**
+     * Delays the packets from and to a host, by this time and up to a quarter more.
+     *
+     * @throws IllegalArgumentException if the latency is negative
+     */
+    public Fault delay(Host host, Duration latency) {
+        require(!latency.isNegative(), "The latency must not be negative, but is " + latency);
+        return impair(
+                "delay the packets of " + host + " by " + latency.toMillis() + " ms",
+                Impairment.delay(linksOf(host), latency.toNanos()));
+    }
+
+    /**
+     * Limits the bandwidth of each link from and to a host.
+     *
+     * @throws IllegalArgumentException if the rate is not positive
+     */
+    public Fault throttle(Host host, long bytesPerSecond) {
+        require(bytesPerSecond > 0, "The bandwidth must be positive, but is " + bytesPerSecond + " bytes per second");
+        return impair(
+                "limit the links of " + host + " to " + bytesPerSecond + " bytes per second",
+                Impairment.rate(linksOf(host), bytesPerSecond));
+    }
+
+    private static BiPredicate<Machine, Machine> linksOf(Host host) {
+        return (source, target) -> source.equals(host.machine()) || target.equals(host.machine());
+    }
+
+    private Fault impair(String description, Impairment impairment) {
+        return simulation.begin(description, simulation.fabric().impair(impairment));
+    }
+
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.junit.internal.vertx;
+
+import io.gossip.cluster.GossipClusterManager;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.environment.Environment;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.dns.AddressResolverOptions;
+import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.impl.VertxThread;
+import io.vertx.core.internal.VertxBootstrap;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.spi.VertxThreadFactory;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Creates the Vert.x instance of a simulated process. Its methods must be called by a task of that process. */
+public final class VertxLauncher {
+    /** The default on two cores. The real default would make a run depend on the machine. */
+    private static final int EVENT_LOOPS = 4;
+
+    private final VirtualProcess process;
+    private final Environment environment;
+
+    /** Creates a launcher. {@code nameServer} resolves a host name to IP addresses, and {@code variables} is the environment. */
+    public VertxLauncher(
+            VirtualProcess process, Function<String, Future<List<byte[]>>> nameServer, Map<String, String> variables) {
+        this.process = process;
+        this.environment = new VirtualEnvironment(process, nameServer, variables);
+    }
+
+    /** {@return an instance without a cluster manager} */
+    public Vertx plain() {
+        Vertx vertx = bootstrap().init().vertx();
+        adopt(vertx);
+        return vertx;
+    }
+
+    /** {@return a cluster manager for {@link #clustered}} */
+    public GossipClusterManager manager(GossipNodeOptions options) {
+        return new GossipClusterManager(options) {
+            @Override
+            public void init(Vertx vertx) { // Vert.x reveals a clustered instance nowhere else before the join
+                adopt(vertx);
+                super.init(vertx);
+            }
+        };
+    }
+
+    /** {@return a clustered instance, when the manager has joined} */
+    public Future<Vertx> clustered(GossipClusterManager manager) {
+        return bootstrap().clusterManager(manager).init().clusteredVertx();
+    }
+
+    private static void adopt(Vertx vertx) {
+        VertxInternal internal = (VertxInternal) vertx;
+        internal.blockedThreadChecker().close(); // it is a real thread
+        CloseOrder.fix(internal.closeFuture());
+    }
+
+    private VertxBootstrap bootstrap() {
+        // Nothing is read from the real machine: neither its hosts file and name servers, nor a directory for cached
+        // files.
+        VertxOptions options = new VertxOptions()
+                .setEventLoopPoolSize(EVENT_LOOPS)
+                .setAddressResolverOptions(new AddressResolverOptions()
+                        .setHostsValue(Buffer.buffer("127.0.0.1 localhost"))
+                        .addServer("127.0.0.1")
+                        .setSearchDomains(List.of()))
+                .setFileSystemOptions(
+                        new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false));
+        return VertxBootstrap.create()
+                .options(options)
+                .serviceProviders(List.of())
+                .verticleFactories(List.of())
+                .transport(new VirtualTransport(process, environment))
+                .executorServiceFactory(
+                        (threads, concurrency, maxConcurrency) -> process.newLoop(VirtualLoop.Role.WORKER))
+                .threadFactory(new VirtualThreads());
+    }
+
+    /** Vert.x starts threads of its own only to complete {@code close()}. */
+    private final class VirtualThreads implements VertxThreadFactory {
+        @Override
+        public VertxThread newVertxThread(Runnable task, String name, boolean isWorker, long maxTime, TimeUnit unit) {
+            return new VertxThread(task, name, isWorker, maxTime, unit) {
+                @Override
+                public synchronized void start() {
+                    process.startThread(task);
+                }
+            };
+        }
+    }
+}

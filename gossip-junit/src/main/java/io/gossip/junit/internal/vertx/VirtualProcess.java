@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.junit.internal.vertx;
+
+import io.gossip.junit.internal.kernel.Machine;
+import io.gossip.junit.internal.vertx.VirtualLoop.Role;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/** One JVM on a machine: its threads and its open sockets. */
+public final class VirtualProcess {
+    private final String name;
+    private final Machine machine;
+    private final SimulationThread thread;
+    private final SplittableRandom random;
+    private final List<VirtualLoop> loops = new ArrayList<>();
+    private final Set<VirtualChannel> channels = new LinkedHashSet<>();
+    private final VirtualLoop otherThreads;
+
+    /** Each role appears once for every fault that freezes it. */
+    private final List<Role> frozen = new ArrayList<>();
+
+    private int channelIds;
+    private volatile boolean hasEnded;
+
+    /** Creates a process whose name is unique in its simulation. */
+    public VirtualProcess(String name, Machine machine, SimulationThread thread) {
+        this.name = name;
+        this.machine = machine;
+        this.thread = thread;
+        this.random = machine.fabric().scheduler().random("process " + name);
+        this.otherThreads = newLoop(Role.WORKER);
+    }
+
+    public String name() {
+        return name;
+    }
+
+    Machine machine() {
+        return machine;
+    }
+
+    SplittableRandom random() {
+        return random;
+    }
+
+    VirtualLoop newLoop(Role role) {
+        VirtualLoop loop = new VirtualLoop(this, thread, role);
+        loops.add(loop);
+        return loop;
+    }
+
+    /** Runs a task as a new thread of this process would. */
+    public void startThread(Runnable task) {
+        otherThreads.execute(task);
+    }
+
+    /** Freezes all threads, and returns the action that ends this fault. */
+    public Runnable pause() {
+        return freeze(List.of(Role.values()));
+    }
+
+    /** Freezes the event loops of Vert.x, and returns the action that ends this fault. */
+    public Runnable stallApplication() {
+        return freeze(List.of(Role.APPLICATION));
+    }
+
+    /** Freezes the dedicated event loop of the node, and returns the action that ends this fault. */
+    public Runnable stallNode() {
+        return freeze(List.of(Role.NODE));
+    }
+
+    private Runnable freeze(List<Role> roles) {
+        frozen.addAll(roles);
+        return () -> {
+            roles.forEach(frozen::remove);
+            loops.forEach(VirtualLoop::wake);
+        };
+    }
+
+    boolean runs(Role role) {
+        return !hasEnded && !frozen.contains(role);
+    }
+
+    /** Thread-safe. */
+    public boolean hasEnded() {
+        return hasEnded;
+    }
+
+    /** Ends the process at once. The kernel closes its sockets. */
+    public void exit() {
+        hasEnded = true;
+        List.copyOf(channels).forEach(VirtualChannel::closeSocket);
+        loops.forEach(VirtualLoop::discard);
+    }
+
+    int nextChannelId() {
+        return channelIds++;
+    }
+
+    void opened(VirtualChannel channel) {
+        channels.add(channel);
+    }
+
+    void closed(VirtualChannel channel) {
+        channels.remove(channel);
+    }
+}

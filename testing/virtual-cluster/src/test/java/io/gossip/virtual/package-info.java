@@ -1,6 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** Tests of the simulation itself. */
-@NullMarked
-package io.gossip.virtual;
-
-import org.jspecify.annotations.NullMarked;
