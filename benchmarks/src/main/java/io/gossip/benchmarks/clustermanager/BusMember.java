@@ -8,6 +8,7 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.MessageConsumer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -84,9 +85,17 @@ public final class BusMember {
         long begin = System.nanoTime();
         switch (command[0]) {
             case "register-in-turn" -> {
+                List<MessageConsumer<Object>> consumers = new ArrayList<>();
                 for (int i = 0; i < Integer.parseInt(command[1]); i++) {
-                    register(vertx, "in-turn." + i).await();
+                    consumers.add(vertx.eventBus().consumer("in-turn." + i, message -> {}));
+                    consumers.get(i).completion().await();
                 }
+                long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
+                // Every round begins with the same consumers.
+                Future.all(consumers.stream().map(MessageConsumer::unregister).toList())
+                        .await();
+                done(millis);
+                return;
             }
             case "register-at-once" -> {
                 List<Future<Void>> registered = new ArrayList<>();

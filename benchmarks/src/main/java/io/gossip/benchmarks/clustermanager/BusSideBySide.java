@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.benchmarks.clustermanager;
 
+import io.gossip.benchmarks.SteadyRate;
 import io.gossip.benchmarks.clustermanager.ClientServerCluster.Loss;
 import java.io.File;
 import java.io.IOException;
@@ -23,6 +24,10 @@ import java.util.jar.JarFile;
 public final class BusSideBySide {
     /** Longer than Hazelcast's heartbeat timeout of one minute. */
     private static final long TIMEOUT_MILLIS = 90_000;
+
+    private static final int WARM_UP_WINDOW = 10;
+    private static final int MAX_WARM_UP_ROUNDS = 80;
+    private static final int ROUNDS = 9;
 
     private final ComparisonTable table = new ComparisonTable();
     private final HostNetwork network;
@@ -87,11 +92,24 @@ public final class BusSideBySide {
     private void registrations(ClientServerCluster trio, ManagerUnderTest kind) {
         MemberDriver client = trio.member(0);
         put("heap per member", kind, client.execute("heap") + " MiB");
-        client.execute("register-in-turn 100"); // warm-up
-        put("500 registrations, one after the other", kind, seconds(client.execute("register-in-turn 500")));
+        client.execute("register-in-turn 100");
+        put("500 registrations in turn, just after the start", kind, seconds(registerInTurn(client)));
+        SteadyRate warmUp = new SteadyRate(WARM_UP_WINDOW);
+        for (int round = 0; round < MAX_WARM_UP_ROUNDS && !warmUp.isSteady(); round++) {
+            warmUp.add(1.0 / registerInTurn(client));
+        }
+        List<Long> millis = new ArrayList<>();
+        for (int round = 0; round < ROUNDS; round++) {
+            millis.add(registerInTurn(client));
+        }
+        put("500 registrations in turn, at a steady rate", kind, seconds(median(millis)));
         put("500 registrations at once", kind, seconds(client.execute("register-at-once 500")));
         put("20,000 registrations at once", kind, seconds(client.execute("register-at-once 20000")));
         put("heap per member with these registrations", kind, client.execute("heap") + " MiB");
+    }
+
+    private static long registerInTurn(MemberDriver client) {
+        return client.execute("register-in-turn 500");
     }
 
     private void crash(ClientServerCluster trio, ManagerUnderTest kind) {
