@@ -14,6 +14,7 @@ import io.gossip.cluster.internal.maps.EventuallyConsistentMap;
 import io.gossip.cluster.internal.maps.conflict.KindConflictCheckingMap;
 import io.gossip.cluster.internal.maps.conflict.MapKindConflictDetector;
 import io.gossip.cluster.internal.vertx.EventBusSharedSecretTls;
+import io.gossip.cluster.internal.vertx.Preloader;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
@@ -101,6 +102,7 @@ public class GossipClusterManager implements ClusterManager {
      */
     public GossipClusterManager() {
         MinimumVertxVersionCheck.require(); // Vert.x 4 calls no other method before it fails
+        Preloader.MEMBER.startUnlessDiscovered();
         listeners = new ManagerListenerDispatcher();
         admin = new AdminHook();
         options = () -> withManagerDefaults(GossipNodeOptions.ofProcess());
@@ -119,6 +121,7 @@ public class GossipClusterManager implements ClusterManager {
      */
     public GossipClusterManager(GossipNodeOptions options) {
         MinimumVertxVersionCheck.require();
+        Preloader.MEMBER.start();
         listeners = new ManagerListenerDispatcher();
         admin = new AdminHook();
         GossipNodeOptions own = withManagerDefaults(options);
@@ -179,6 +182,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void init(Vertx vertx) {
+        Preloader.MEMBER.start();
         ClusteredVertxMarker.mark(vertx, () -> Optional.ofNullable(node()));
         this.vertx = vertx;
         listeners.init(vertx);
@@ -190,7 +194,12 @@ public class GossipClusterManager implements ClusterManager {
         SharedKeyedBusState keyedBusState = new SharedKeyedBusState(owner.getOrCreateContext(), this);
         keyed = keyedBusState;
         owner.executeBlocking(options::get) // it may read a file
-                .compose(own -> admin.listen(owner, own))
+                .compose(own -> {
+                    if (own.getExpectedMembers() != null) {
+                        Preloader.CONSISTENT.start();
+                    }
+                    return admin.listen(owner, own);
+                })
                 .compose(own -> ClusterManagerRuntime.start(owner, own, registry -> {
                     listeners.listenTo(registry);
                     registry.keyedRoutes(keyedBusState.routes());
