@@ -36,6 +36,8 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
     /** Longer than any round trip. */
     private static final long KEEP_ALIVE_ECHO_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final int MAX_BATCH_BYTES = 64 << 10;
+
     private final VertxContextAdapter context;
     private final Environment environment;
     private final NodeIdentity self;
@@ -43,6 +45,10 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
     private final Upgrade upgrade;
     private @Nullable Listener listener;
     private @Nullable Channel channel;
+
+    /** The messages that {@link #send} has not yet passed to the channel. */
+    private @Nullable ByteBuf batch;
+
     private End closeReason = End.CLOSED;
     private boolean awaitsKeepAlive;
     private long answeredKeepAliveNanos;
@@ -99,13 +105,36 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
                 .addLast(this);
     }
 
-    /** Sends a length-prefixed message, or drops it if the backlog has reached the limit. */
+    /**
+     * Sends a length-prefixed message, or drops it if the backlog has reached the limit. The small messages of one turn of
+     * the event loop leave in one write, because a system call costs more than all other work on such a message.
+     */
     void send(byte[] message, long maxBacklogBytes) {
         Channel open = channel;
         ChannelOutboundBuffer waiting = open == null ? null : open.unsafe().outboundBuffer();
-        if (open != null && waiting != null && waiting.totalPendingWriteBytes() < maxBacklogBytes) {
-            open.writeAndFlush(Unpooled.wrappedBuffer(
-                    Unpooled.buffer(Integer.BYTES).writeInt(message.length), Unpooled.wrappedBuffer(message)));
+        if (open == null || waiting == null || waiting.totalPendingWriteBytes() >= maxBacklogBytes) {
+            return;
+        }
+        ByteBuf frames = batch;
+        if (frames == null) {
+            frames = Unpooled.buffer();
+            batch = frames;
+            open.eventLoop().execute(this::flushBatch);
+        }
+        frames.writeInt(message.length);
+        if (frames.readableBytes() + message.length <= MAX_BATCH_BYTES) {
+            frames.writeBytes(message);
+        } else {
+            batch = null;
+            open.writeAndFlush(Unpooled.wrappedBuffer(frames, Unpooled.wrappedBuffer(message)));
+        }
+    }
+
+    private void flushBatch() {
+        ByteBuf frames = batch;
+        batch = null;
+        if (frames != null && channel != null) {
+            channel.writeAndFlush(frames);
         }
     }
 
@@ -217,6 +246,7 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
     @Override
     public void close() {
         listener = null;
+        flushBatch();
         if (channel != null) {
             channel.close();
         }
