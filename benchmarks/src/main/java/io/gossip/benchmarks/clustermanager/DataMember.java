@@ -39,6 +39,9 @@ public final class DataMember {
     private static final long TIMEOUT_MILLIS = 100_000;
     private static final int IN_FLIGHT = 200;
 
+    /** A measurement ends early when it has added this many entries, so that it stays below {@code max-consistent-bytes}. */
+    private static final int MAX_ENTRIES = 200_000;
+
     /** On two cores the common pool has one thread by default, and Hazelcast then starts a thread for each operation. */
     private static final String COMMON_POOL = "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2";
 
@@ -186,7 +189,7 @@ public final class DataMember {
 
     private void repeat(String operation, long endNanos, List<Long> nanos, Promise<Void> chain) {
         long begin = System.nanoTime();
-        if (begin - endNanos > 0) {
+        if (begin - endNanos > 0 || (operation.equals("putIfAbsent") && nanos.size() >= MAX_ENTRIES)) {
             chain.complete();
             return;
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleFunction;
 
 /**
@@ -14,7 +15,8 @@ import java.util.function.DoubleFunction;
  * Markdown table. {@code benchmarks/consistent} runs it.
  *
  * <p>All three clusters run for the whole time and take turns at each measurement, so that a change in the machine's speed affects
- * them alike. The load comes from the two members that do not lead, one per round.
+ * them alike. The load comes from the two members that do not lead, one per round. Each cluster is first warmed up until its
+ * throughput has stopped rising, because the JIT compiler needs much longer for some than for others.
  */
 public final class SharedDataSpeed {
     private static final int MEMBERS = 3;
@@ -22,11 +24,21 @@ public final class SharedDataSpeed {
     private static final String THROUGHPUT = "throughput";
     private static final String LATENCY = "latency";
 
+    /** A step of the warm-up, and a measurement of latency, take this part of the time of a measurement of throughput. */
+    private static final int SHORT_DIVISOR = 4;
+
+    /** A cluster is steady when no operation has beaten its best throughput by this factor in {@link #STEADY_PASSES}. */
+    private static final double RISE = 1.05;
+
+    private static final int STEADY_PASSES = 2;
+    private static final int MAX_PASSES = 14;
+
     /** One cluster, and its samples by measurement. */
     private static final class Side {
         private final String name;
         private final List<MemberDriver> members = new ArrayList<>();
         private final Map<String, List<Long>> samples = new HashMap<>();
+        private String warmUp = "";
 
         Side(String name, ManagerUnderTest kind, String classPath, HostNetwork hosts, int firstHost) {
             this.name = name;
@@ -51,6 +63,27 @@ public final class SharedDataSpeed {
                 throw new IllegalStateException("An operation failed on " + name + " while measuring " + measurement);
             }
             return sample;
+        }
+
+        /** Repeats passes over all operations and both followers until the throughput is steady. */
+        void warmUp(long stepMillis) {
+            long beginNanos = System.nanoTime();
+            Map<String, Long> best = new HashMap<>();
+            int steadyPasses = 0;
+            for (int pass = 1; pass <= MAX_PASSES && steadyPasses < STEADY_PASSES; pass++) {
+                steadyPasses++;
+                for (String operation : DataMember.OPERATIONS) {
+                    String measurement = THROUGHPUT + " " + operation;
+                    long rate = (measure(measurement, 0, stepMillis) + measure(measurement, 1, stepMillis)) / 2;
+                    if (rate > RISE * best.getOrDefault(operation, 0L)) {
+                        steadyPasses = 0;
+                    }
+                    best.merge(operation, rate, Math::max);
+                    System.err.println("warm-up " + pass + ", " + measurement + ", " + name + ": " + rate);
+                }
+            }
+            warmUp = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beginNanos) + " s"
+                    + (steadyPasses < STEADY_PASSES ? ", not steady" : "");
         }
 
         void sample(String measurement, int round, long millis) {
@@ -79,7 +112,8 @@ public final class SharedDataSpeed {
     /**
      * Runs the benchmark.
      *
-     * @param args the release's version, its class path, the number of rounds, and the milliseconds per measurement
+     * @param args the release's version, its class path, the number of rounds, and the milliseconds per measurement of
+     *     throughput
      */
     public static void main(String[] args) {
         int rounds = Integer.parseInt(args[2]);
@@ -92,18 +126,14 @@ public final class SharedDataSpeed {
         Side release = new Side(args[0], ManagerUnderTest.GOSSIP, args[1], hosts, 2 * MEMBERS);
         List<Side> sides = List.of(current, release, hazelcast);
 
-        for (int follower = 0; follower < MEMBERS - 1; follower++) {
-            for (String operation : DataMember.OPERATIONS) {
-                for (Side side : sides) {
-                    side.measure(THROUGHPUT + " " + operation, follower, millis); // warm-up
-                }
-            }
-        }
+        long shortMillis = Math.max(1, millis / SHORT_DIVISOR);
+        sides.forEach(side -> side.warmUp(shortMillis));
         for (int round = 0; round < rounds; round++) {
             for (String operation : DataMember.OPERATIONS) {
                 for (String quantity : List.of(THROUGHPUT, LATENCY)) {
+                    long duration = quantity.equals(THROUGHPUT) ? millis : shortMillis;
                     for (int turn = 0; turn < sides.size(); turn++) {
-                        sides.get((round + turn) % sides.size()).sample(quantity + " " + operation, round, millis);
+                        sides.get((round + turn) % sides.size()).sample(quantity + " " + operation, round, duration);
                     }
                 }
             }
@@ -113,8 +143,9 @@ public final class SharedDataSpeed {
 
     private static void print(List<Side> sides) {
         List<String> names = sides.stream().map(side -> side.name).toList();
-        System.out.println("| | " + String.join(" | ", names) + " | " + names.get(0) + " / " + names.get(1) + " |");
-        System.out.println("| --- | --- | --- | --- | --- |");
+        System.out.println("| | " + String.join(" | ", names) + " | " + names.get(0) + " / " + names.get(1) + " | "
+                + names.get(0) + " / " + names.get(2) + " |");
+        System.out.println("| --- | --- | --- | --- | --- | --- |");
         for (String operation : DataMember.OPERATIONS) {
             printRow(sides, THROUGHPUT, operation, perSecond -> String.format(Locale.ROOT, "%,.0f/s", perSecond));
             printRow(sides, LATENCY, operation, nanos -> String.format(Locale.ROOT, "%.3f ms", nanos / 1e6));
@@ -122,7 +153,9 @@ public final class SharedDataSpeed {
         List<String> footprints = sides.stream()
                 .map(side -> side.largest("heap") + " MiB, " + side.largest("threads"))
                 .toList();
-        System.out.println("| heap and threads afterwards | " + String.join(" | ", footprints) + " | |");
+        System.out.println("| heap and threads afterwards | " + String.join(" | ", footprints) + " | | |");
+        List<String> warmUps = sides.stream().map(side -> side.warmUp).toList();
+        System.out.println("| warm-up | " + String.join(" | ", warmUps) + " | | |");
     }
 
     private static void printRow(List<Side> sides, String quantity, String operation, DoubleFunction<String> format) {
@@ -131,6 +164,12 @@ public final class SharedDataSpeed {
                 .toList();
         String cells = String.join(" | ", medians.stream().map(format::apply).toList());
         System.out.printf(
-                Locale.ROOT, "| `%s`: %s | %s | %.2f |%n", operation, quantity, cells, medians.get(0) / medians.get(1));
+                Locale.ROOT,
+                "| `%s`: %s | %s | %.2f | %.2f |%n",
+                operation,
+                quantity,
+                cells,
+                medians.get(0) / medians.get(1),
+                medians.get(0) / medians.get(2));
     }
 }
