@@ -469,8 +469,7 @@ public final class NodeOptionTable {
             .description("The time for which this member keeps its locks while it is unresponsive.")
             .guidance(
                     "A longer lease survives longer pauses and network outages, but others wait longer for the locks of a"
-                            + " crashed member. Each member's value applies to its own locks. While a member of release 0.2.0 is in"
-                            + " the cluster, at most 5 s applies.")
+                            + " crashed member. Each member's value applies to its own locks.")
             .fixed();
 
     static final Option<Long> SINGLETON_MAX_BLOCKED_TIME = OPTIONS.define(
