@@ -17,9 +17,6 @@ module io.gossip.core {
     exports io.gossip.core.wire;
     exports io.gossip.core.signature;
     exports io.gossip.core.engine;
-
-    exports io.gossip.core.internal.membership to
-            io.gossip.transport;
     exports io.gossip.core.internal.table to
             io.gossip.cluster,
             io.gossip.common,

@@ -2,10 +2,12 @@
 package io.gossip.core;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -13,48 +15,37 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the dependencies between the packages of this module, and that the module opens no sockets. */
 class ArchitectureTest {
-    /** All packages of the module. Each may depend only on those before it, so there are no cycles. */
-    private static final List<String> LAYERS = List.of(
-            "identity",
-            "internal.controlkeys",
-            "state",
-            "event",
-            "reconcile",
-            "selection",
-            "ownership",
-            "admission",
-            "message",
-            "internal.encoding",
-            "internal.compression",
-            "wire",
-            "signature",
-            "internal.slots",
-            "internal.heartbeat",
-            "detection",
-            "internal.effects",
-            "internal.membership",
-            "internal.admission",
-            "internal.memberliveness",
-            "internal.signedstate",
-            "internal.negotiation",
-            "internal.protocolv2",
-            "internal.sending",
-            "internal.eagerpush",
-            "internal.receipts",
-            "internal.catchup",
-            "internal.statelimit",
-            "engine",
-            "internal.table");
+    private static final String ROOT = "io.gossip.core.";
 
     /** The parts of the engine. They may also use its public value types, such as the configuration and the effects. */
-    private static final List<String> ENGINE_PARTS =
-            LAYERS.subList(LAYERS.indexOf("internal.effects"), LAYERS.indexOf("engine"));
+    private static final Set<String> ENGINE_PARTS = Set.of(
+            "internal.effects",
+            "internal.table",
+            "internal.membership",
+            "internal.signedstate",
+            "internal.dissemination");
+
+    /** A package may use those of its own tier and of earlier tiers, but not in a cycle. */
+    private static final List<Set<String>> TIERS = List.of(
+            // The replicated state and its reconciliation
+            Set.of("identity", "internal.controlkeys", "state", "event", "reconcile", "message"),
+            // Algorithms and formats that know no engine
+            Set.of(
+                    "admission",
+                    "selection",
+                    "ownership",
+                    "signature",
+                    "internal.heartbeat",
+                    "detection",
+                    "internal.encoding",
+                    "wire"),
+            ENGINE_PARTS,
+            Set.of("engine"));
 
     /** Addresses are values; everything else in java.net opens something. */
     private static final Set<String> NETWORK_VALUES = Set.of(
@@ -88,43 +79,48 @@ class ArchitectureTest {
                 .check(CORE);
     }
 
-    @ParameterizedTest
-    @MethodSource("layers")
-    void dependsOnlyOnLowerLayers(String layer) {
-        noClasses()
-                .that()
-                .resideInAPackage(packageOf(layer))
-                .should()
-                .dependOnClassesThat(describe("come after " + layer, used -> comesAfter(layer, used)))
-                .check(CORE);
+    @Test
+    void packagesUseNoLaterTier() {
+        assertThat(CORE.stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream()))
+                .filteredOn(use -> use.getTargetClass().getPackageName().startsWith(ROOT) && !isExempt(use))
+                .isNotEmpty()
+                .allMatch(use -> tierOf(use.getOriginClass()) >= tierOf(use.getTargetClass()));
     }
 
     @Test
-    void assignsEveryPackageToALayer() {
-        classes()
-                .that()
-                .resideOutsideOfPackage("io.gossip.core")
+    void packagesHaveNoCycles() {
+        slices().matching(ROOT + "(**)")
                 .should()
-                .resideInAnyPackage(
-                        LAYERS.stream().map(ArchitectureTest::packageOf).toArray(String[]::new))
+                .beFreeOfCycles()
+                .ignoreDependency(
+                        describe("engine parts", ArchitectureTest::isEnginePart),
+                        describe("engine values", ArchitectureTest::isEngineValue))
                 .check(CORE);
     }
 
-    private static List<String> layers() {
-        return LAYERS;
+    private static int tierOf(JavaClass type) {
+        return IntStream.range(0, TIERS.size())
+                .filter(tier -> TIERS.get(tier).contains(packageOf(type)))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(type.getName() + " is in no tier"));
     }
 
-    private static boolean comesAfter(String layer, JavaClass used) {
-        boolean isEngineValueType = used.getPackageName().equals("io.gossip.core.engine")
-                && used.getModifiers().contains(JavaModifier.PUBLIC)
-                && !used.getSimpleName().equals("Gossiper");
-        return !(isEngineValueType && ENGINE_PARTS.contains(layer))
-                && LAYERS.subList(LAYERS.indexOf(layer) + 1, LAYERS.size()).stream()
-                        .anyMatch(after -> resideInAPackage(packageOf(after)).test(used));
+    private static boolean isExempt(Dependency use) {
+        return isEnginePart(use.getOriginClass()) && isEngineValue(use.getTargetClass());
     }
 
-    private static String packageOf(String layer) {
-        return "io.gossip.core." + layer;
+    private static boolean isEnginePart(JavaClass type) {
+        return ENGINE_PARTS.contains(packageOf(type));
+    }
+
+    private static boolean isEngineValue(JavaClass type) {
+        return packageOf(type).equals("engine")
+                && type.getModifiers().contains(JavaModifier.PUBLIC)
+                && !type.getSimpleName().equals("Gossiper");
+    }
+
+    private static String packageOf(JavaClass type) {
+        return type.getPackageName().replace(ROOT, "");
     }
 
     private static boolean opensSocketsOrChannels(JavaClass used) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
-import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
+import io.gossip.core.internal.heartbeat.HeartbeatValidator;
 import java.util.Arrays;
 
 /**
@@ -43,7 +43,7 @@ final class HeartbeatIntervalWindows {
     /** Initializes or clears a member's window. It must be called before any other method for that slot. */
     void clear(int member) {
         if (member >= size.length) {
-            int slots = SlotArrayGrowthPolicy.capacityFor(member);
+            int slots = HeartbeatValidator.capacityFor(member);
             size = Arrays.copyOf(size, slots);
             newest = Arrays.copyOf(newest, slots);
             newestNanos = Arrays.copyOf(newestNanos, slots);

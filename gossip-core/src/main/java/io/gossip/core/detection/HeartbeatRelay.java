@@ -2,7 +2,7 @@
 package io.gossip.core.detection;
 
 import io.gossip.core.internal.heartbeat.HeartbeatForwardingRiseLimiter;
-import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
+import io.gossip.core.internal.heartbeat.HeartbeatValidator;
 import java.util.Arrays;
 
 /**
@@ -40,7 +40,7 @@ public final class HeartbeatRelay {
      */
     public void start(int member, long trusted) {
         if (member >= told.length) {
-            told = Arrays.copyOf(told, SlotArrayGrowthPolicy.capacityFor(member));
+            told = Arrays.copyOf(told, HeartbeatValidator.capacityFor(member));
         }
         heartbeats.start(member);
         told[member] = trusted;

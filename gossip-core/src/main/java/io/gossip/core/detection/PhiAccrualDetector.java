@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.detection;
 
-import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
+import io.gossip.core.internal.heartbeat.HeartbeatValidator;
 import java.util.Arrays;
 
 /**
@@ -69,7 +69,7 @@ public final class PhiAccrualDetector {
     public void begin(int member) {
         windows.clear(member);
         if (member >= heard.length) {
-            int slots = SlotArrayGrowthPolicy.capacityFor(member);
+            int slots = HeartbeatValidator.capacityFor(member);
             heard = Arrays.copyOf(heard, slots);
             lastSignNanos = Arrays.copyOf(lastSignNanos, slots);
             expectedNanos = Arrays.copyOf(expectedNanos, slots);

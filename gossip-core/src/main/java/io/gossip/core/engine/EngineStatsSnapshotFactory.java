@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.engine;
 
-import io.gossip.core.internal.admission.MemberAdmissionPolicy;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.memberliveness.MemberLivenessEvaluator;
+import io.gossip.core.internal.membership.MemberAdmissionPolicy;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
+import io.gossip.core.internal.membership.MemberLivenessEvaluator;
 import io.gossip.core.internal.membership.TrackedMember;
 
 /**

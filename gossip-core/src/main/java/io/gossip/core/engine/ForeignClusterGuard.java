@@ -3,9 +3,9 @@ package io.gossip.core.engine;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.dissemination.ResolvedCompactDigest;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
-import io.gossip.core.internal.protocolv2.ResolvedCompactDigest;
 import io.gossip.core.reconcile.Digest;
 import java.util.ArrayList;
 import java.util.HashMap;

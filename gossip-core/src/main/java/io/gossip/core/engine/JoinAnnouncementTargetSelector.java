@@ -2,9 +2,9 @@
 package io.gossip.core.engine;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.dissemination.ProtocolVersionNegotiator;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
-import io.gossip.core.internal.negotiation.ProtocolVersionNegotiator;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.ArrayList;
 import java.util.List;

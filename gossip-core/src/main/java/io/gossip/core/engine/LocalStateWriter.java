@@ -3,10 +3,10 @@ package io.gossip.core.engine;
 
 import io.gossip.core.engine.WriteResult.Outcome;
 import io.gossip.core.event.ClusterEvent;
-import io.gossip.core.internal.eagerpush.EagerUpdatePusher;
+import io.gossip.core.internal.dissemination.EagerUpdatePusher;
+import io.gossip.core.internal.dissemination.StateSizeLimiter;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.statelimit.StateSizeLimiter;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.state.VersionedValue;

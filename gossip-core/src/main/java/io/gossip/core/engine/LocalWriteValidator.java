@@ -4,7 +4,7 @@ package io.gossip.core.engine;
 import io.gossip.core.engine.RefusedWriteException.Reason;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
-import io.gossip.core.internal.sending.DeltaContentPolicy;
+import io.gossip.core.internal.dissemination.DeltaContentPolicy;
 
 /** Rejects local writes that could not be replicated or would stop a Rust member. */
 final class LocalWriteValidator {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.wire;
 
-import io.gossip.core.internal.compression.ZstdDecompressor;
 import io.gossip.core.internal.encoding.GossipWireFormat;
+import io.gossip.core.internal.encoding.ZstdDecompressor;
 import java.util.Arrays;
 
 /**

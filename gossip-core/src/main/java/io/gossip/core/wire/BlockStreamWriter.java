@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.wire;
 
-import io.gossip.core.internal.compression.ZstdCompressor;
 import io.gossip.core.internal.encoding.GossipWireFormat;
+import io.gossip.core.internal.encoding.ZstdCompressor;
 
 /**
  * Writes content as a block stream. All blocks but the last hold exactly 16,384 bytes, so splitting the finished

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.wire;
 
-import io.gossip.core.internal.compression.ZstdImplementationSelector;
+import io.gossip.core.internal.encoding.ZstdImplementationSelector;
 import java.util.Optional;
 
 /**

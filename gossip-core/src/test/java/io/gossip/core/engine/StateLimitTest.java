@@ -8,7 +8,7 @@ import io.gossip.core.engine.RefusedWriteException.Reason;
 import io.gossip.core.engine.VirtualCluster.Node;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.MemberState;
-import io.gossip.core.internal.statelimit.StateSizeLimiter;
+import io.gossip.core.internal.dissemination.StateSizeLimiter;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.state.EntryFootprint;

@@ -16,13 +16,13 @@ import java.util.List;
 public final class CompactDigestWriter {
     // The first byte of a digest is its kind.
     public static final int WHOLE = 0;
-    public static final int BUCKETS = 1;
+    static final int BUCKETS = 1;
     public static final int BUCKETS_ASKING_BACK = 2;
 
     // The first byte of a bucket holds its form, whether a prefix follows, and the length of the prefix.
     public static final int BRIEF = 0x00;
     public static final int NEWS = 0x40;
-    public static final int NUMBERS = 0x80;
+    static final int NUMBERS = 0x80;
     public static final int NAMES = 0xc0;
     public static final int FORM = 0xc0;
     public static final int HAS_PREFIX = 0x20;

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The constants and the little-endian number encoding of the wire format. */
+/**
+ * The constants and little-endian numbers of the wire format, and the Zstandard compression of its blocks, with a native
+ * library or a pure Java fallback.
+ */
 @NullMarked
 package io.gossip.core.internal.encoding;
 

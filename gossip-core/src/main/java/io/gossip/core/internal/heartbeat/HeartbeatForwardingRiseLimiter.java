@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.heartbeat;
 
-import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
 import java.util.Arrays;
 
 /**
@@ -49,7 +48,7 @@ public final class HeartbeatForwardingRiseLimiter {
     /** Initializes or resets a slot. It must be called before any other method for that slot. */
     public void start(int member) {
         if (member >= credit.length) {
-            grow(SlotArrayGrowthPolicy.capacityFor(member));
+            grow(HeartbeatValidator.capacityFor(member));
         }
         credit[member] = STEP;
         timed[member] = false;

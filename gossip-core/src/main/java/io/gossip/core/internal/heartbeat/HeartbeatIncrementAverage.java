@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.heartbeat;
 
-import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
 import java.util.Arrays;
 
 /**
@@ -32,7 +31,7 @@ final class HeartbeatIncrementAverage {
     /** Initializes or resets a slot. It must be called before any other method for that slot. */
     void start(int member) {
         if (member >= scaledMeans.length) {
-            scaledMeans = Arrays.copyOf(scaledMeans, SlotArrayGrowthPolicy.capacityFor(member));
+            scaledMeans = Arrays.copyOf(scaledMeans, HeartbeatValidator.capacityFor(member));
         }
         scaledMeans[member] = INITIAL * SCALE;
     }

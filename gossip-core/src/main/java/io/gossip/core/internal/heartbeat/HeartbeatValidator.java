@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.heartbeat;
 
-import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HeartbeatValidator {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
+    private static final int MIN_CAPACITY = 8;
 
     /** The increase that is always accepted. Members increment their heartbeat once per round and once per message. */
     public static final long ALLOWANCE = 1_000;
@@ -143,7 +143,7 @@ public final class HeartbeatValidator {
      */
     public void start(int member, long heartbeat) {
         if (member >= accepted.length) {
-            grow(SlotArrayGrowthPolicy.capacityFor(member));
+            grow(capacityFor(member));
         }
         accepted[member] = heartbeat;
         floor[member] = 0;
@@ -387,5 +387,13 @@ public final class HeartbeatValidator {
 
     static boolean isAbove(long left, long right) {
         return Long.compareUnsigned(left, right) > 0;
+    }
+
+    /**
+     * Returns the length for an array that is indexed by slot and must hold this one. It is 50 % more than needed, so that
+     * such arrays rarely grow. They never shrink, because slots are reused.
+     */
+    public static int capacityFor(int slot) {
+        return Math.max(MIN_CAPACITY, slot + 1 + slot / 2);
     }
 }

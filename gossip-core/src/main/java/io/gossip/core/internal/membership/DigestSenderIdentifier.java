@@ -3,6 +3,7 @@ package io.gossip.core.internal.membership;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.IdentitySuccessionRule;
 import io.gossip.core.reconcile.Digest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ public final class DigestSenderIdentifier {
     }
 
     /** Returns whether a digest lists a successor at the address of a removed identity, which is then not the sender. */
-    public boolean listsSuccessor(Digest digest, NodeIdentity removed) {
+    boolean listsSuccessor(Digest digest, NodeIdentity removed) {
         for (int i = 0; i < digest.size(); i++) {
             if (isSuccessor(digest.identity(i), removed)) {
                 return true;

@@ -3,7 +3,7 @@ package io.gossip.core.internal.membership;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.slots.SlotArrayGrowthPolicy;
+import io.gossip.core.internal.heartbeat.HeartbeatValidator;
 import io.gossip.core.state.ClusterState;
 import io.gossip.core.state.NodeState;
 import java.util.ArrayList;
@@ -41,14 +41,14 @@ public final class MemberIndex {
     private boolean[] ordinary = {};
     private boolean[] mentioned = {};
 
-    public MemberIndex(ClusterState cluster) {
+    MemberIndex(ClusterState cluster) {
         this.cluster = cluster;
     }
 
-    public void add(TrackedMember member) {
+    void add(TrackedMember member) {
         int slot = member.slot();
         if (slot >= bySlot.length) {
-            grow(SlotArrayGrowthPolicy.capacityFor(slot));
+            grow(HeartbeatValidator.capacityFor(slot));
         }
         byIdentity.put(member.identity(), member);
         bySlot[slot] = member;
@@ -66,7 +66,7 @@ public final class MemberIndex {
         mentioned = Arrays.copyOf(mentioned, length);
     }
 
-    public void remove(TrackedMember member) {
+    void remove(TrackedMember member) {
         byIdentity.remove(member.identity());
         bySlot[member.slot()] = null;
     }
@@ -90,7 +90,8 @@ public final class MemberIndex {
         return member;
     }
 
-    public @Nullable TrackedMember find(NodeIdentity identity) {
+    @Nullable
+    TrackedMember find(NodeIdentity identity) {
         int slot = slotOf(identity);
         return slot < 0 ? null : bySlot[slot];
     }
@@ -135,7 +136,7 @@ public final class MemberIndex {
      * Returns all members in identity order, including unlisted ones. The list is replaced when membership changes.
      * That also updates what depends on the order: positions, shared node ids, and which members are ordinary.
      */
-    public List<TrackedMember> inOrder() {
+    List<TrackedMember> inOrder() {
         if (!isInOrder()) {
             inOrderVersion = cluster.membershipVersion();
             inOrder = sorted();
@@ -184,7 +185,7 @@ public final class MemberIndex {
     }
 
     /** Returns the slot of the member at a position in the last list that {@link #inOrder} built. */
-    public int slotInOrder(int position) {
+    int slotInOrder(int position) {
         return slots[position];
     }
 
@@ -207,7 +208,7 @@ public final class MemberIndex {
      * Updates the cache. It must be called after each transition of a member, even if {@link TrackedMember#isOrdinary} cannot
      * have changed.
      */
-    public void update(TrackedMember member) {
+    void update(TrackedMember member) {
         ordinary[member.slot()] = member.isOrdinary();
         updates++;
     }

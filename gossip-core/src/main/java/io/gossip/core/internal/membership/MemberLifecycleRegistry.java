@@ -13,6 +13,7 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.table.IdentitySuccessionRule;
 import io.gossip.core.state.ClusterState;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.NodeSnapshot;
@@ -33,7 +34,7 @@ public final class MemberLifecycleRegistry {
     public final ClusterState cluster;
     public final NodeState self;
     public final SourceAddressTrustTracker trust = new SourceAddressTrustTracker(this::config);
-    public final UnverifiedMemberSet unverified;
+    final UnverifiedMemberSet unverified;
     public final DeadNodeMemory deadNodes;
     public final MemberIndex index;
     public final PhiAccrualDetector detector;
@@ -255,7 +256,7 @@ public final class MemberLifecycleRegistry {
     }
 
     // The mode that imitates chitchat has no quick start.
-    public boolean startsQuickly() {
+    boolean startsQuickly() {
         return config.quickStart() && config.detector().rule() != DetectorRule.REFERENCE;
     }
 
@@ -382,7 +383,7 @@ public final class MemberLifecycleRegistry {
     }
 
     /** Removes a member, and remembers only its identity and last heartbeat. */
-    public void remove(TrackedMember member) {
+    void remove(TrackedMember member) {
         long heartbeat = heartbeats.accepted(member.slot());
         forget(member);
         deadNodes.remember(member.identity(), heartbeat);
@@ -392,7 +393,7 @@ public final class MemberLifecycleRegistry {
      * Removes an unverified member without remembering it, so that a flood of them cannot displace real removed
      * members.
      */
-    public void evict(TrackedMember member) {
+    void evict(TrackedMember member) {
         forget(member);
     }
 
@@ -415,7 +416,7 @@ public final class MemberLifecycleRegistry {
         }
     }
 
-    public void setScheduledForDeletion(TrackedMember member, boolean scheduled) {
+    void setScheduledForDeletion(TrackedMember member, boolean scheduled) {
         if (member.isScheduledForDeletion() != scheduled) {
             if (scheduled) {
                 member.scheduleForDeletion();
@@ -428,7 +429,7 @@ public final class MemberLifecycleRegistry {
     }
 
     /** Retires a member because it has a live successor, or reinstates it. The caller then evaluates its liveness. */
-    public void setRetired(TrackedMember member, boolean retired) {
+    void setRetired(TrackedMember member, boolean retired) {
         if (member.isRetired() != retired) {
             if (retired) {
                 member.retire();

@@ -54,7 +54,7 @@ public final class SourceAddressTrustTracker {
     private final Supplier<GossipConfig> config;
     private Set<GossipAddress> seedNodes = Set.of();
 
-    public SourceAddressTrustTracker(Supplier<GossipConfig> config) {
+    SourceAddressTrustTracker(Supplier<GossipConfig> config) {
         this.config = config;
     }
 
@@ -87,19 +87,19 @@ public final class SourceAddressTrustTracker {
         seedNodes = addresses;
     }
 
-    public void becameKnown(GossipAddress address) {
+    void becameKnown(GossipAddress address) {
         members.put(address, members.getOrDefault(address, Counts.NONE).plus(0, 1));
     }
 
-    public void forgotten(GossipAddress address) {
+    void forgotten(GossipAddress address) {
         members.computeIfPresent(address, (a, counts) -> counts.everLive > 1 ? counts.plus(0, -1) : null);
     }
 
-    public void becameLive(GossipAddress address) {
+    void becameLive(GossipAddress address) {
         members.computeIfPresent(address, (a, counts) -> counts.plus(1, 0));
     }
 
-    public void ceasedLive(GossipAddress address) {
+    void ceasedLive(GossipAddress address) {
         members.computeIfPresent(address, (a, counts) -> counts.plus(-1, 0));
     }
 }

@@ -99,7 +99,7 @@ public final class TrackedMember {
     private boolean warnedOfLongEntry;
     private long probedInSweep;
 
-    public TrackedMember(NodeState node, Origin origin, long localVersion, long nowNanos) {
+    TrackedMember(NodeState node, Origin origin, long localVersion, long nowNanos) {
         this.node = node;
         this.localVersionAtAdmission = localVersion;
         this.origin = origin;
@@ -138,7 +138,7 @@ public final class TrackedMember {
      * Returns whether the member is live, verified, listed, in the digest, and the only one with its node id, as almost all are.
      * A heartbeat of such a member changes only numbers in tables. {@link MemberIndex} caches the result.
      */
-    public boolean isOrdinary() {
+    boolean isOrdinary() {
         return isLive() && !isUnverified() && isInDigest() && !unlisted && !leaving && !retired && !sharesNodeId;
     }
 
@@ -251,7 +251,7 @@ public final class TrackedMember {
     }
 
     /** Returns whether the member's host was found unreachable, and its heartbeat has not risen since. */
-    public boolean isUnreachable() {
+    boolean isUnreachable() {
         return unreachable;
     }
 
@@ -332,7 +332,7 @@ public final class TrackedMember {
     }
 
     /** Returns whether another identity, possibly the local one, had the same node id when the order was last built. */
-    public boolean sharesNodeId() {
+    boolean sharesNodeId() {
         return sharesNodeId;
     }
 
@@ -375,7 +375,7 @@ public final class TrackedMember {
     }
 
     /** Returns whether the member may retire its predecessors. Anyone can claim a greater generation, so it may have to sign. */
-    public boolean maySucceed() {
+    boolean maySucceed() {
         return verifiedState == null || signer != null;
     }
 
@@ -458,11 +458,11 @@ public final class TrackedMember {
     }
 
     /** Returns the liveness sweep in which the member was last probed as a suspect, or 0 if it never was. */
-    public long probedInSweep() {
+    long probedInSweep() {
         return probedInSweep;
     }
 
-    public void markProbed(long sweep) {
+    void markProbed(long sweep) {
         probedInSweep = sweep;
     }
 }

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The arrival rate is not limited, because a restarting cluster looks like an attack.
  */
-public final class UnverifiedMemberSet {
+final class UnverifiedMemberSet {
     private static final int MAX_PER_ADDRESS = 8;
 
     private final List<TrackedMember> members = new ArrayList<>();
     private final Map<GossipAddress, List<TrackedMember>> perAddress = new HashMap<>();
     private final Supplier<GossipConfig> config;
 
-    public UnverifiedMemberSet(Supplier<GossipConfig> config) {
+    UnverifiedMemberSet(Supplier<GossipConfig> config) {
         this.config = config;
     }
 
@@ -36,11 +36,11 @@ public final class UnverifiedMemberSet {
         return Math.max(1, config.maxMembers() / 4);
     }
 
-    public boolean isFull() {
+    boolean isFull() {
         return members.size() >= capacity(config.get());
     }
 
-    public boolean hasRoomAt(GossipAddress address) {
+    boolean hasRoomAt(GossipAddress address) {
         return at(address).size() < MAX_PER_ADDRESS;
     }
 
@@ -49,7 +49,7 @@ public final class UnverifiedMemberSet {
         return perAddress.getOrDefault(address, List.of());
     }
 
-    public void add(TrackedMember member) {
+    void add(TrackedMember member) {
         member.moveToUnverifiedPosition(members.size());
         members.add(member);
         perAddress
@@ -58,7 +58,7 @@ public final class UnverifiedMemberSet {
     }
 
     /** Forgets a member that was removed or verified. */
-    public void remove(TrackedMember member) {
+    void remove(TrackedMember member) {
         if (member.unverifiedPosition() < 0) {
             return;
         }
@@ -75,7 +75,8 @@ public final class UnverifiedMemberSet {
     }
 
     /** Returns a random unverified member that is not live, or null if a few attempts find none. */
-    public @Nullable TrackedMember pickForEviction(RandomGenerator random) {
+    @Nullable
+    TrackedMember pickForEviction(RandomGenerator random) {
         for (int tries = 0; tries < 8 && !members.isEmpty(); tries++) {
             TrackedMember candidate = members.get(random.nextInt(members.size()));
             if (!candidate.isLive()) {

@@ -81,7 +81,7 @@ public final class ValidatedHeartbeatTable {
     }
 
     /** See {@link HeartbeatValidator#mayMatter}. */
-    public boolean mayMatter(int slot, long heartbeat, double phi) {
+    boolean mayMatter(int slot, long heartbeat, double phi) {
         return accepted.mayMatter(slot, heartbeat, phi);
     }
 
@@ -101,7 +101,7 @@ public final class ValidatedHeartbeatTable {
     }
 
     /** See {@link HeartbeatValidator#tryAcceptSmallRise}; the caller must then {@linkplain #relay relay} an accepted heartbeat. */
-    public boolean tryAcceptSmallRise(int slot, long heartbeat, long nowNanos) {
+    boolean tryAcceptSmallRise(int slot, long heartbeat, long nowNanos) {
         return accepted.tryAcceptSmallRise(slot, heartbeat, nowNanos);
     }
 
@@ -109,7 +109,7 @@ public final class ValidatedHeartbeatTable {
      * Moves the relayed heartbeat towards an accepted one in steps, because Rust members cannot recover from a forged
      * value.
      */
-    public void relay(int slot, long heartbeat, long nowNanos) {
+    void relay(int slot, long heartbeat, long nowNanos) {
         cluster.heartbeat(
                 slot, riseLimiter.afterRelayed(slot, cluster.heartbeat(slot), heartbeat, usualPerSecond, nowNanos));
     }

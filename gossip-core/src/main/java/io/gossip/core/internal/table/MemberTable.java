@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.table;
 
-import static io.gossip.core.internal.membership.IdentitySuccessionRule.hasTakenAddress;
-import static io.gossip.core.internal.membership.IdentitySuccessionRule.hasTakenNodeId;
+import static io.gossip.core.internal.table.IdentitySuccessionRule.hasTakenAddress;
+import static io.gossip.core.internal.table.IdentitySuccessionRule.hasTakenNodeId;
 
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;

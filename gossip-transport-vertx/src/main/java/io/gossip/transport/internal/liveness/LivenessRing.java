@@ -4,7 +4,7 @@ package io.gossip.transport.internal.liveness;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.membership.IdentitySuccessionRule;
+import io.gossip.core.internal.table.IdentitySuccessionRule;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;

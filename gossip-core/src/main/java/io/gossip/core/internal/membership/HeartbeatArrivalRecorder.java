@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.membership;
+
+import io.gossip.core.detection.PhiAccrualDetector;
+
+/** Reports heartbeat arrivals to the detector, and decides which of them yield a valid inter-arrival time. */
+public final class HeartbeatArrivalRecorder {
+    private static final int FEW_SAMPLES = 5;
+
+    private HeartbeatArrivalRecorder() {}
+
+    /**
+     * Records an arrival at a time on the detector's clock. With quick start, the first arrival is enough for a sample:
+     * it counts as if there had been another one interval earlier.
+     */
+    public static void heard(MemberLifecycleRegistry members, int slot, long listenedNanos) {
+        if (members.startsQuickly() && members.detector.silenceNanos(slot, listenedNanos) < 0) {
+            long intervalNanos = members.config().gossipInterval().toNanos();
+            members.detector.signOutOfRhythm(slot, listenedNanos - intervalNanos);
+        }
+        heard(members, new int[] {slot}, 1, listenedNanos);
+    }
+
+    /**
+     * Records arrivals for the first {@code count} slots, and overwrites the array. With quick start, none may be a
+     * first arrival.
+     */
+    static void heard(MemberLifecycleRegistry members, int[] slots, int count, long listenedNanos) {
+        PhiAccrualDetector detector = members.detector;
+        boolean isWaking = members.hearing().isWaking();
+        long shortestEarlyNanos = members.hearing().shortestEarlyGapNanos();
+        long shortestNanos = members.hearing().shortestGapNanos();
+        int sampled = 0;
+        for (int i = 0; i < count; i++) {
+            int slot = slots[i];
+            int samples = detector.samples(slot);
+            boolean isTooSoon = samples > 0
+                    && detector.silenceNanos(slot, listenedNanos)
+                            < (samples < FEW_SAMPLES ? shortestEarlyNanos : shortestNanos);
+            if (isWaking || isTooSoon) {
+                detector.signOutOfRhythm(slot, listenedNanos);
+            } else {
+                slots[sampled++] = slot;
+            }
+        }
+        for (int i = 0; i < sampled; i++) {
+            detector.signOfLife(slots[i], listenedNanos);
+        }
+    }
+}

@@ -1,6 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** Tests of the pure Java zstd fallback. */
-@NullMarked
-package io.gossip.core.internal.compression;
-
-import org.jspecify.annotations.NullMarked;

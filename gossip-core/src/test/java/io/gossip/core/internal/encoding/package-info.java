@@ -1,0 +1,6 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/** Tests of the pure Java zstd fallback. */
+@NullMarked
+package io.gossip.core.internal.encoding;
+
+import org.jspecify.annotations.NullMarked;
