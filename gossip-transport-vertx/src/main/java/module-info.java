@@ -18,16 +18,9 @@ module io.gossip.transport {
     exports io.gossip.transport.lifeline;
     exports io.gossip.transport.store;
     exports io.gossip.transport.tls;
-
-    exports io.gossip.transport.internal.address to
-            io.gossip.cluster,
-            io.gossip.consistent;
     exports io.gossip.transport.internal.environment to
             io.gossip.cluster,
             io.gossip.consistent;
-    exports io.gossip.transport.internal.health to
-            io.gossip.cluster,
-            io.gossip.common;
     exports io.gossip.transport.internal.logging to
             io.gossip.cluster,
             io.gossip.common,
@@ -48,9 +41,9 @@ module io.gossip.transport {
             io.gossip.cluster,
             io.gossip.messaging,
             io.gossip.web;
-    exports io.gossip.transport.internal.singleton to
-            io.gossip.consistent,
-            io.gossip.eventbus;
+    exports io.gossip.transport.internal.startup to
+            io.gossip.cluster,
+            io.gossip.consistent;
     exports io.gossip.transport.internal.timer to
             io.gossip.cluster,
             io.gossip.consistent,

@@ -107,7 +107,7 @@ public final class ClusterSingleton extends VerticleBase {
             long leaseMillis = (millis + SingletonStopTimeouts.ELECTION_MILLIS) * 10 / 9 + 1;
             throw new IllegalArgumentException("A stop margin of " + millis + " ms would let a Raft election stop the"
                     + " singleton. Lower it to " + maxMillis + " ms"
-                    + (leaseMillis <= NodeInternals.maxLockLeaseMillis()
+                    + (leaseMillis <= NodeInternals.MAX_LOCK_LEASE_MILLIS
                             ? ", or raise lock-lease to " + leaseMillis + " ms"
                             : ""));
         }

@@ -7,6 +7,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.signature.SignatureRules;
 import io.gossip.core.signature.TrustedSigner;
 import io.gossip.core.state.SharedInstances;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.option.OptionException;
 import java.time.Duration;
 
@@ -17,8 +18,6 @@ import java.time.Duration;
 final class EngineConfigFactory {
     /** In the worst case, a decoded stream takes about nine times its size, in addition to two copies of its bytes. */
     private static final int STREAM_HEAP_DIVISOR = 32;
-
-    private static final int STATE_HEAP_DIVISOR = 4;
 
     /** Nodes in one process usually know the same members and keys, so they share those objects. */
     private static final SharedInstances SHARED = new SharedInstances(2_048);
@@ -46,7 +45,7 @@ final class EngineConfigFactory {
                 .maxMembers(options.getMaxMembers())
                 .maxEntryBytes(options.getMaxEntryBytes())
                 .maxStreamBytes(maxStreamBytes(options, heapBytes))
-                .maxStateBytes(maxStateBytes(options, heapBytes))
+                .maxStateBytes(NodeInternals.maxStateBytes(options, heapBytes))
                 .maxDatagramBytes(payloadBytes(options.getMaxDatagramBytes(), transport))
                 .authenticated(requiresAuthentication(options))
                 .replyLimitBytes(options.getReplyLimitBytes())
@@ -84,20 +83,9 @@ final class EngineConfigFactory {
         return set != null ? set : maxStreamBytes(heapBytes);
     }
 
-    static long maxStateBytes(GossipNodeOptions options, long heapBytes) {
-        Long set = options.getMaxStateBytes();
-        return set != null ? set : maxStateBytes(heapBytes);
-    }
-
     static int maxStreamBytes(long heapBytes) {
         return (int) Math.max(
                 NodeOptionTable.MIN_STREAM_BYTES,
                 Math.min(GossipNodeOptions.DEFAULT_MAX_STREAM_BYTES, heapBytes / STREAM_HEAP_DIVISOR));
-    }
-
-    static long maxStateBytes(long heapBytes) {
-        return Math.max(
-                NodeOptionTable.MIN_STATE_BYTES,
-                Math.min(GossipNodeOptions.DEFAULT_MAX_STATE_BYTES, heapBytes / STATE_HEAP_DIVISOR));
     }
 }

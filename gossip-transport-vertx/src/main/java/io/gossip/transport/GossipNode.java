@@ -16,16 +16,16 @@ import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.Handover;
-import io.gossip.transport.internal.address.ClusterManagerAddressHints;
 import io.gossip.transport.internal.environment.Environment;
-import io.gossip.transport.internal.health.NodeHealth;
 import io.gossip.transport.internal.liveness.SuccessorCheck;
+import io.gossip.transport.internal.node.NodeHealth;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.DeprecatedPeerChannelAdapter;
 import io.gossip.transport.internal.peer.PeerPortConnectionManager;
 import io.gossip.transport.internal.peer.PeerStreamEndpoint;
 import io.gossip.transport.internal.persistence.NodeStateRecorder;
+import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.gossip.transport.internal.vertx.CancellableSubscriptionExecutor;
 import io.gossip.transport.internal.vertx.MinimumVertxVersionCheck;
@@ -622,16 +622,6 @@ public final class GossipNode {
         @Override
         public NodeInternals of(GossipNode node) {
             return node.internals;
-        }
-
-        @Override
-        public long maxStateBytes(GossipNodeOptions options, long heapBytes) {
-            return EngineConfigFactory.maxStateBytes(options, heapBytes);
-        }
-
-        @Override
-        public long maxLockLeaseMillis() {
-            return NodeOptionTable.MAX_LOCK_LEASE_MILLIS;
         }
 
         @Override

@@ -14,7 +14,7 @@ import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.internal.environment.ProcessSettings;
-import io.gossip.transport.internal.settings.EmbeddedNodeConfigReader;
+import io.gossip.transport.internal.startup.EmbeddedNodeConfigReader;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionException;
 import io.vertx.core.json.JsonObject;

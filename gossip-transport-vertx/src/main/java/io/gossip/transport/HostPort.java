@@ -2,7 +2,7 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.internal.hostlookup.IdnHostNameConverter;
+import io.gossip.transport.internal.discovery.IdnHostNameConverter;
 import io.gossip.transport.option.OptionException;
 import java.util.Locale;
 import java.util.Optional;

@@ -3,8 +3,6 @@ package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.environment.Environment;
-import io.gossip.transport.internal.udp.SharedEventLoopUdpBuffers;
-import io.gossip.transport.internal.udp.TimeLimitedReceiveAllocator;
 import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;

@@ -27,7 +27,8 @@ import io.gossip.core.identity.Utf8;
 import io.gossip.core.identity.Zones;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.signature.TrustedSigner;
-import io.gossip.transport.internal.seeds.SeedSyntaxCheck;
+import io.gossip.transport.internal.discovery.FaultTolerantSeedFetcher;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionException;
@@ -50,8 +51,6 @@ public final class NodeOptionTable {
     private static final int MAX_ID_BYTES = 1_024;
     static final int MIN_DATAGRAM_BYTES = 512;
     static final int MIN_STREAM_BYTES = 65_535;
-    static final long MIN_STATE_BYTES = 1L << 20;
-    static final long MAX_LOCK_LEASE_MILLIS = 600_000;
     private static final long HOUR = 3_600_000;
     private static final long YEAR = 365 * 24 * HOUR;
 
@@ -160,7 +159,7 @@ public final class NodeOptionTable {
             .fixed();
 
     static final Option<List<String>> SEED_NODES = OPTIONS.define(
-                    NETWORK, "seedNodes", Form.list(new AddressType(SeedSyntaxCheck::check), "strings"))
+                    NETWORK, "seedNodes", Form.list(new AddressType(FaultTolerantSeedFetcher::checkSyntax), "strings"))
             .key("seed")
             .description(
                     "A seed node, which this member contacts to join the cluster. A DNS name stands for all of its "
@@ -313,7 +312,7 @@ public final class NodeOptionTable {
             .live();
 
     static final Option<Long> MAX_STATE_BYTES = OPTIONS.define(
-                    LIMITS, "maxStateBytes", Form.bytes(MIN_STATE_BYTES, 1L << 40))
+                    LIMITS, "maxStateBytes", Form.bytes(NodeInternals.MIN_STATE_BYTES, 1L << 40))
             .defaultText("1/4 of the heap, at most 1GiB")
             .description(
                     "The limit on the keys and values of all members together, counting 128 extra bytes per entry.")
@@ -463,7 +462,7 @@ public final class NodeOptionTable {
             .fixed();
 
     static final Option<Long> LOCK_LEASE = OPTIONS.define(
-                    CONSISTENT_DATA, "lockLeaseMillis", Form.millis(3_000, MAX_LOCK_LEASE_MILLIS))
+                    CONSISTENT_DATA, "lockLeaseMillis", Form.millis(3_000, NodeInternals.MAX_LOCK_LEASE_MILLIS))
             .scopes(VERTICLE, CLUSTER_MANAGER)
             .defaultValue(DEFAULT_LOCK_LEASE.toMillis())
             .description("The time for which this member keeps its locks while it is unresponsive.")

@@ -3,8 +3,8 @@ package io.gossip.transport;
 
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.ProcessSettings;
-import io.gossip.transport.internal.settings.ClusterIdCheck;
-import io.gossip.transport.internal.settings.IgnoredSettings;
+import io.gossip.transport.internal.startup.ClusterIdCheck;
+import io.gossip.transport.internal.startup.IgnoredSettings;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.option.ConfigKeyMetadata.Scope;
 import io.vertx.core.Future;

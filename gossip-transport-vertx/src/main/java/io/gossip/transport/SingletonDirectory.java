@@ -3,7 +3,7 @@ package io.gossip.transport;
 
 import io.gossip.transport.group.SingletonStatus;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
+import io.gossip.transport.internal.node.SingletonCandidateAnnouncement;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.util.List;

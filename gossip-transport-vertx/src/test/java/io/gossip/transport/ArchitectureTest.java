@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
-import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static io.gossip.testkit.ArchitectureChecks.packagesOf;
+import static io.gossip.testkit.ArchitectureChecks.checkTiers;
 import static io.gossip.testkit.ArchitectureChecks.productionClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,29 +20,23 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
     private static final String ROOT = "io.gossip.transport";
 
-    /** Each package may depend only on those before it. */
-    private static final List<String> LAYERS = List.of(
-            "store",
-            "group",
-            "internal.singleton",
-            "internal.timer",
-            "internal.vertx",
-            "internal.environment",
-            "internal.logging",
-            "internal.health",
-            "internal.settings",
-            "internal.hostlookup",
-            "internal.seeds",
-            "internal.address",
-            "internal.udp",
-            "internal.event",
-            "internal.persistence",
-            "tls",
-            "internal.security",
-            "internal.peer",
-            "internal.liveness",
-            "lifeline",
-            "internal.node");
+    /** A package may use those of its own tier and of earlier tiers, but not in a cycle. */
+    private static final List<Set<String>> TIERS = List.of(
+            // Values, and access to Vert.x and the machine
+            Set.of("store", "group", "internal.timer", "internal.vertx", "internal.environment", "internal.logging"),
+            // The parts of a node
+            Set.of(
+                    "internal.startup",
+                    "internal.discovery",
+                    "internal.event",
+                    "internal.persistence",
+                    "tls",
+                    "internal.security",
+                    "internal.peer",
+                    "internal.liveness",
+                    "lifeline"),
+            // The node, and what the other modules see of it
+            Set.of("internal.node", ""));
 
     /**
      * The types of the root package that each layer uses. They are values and extension interfaces, which must stay
@@ -51,7 +44,7 @@ class ArchitectureTest {
      * the facade.
      */
     private static final Map<String, Set<String>> ROOT_TYPES = Map.of(
-            "internal.seeds",
+            "internal.discovery",
             Set.of("HostPort", "SeedSource"),
             "internal.security",
             Set.of("Transport", "GossipSocket", "Datagram", "PlainDatagrams"),
@@ -61,29 +54,9 @@ class ArchitectureTest {
     private static final JavaClasses TRANSPORT = productionClasses();
 
     @Test
-    void everyPackageIsALayer() {
-        Set<String> packages = packagesOf(TRANSPORT).stream()
-                .filter(name -> !name.equals(ROOT))
-                .map(name -> name.substring(ROOT.length() + 1))
-                .collect(Collectors.toSet());
-
-        assertThat(packages).containsExactlyInAnyOrderElementsOf(LAYERS);
-    }
-
-    @Test
-    void layersDependOnlyOnEarlierLayers() {
-        for (int i = 0; i < LAYERS.size(); i++) {
-            Set<String> later = LAYERS.subList(i + 1, LAYERS.size()).stream()
-                    .map(layer -> ROOT + "." + layer)
-                    .collect(Collectors.toSet());
-            noClasses()
-                    .that()
-                    .resideInAPackage(ROOT + "." + LAYERS.get(i))
-                    .should()
-                    .dependOnClassesThat(
-                            describe("belong to a later layer", type -> later.contains(type.getPackageName())))
-                    .check(TRANSPORT);
-        }
+    void packagesFormTiersWithoutCycles() {
+        // The next test lists the uses of the root package.
+        checkTiers(TRANSPORT, ROOT, TIERS, (user, used) -> used.lastIndexOf('.') == ROOT.length());
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.gossip.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.transport.internal.settings.ClusterIdCheck;
+import io.gossip.transport.internal.startup.ClusterIdCheck;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

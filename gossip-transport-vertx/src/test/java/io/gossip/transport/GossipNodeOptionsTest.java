@@ -10,6 +10,7 @@ import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ProtocolVersion;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Method;
@@ -189,7 +190,8 @@ class GossipNodeOptionsTest {
     })
     void lowersDefaultLimitsOnSmallHeap(long heapBytes, int streamBytes, long stateBytes) {
         assertThat(EngineConfigFactory.maxStreamBytes(heapBytes)).isEqualTo(streamBytes);
-        assertThat(EngineConfigFactory.maxStateBytes(heapBytes)).isEqualTo(stateBytes);
+        assertThat(NodeInternals.maxStateBytes(new GossipNodeOptions(), heapBytes))
+                .isEqualTo(stateBytes);
     }
 
     /** Prints the default receive buffer size. Runs in a JVM with its own heap size. */
@@ -234,11 +236,11 @@ class GossipNodeOptionsTest {
 
         assertThat(unset.toJson().fieldNames()).doesNotContain("maxStreamBytes", "maxStateBytes");
         assertThat(EngineConfigFactory.maxStreamBytes(unset, 64L << 20)).isEqualTo(2 << 20);
-        assertThat(EngineConfigFactory.maxStateBytes(unset, 64L << 20)).isEqualTo(16L << 20);
+        assertThat(NodeInternals.maxStateBytes(unset, 64L << 20)).isEqualTo(16L << 20);
         GossipNodeOptions set =
                 new GossipNodeOptions().setMaxStreamBytes(70_000).setMaxStateBytes(2_000_000L);
         assertThat(EngineConfigFactory.maxStreamBytes(set, 64L << 20)).isEqualTo(70_000);
-        assertThat(EngineConfigFactory.maxStateBytes(set, 64L << 20)).isEqualTo(2_000_000);
+        assertThat(NodeInternals.maxStateBytes(set, 64L << 20)).isEqualTo(2_000_000);
         assertThat(set.setMaxStreamBytes(null).setMaxStateBytes(null)).isEqualTo(unset);
     }
 

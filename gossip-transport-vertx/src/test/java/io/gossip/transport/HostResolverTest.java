@@ -4,8 +4,8 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.internal.hostlookup.HostResolver;
-import io.gossip.transport.internal.hostlookup.RetryingHostResolver;
+import io.gossip.transport.internal.discovery.HostResolver;
+import io.gossip.transport.internal.discovery.RetryingHostResolver;
 import io.gossip.transport.internal.logging.RecordingLogger;
 import io.gossip.transport.internal.timer.ManualTimers;
 import io.vertx.core.Future;

@@ -4,8 +4,8 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.transport.internal.environment.ProcessSettings;
-import io.gossip.transport.internal.settings.EmbeddedNodeConfigReader;
-import io.gossip.transport.internal.settings.IgnoredSettings;
+import io.gossip.transport.internal.startup.EmbeddedNodeConfigReader;
+import io.gossip.transport.internal.startup.IgnoredSettings;
 import io.gossip.transport.option.ConfigKeyMetadata.Scope;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.internal.address.ClusterManagerAddressHints;
-import io.gossip.transport.internal.hostlookup.HostResolver;
+import io.gossip.transport.internal.discovery.HostResolver;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
+import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.vertx.core.Future;
 import java.net.UnknownHostException;

@@ -4,9 +4,9 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.internal.address.NodeIdGenerator;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.logging.RecordingLogger;
+import io.gossip.transport.internal.startup.NodeIdGenerator;
 import io.gossip.transport.internal.timer.GossipRoundScheduler;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;

@@ -4,7 +4,7 @@ package io.gossip.cli.config;
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.CommandStreams;
 import io.gossip.config.internal.source.ConfigException;
-import io.gossip.transport.internal.settings.ClusterIdCheck;
+import io.gossip.transport.internal.startup.ClusterIdCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -8,8 +8,14 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.PackageMatchers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,5 +48,49 @@ public final class ArchitectureChecks {
     /** Matches the classes that {@link #use} the internal packages of Vert.x, reflection or method handles. */
     public static DescribedPredicate<JavaClass> useVertxInternalsOrReflection() {
         return use("io.vertx..internal..", "io.vertx..impl..", "java.lang.reflect..", "java.lang.invoke..");
+    }
+
+    /**
+     * Checks that the tiers list exactly the packages of a module, that no package uses a later tier, and that there are no
+     * cycles. An inlined constant counts as a use.
+     *
+     * @param tiers the names of the packages relative to {@code root}, which itself has the empty name
+     * @param isExempt whether a package, by its relative name, may use a top-level class regardless of these rules
+     * @throws AssertionError if a rule is broken
+     */
+    public static void checkTiers(
+            JavaClasses types, String root, List<Set<String>> tiers, BiPredicate<String, String> isExempt) {
+        Map<String, Integer> tierOf = new HashMap<>();
+        for (int tier = 0; tier < tiers.size(); tier++) {
+            for (String name : tiers.get(tier)) {
+                tierOf.put(name, tier);
+            }
+        }
+        Map<String, Set<String>> uses = new TreeMap<>();
+        for (JavaClass type : types) {
+            String user = relativePackage(type.getName(), root);
+            Set<String> used = uses.computeIfAbsent(user, absent -> new TreeSet<>());
+            ConstantPool.classesOf(type.getName())
+                    .filter(name -> types.contain(name) && !isExempt.test(user, name))
+                    .forEach(name -> used.add(relativePackage(name, root)));
+            used.remove(user);
+        }
+        if (!uses.keySet().equals(tierOf.keySet())) {
+            throw new AssertionError("the tiers " + tiers + " must list exactly the packages " + uses.keySet());
+        }
+        uses.forEach((user, used) -> {
+            if (used.stream().anyMatch(name -> tierOf.getOrDefault(name, 0) > tierOf.getOrDefault(user, 0))) {
+                throw new AssertionError("'" + user + "' uses a package of a later tier, one of " + used);
+            }
+        });
+        while (!uses.isEmpty()) {
+            if (!uses.values().removeIf(used -> Collections.disjoint(used, uses.keySet()))) {
+                throw new AssertionError("there is a cycle among the packages " + uses);
+            }
+        }
+    }
+
+    private static String relativePackage(String className, String root) {
+        return className.substring(root.length(), className.lastIndexOf('.')).replaceFirst("^\\.", "");
     }
 }

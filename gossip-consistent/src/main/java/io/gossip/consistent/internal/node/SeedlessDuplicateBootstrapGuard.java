@@ -4,8 +4,8 @@ package io.gossip.consistent.internal.node;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.address.NodeStartupInfo;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.startup.NodeStartupInfo;
 import java.util.List;
 
 /**

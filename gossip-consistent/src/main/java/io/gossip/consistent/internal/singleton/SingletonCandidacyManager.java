@@ -4,7 +4,7 @@ package io.gossip.consistent.internal.singleton;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
+import io.gossip.transport.internal.node.SingletonCandidateAnnouncement;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@
 package io.gossip.consistent.internal.singleton;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
-import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement.State;
+import io.gossip.transport.internal.node.SingletonCandidateAnnouncement;
+import io.gossip.transport.internal.node.SingletonCandidateAnnouncement.State;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

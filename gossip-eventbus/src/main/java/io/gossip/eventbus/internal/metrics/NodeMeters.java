@@ -17,7 +17,7 @@ import io.gossip.transport.Subscription;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
+import io.gossip.transport.internal.node.SingletonCandidateAnnouncement;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.gossip.transport.store.StoreHealth;

@@ -3,7 +3,7 @@ package io.gossip.eventbus.internal.metrics;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.group.SingletonStatus;
-import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
+import io.gossip.transport.internal.node.SingletonCandidateAnnouncement;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;

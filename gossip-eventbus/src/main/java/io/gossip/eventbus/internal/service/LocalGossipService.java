@@ -39,7 +39,7 @@ import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
+import io.gossip.transport.internal.node.SingletonCandidateAnnouncement;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement;
-import io.gossip.transport.internal.singleton.SingletonCandidateAnnouncement.State;
+import io.gossip.transport.internal.node.SingletonCandidateAnnouncement;
+import io.gossip.transport.internal.node.SingletonCandidateAnnouncement.State;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -8,10 +8,9 @@ import io.gossip.core.internal.table.MemberTable;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupPart;
-import io.gossip.transport.internal.address.ClusterManagerAddressHints;
-import io.gossip.transport.internal.health.NodeHealth;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.PeerStreamEndpoint;
+import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -41,11 +40,15 @@ public abstract class NodeInternals {
 
         Future<GossipNode> startEmbedded(
                 Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressHints);
-
-        long maxStateBytes(GossipNodeOptions options, long heapBytes);
-
-        long maxLockLeaseMillis();
     }
+
+    /** The upper limit of the option {@code lock-lease}. */
+    public static final long MAX_LOCK_LEASE_MILLIS = 600_000;
+
+    /** The lower limit of the option {@code max-state-bytes}. */
+    public static final long MIN_STATE_BYTES = 1L << 20;
+
+    private static final int STATE_HEAP_DIVISOR = 4;
 
     private static volatile @Nullable Provider provider;
 
@@ -71,12 +74,12 @@ public abstract class NodeInternals {
 
     /** Returns the limit of the gossip state that a node with these options has with a heap of this size. */
     public static long maxStateBytes(GossipNodeOptions options, long heapBytes) {
-        return initializedProvider().maxStateBytes(options, heapBytes);
-    }
-
-    /** Returns the upper limit of the option {@code lock-lease}. */
-    public static long maxLockLeaseMillis() {
-        return initializedProvider().maxLockLeaseMillis();
+        Long set = options.getMaxStateBytes();
+        return set != null
+                ? set
+                : Math.max(
+                        MIN_STATE_BYTES,
+                        Math.min(GossipNodeOptions.DEFAULT_MAX_STATE_BYTES, heapBytes / STATE_HEAP_DIVISOR));
     }
 
     private static Provider initializedProvider() {

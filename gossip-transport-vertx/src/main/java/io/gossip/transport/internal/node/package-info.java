@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Access to a running node for the other modules of this library. */
+/**
+ * What the other modules of this library see of a running node: its internal operations, the faults that it observes in
+ * itself, and the cluster singletons that members announce.
+ */
 @NullMarked
 package io.gossip.transport.internal.node;
 

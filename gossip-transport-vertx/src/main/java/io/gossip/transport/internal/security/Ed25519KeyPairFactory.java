@@ -8,11 +8,11 @@ import java.security.SecureRandom;
 import java.security.spec.NamedParameterSpec;
 
 /** Creates Ed25519 key pairs from given private bytes. */
-public final class Ed25519KeyPairFactory {
+final class Ed25519KeyPairFactory {
     private Ed25519KeyPairFactory() {}
 
     /** {@return the key pair whose private key is these 32 bytes} */
-    public static KeyPair fromPrivateBytes(byte[] privateBytes) {
+    static KeyPair fromPrivateBytes(byte[] privateBytes) {
         // The JDK computes a public key only while it generates a pair, so the generator is given these bytes as its
         // randomness.
         SecureRandom given = new SecureRandom() {
