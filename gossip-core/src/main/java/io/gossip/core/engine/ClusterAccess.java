@@ -9,6 +9,7 @@ import io.gossip.core.state.NodeSnapshot;
 import io.gossip.core.state.VersionedValue;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -145,6 +146,15 @@ public interface ClusterAccess {
 
     /** {@return the engine's counters and gauges} */
     EngineStats stats();
+
+    /**
+     * {@return an immutable map with the total of every counter} It includes those that {@link EngineStats} lacks.
+     *
+     * @throws UnsupportedOperationException if this object was not provided by an engine
+     */
+    default Map<EngineCounter, Long> counters() {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement counters()");
+    }
 
     /**
      * Replaces the copy of a member's state with one that was obtained outside gossip, if that one is newer. States are

@@ -297,7 +297,7 @@ final class DigestMembershipUpdater {
     }
 
     private void reportJump(TrackedMember member, long heartbeat) {
-        if (counters.heartbeatJumps++ == 0) {
+        if (counters.increment(EngineCounter.HEARTBEAT_JUMPS) == 1) {
             effects.notice(
                     Effect.Notice.Kind.IMPLAUSIBLE_CLAIM,
                     "ignoring an implausible heartbeat of " + member.identity() + ": received "

@@ -7,6 +7,8 @@ import java.util.Map;
 /**
  * The counters and gauges of one engine. Counters are totals since the start, and gauges are current values.
  *
+ * <p>The components of this record are fixed. A new counter is added only to {@link EngineCounter}.
+ *
  * @param rounds the gossip rounds started
  * @param received the datagrams and bytes received, by type; types that never occurred are absent
  * @param sent the datagrams and bytes returned for sending, by type

@@ -82,7 +82,7 @@ final class GossipHandshakeHandler {
             }
         } else if (message instanceof Message.BadCluster) {
             counters.received(DatagramType.BAD_CLUSTER, requestBytes);
-            counters.badClusters++;
+            counters.increment(EngineCounter.BAD_CLUSTERS);
             reportOtherCluster(
                     source,
                     source + " rejected this node's cluster id '"
@@ -94,7 +94,7 @@ final class GossipHandshakeHandler {
 
     private void syn(Message.Syn syn, ProtocolVersion version, int requestBytes, GossipAddress source, long nowNanos) {
         if (!syn.clusterId().equals(members.config().clusterId())) {
-            counters.badClusters++;
+            counters.increment(EngineCounter.BAD_CLUSTERS);
             reportOtherCluster(
                     source,
                     source + " belongs to cluster '" + syn.clusterId() + "', but this node belongs to '"
@@ -117,7 +117,7 @@ final class GossipHandshakeHandler {
                 ? outgoing.synAck(version, syn.digest(), source, maxBytes)
                 : outgoing.compactSynAck(resolved, requestBytes, source, maxBytes);
         if (response == null) {
-            counters.repliesLimited++;
+            counters.increment(EngineCounter.REPLIES_LIMITED);
             return;
         }
         charge(response.length, requestBytes, maxBytes, source, nowNanos);
@@ -237,16 +237,17 @@ final class GossipHandshakeHandler {
 
     private CatchUpDriver.Response process(
             Delta delta, ProtocolVersion version, int bytes, GossipAddress source, long nowNanos) {
-        long appliedBefore = counters.deltaEntriesApplied;
+        long appliedBefore = counters.get(EngineCounter.DELTA_ENTRIES_APPLIED);
         if (!delta.isEmpty()) {
             deltas.process(delta, source, nowNanos);
         }
-        return new CatchUpDriver.Response(source, version, delta, bytes, counters.deltaEntriesApplied > appliedBefore);
+        return new CatchUpDriver.Response(
+                source, version, delta, bytes, counters.get(EngineCounter.DELTA_ENTRIES_APPLIED) > appliedBefore);
     }
 
     private void charge(int answerBytes, int requestBytes, int maxBytes, GossipAddress source, long nowNanos) {
         if (maxBytes < members.config().maxDatagramBytes() && outgoing.wasTruncated()) {
-            counters.repliesLimited++;
+            counters.increment(EngineCounter.REPLIES_LIMITED);
         }
         replyLimit.answered(answerBytes, requestBytes, source, nowNanos);
     }

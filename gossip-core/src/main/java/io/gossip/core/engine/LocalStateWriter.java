@@ -186,7 +186,7 @@ final class LocalStateWriter {
     }
 
     private void rejectClaim(long claimed, long own) {
-        if (counters.implausibleClaims++ == 0) {
+        if (counters.increment(EngineCounter.IMPLAUSIBLE_CLAIMS) == 1) {
             effects.notice(
                     Effect.Notice.Kind.IMPLAUSIBLE_CLAIM,
                     "ignoring an implausible heartbeat or version of this node: a peer reports "
@@ -208,7 +208,7 @@ final class LocalStateWriter {
         }
         renumbered = true;
         renumberedAtNanos = nowNanos;
-        counters.renumberings++;
+        counters.increment(EngineCounter.RENUMBERINGS);
         report(true, node.renumberAbove(newGcVersion, nowNanos));
         effects.notice(
                 Effect.Notice.Kind.OWN_STATE_RENUMBERED,

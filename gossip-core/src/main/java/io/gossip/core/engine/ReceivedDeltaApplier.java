@@ -62,7 +62,7 @@ final class ReceivedDeltaApplier {
                 isReceipt = push.isOn() && members.trust.isLiveMember(source);
                 receipts.receiptShows(source, nodeDelta.maxVersion());
             } else if (member == null || !mayUpdate(member, source, level)) {
-                counters.nodeDeltasIgnored++;
+                counters.increment(EngineCounter.NODE_DELTAS_IGNORED);
             } else {
                 long scanned = member.node.scannedVersion();
                 anyReset |= apply(member, nodeDelta, source, nowNanos);
@@ -117,8 +117,10 @@ final class ReceivedDeltaApplier {
                 }
             }
             case REJECT_FROM_FUTURE, REJECT_MISSED_DELETIONS, REJECT_ALREADY_KNOWN, REJECT_BARE -> {
-                counters.nodeDeltasRejected++;
-                counters.deltaEntriesRejected += nodeDelta.mutations().size();
+                counters.increment(EngineCounter.NODE_DELTAS_REJECTED);
+                counters.add(
+                        EngineCounter.DELTA_ENTRIES_REJECTED,
+                        nodeDelta.mutations().size());
             }
         }
         if (applied.verdict() == DeltaVerdict.APPLY && before != 0 && grew) {
@@ -128,9 +130,9 @@ final class ReceivedDeltaApplier {
     }
 
     private void applied(TrackedMember member, AppliedDelta applied, long nowNanos) {
-        counters.deltaEntriesApplied += applied.stored();
+        counters.add(EngineCounter.DELTA_ENTRIES_APPLIED, applied.stored());
         if (applied.reset()) {
-            counters.resets++;
+            counters.increment(EngineCounter.RESETS);
         }
         if (!member.isUnlisted()) {
             effects.changed(new ClusterEvent.KeysChanged(

@@ -37,6 +37,11 @@ class NoticesTest {
         EngineStats stats = node.with(ClusterAccess::stats);
         assertThat(stats.stateCapped()).isEqualTo(5);
         assertThat(stats.nodeDeltasIgnored()).isZero();
+        Map<EngineCounter, Long> counters = node.with(ClusterAccess::counters);
+        assertThat(counters)
+                .containsOnlyKeys(EngineCounter.values())
+                .containsEntry(EngineCounter.STATE_CAPPED, 5L)
+                .containsEntry(EngineCounter.NODE_DELTAS_IGNORED, 0L);
         assertThat(notices(node, Effect.Notice.Kind.STATE_CAPPED))
                 .singleElement()
                 .asString()

@@ -2,6 +2,7 @@
 package io.gossip.core.internal.dissemination;
 
 import io.gossip.core.engine.Effect;
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
@@ -123,7 +124,7 @@ final class CompactHandshakeDigestFactory {
     // Rotates through the buckets, from a different start on each member. A random choice would make the longest
     // silences 50 % longer.
     private Digest partialSynDigest(int availableBytes) {
-        counters.digestsPartial++;
+        counters.increment(EngineCounter.DIGESTS_PARTIAL);
         List<HashRange> ranges = ordered.ranges();
         CompactDigestBuilder builder = new CompactDigestBuilder(ordered, availableBytes, random);
         builder.introduce(members.self);

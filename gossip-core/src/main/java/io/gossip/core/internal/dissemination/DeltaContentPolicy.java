@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.dissemination;
 
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.engine.Profile;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.effects.EngineCounters;
@@ -60,7 +61,7 @@ public final class DeltaContentPolicy implements DeltaPolicy {
         // A peer that receives the versions around such a key considers itself up to date, and does not get the key
         // from others before it is written again. Each one is therefore counted.
         if (protectsRustPeers && harmsRustPeers(key)) {
-            counters.harmfulKeysHeld++;
+            counters.increment(EngineCounter.HARMFUL_KEYS_HELD);
             return true;
         }
         return false;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.dissemination;
 
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
@@ -404,7 +405,7 @@ public final class OutgoingMessageEncoder {
 
     private void count(Delta delta) {
         for (NodeDelta nodeDelta : delta.nodeDeltas()) {
-            counters.deltaEntriesSent += nodeDelta.mutations().size();
+            counters.add(EngineCounter.DELTA_ENTRIES_SENT, nodeDelta.mutations().size());
         }
     }
 

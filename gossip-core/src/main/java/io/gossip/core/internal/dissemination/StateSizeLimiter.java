@@ -2,6 +2,7 @@
 package io.gossip.core.internal.dissemination;
 
 import io.gossip.core.engine.Effect;
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
@@ -122,7 +123,7 @@ public final class StateSizeLimiter {
         if (growth > 0
                 && !member.wasEverLive()
                 && (member.node.footprint() + growth > UNVERIFIED_BYTES || !fits(growth))) {
-            counters.nodeDeltasIgnored++;
+            counters.increment(EngineCounter.NODE_DELTAS_IGNORED);
             return false;
         }
         if (!fits(growth)) {
@@ -202,7 +203,7 @@ public final class StateSizeLimiter {
         NodeState node = member.node;
         boolean wasBlank = node.entryCount() == 0 && node.maxVersion() == 0 && node.lastGcVersion() == 0;
         members.evicted.evict(member);
-        counters.evictions++;
+        counters.increment(EngineCounter.EVICTIONS);
         if (member.requiresSignature()) {
             verification.evicted(member, nowNanos);
         } else if (!wasBlank && !member.isUnlisted()) {
@@ -220,11 +221,11 @@ public final class StateSizeLimiter {
             }
         }
         members.evicted.skip(member, delta);
-        counters.nodeDeltasIgnored++;
+        counters.increment(EngineCounter.NODE_DELTAS_IGNORED);
     }
 
     private void countCapped(TrackedMember member) {
-        counters.stateCapped++;
+        counters.increment(EngineCounter.STATE_CAPPED);
         capped = true;
         if (!reportedCap) {
             reportedCap = true;

@@ -2,6 +2,7 @@
 package io.gossip.core.internal.dissemination;
 
 import io.gossip.core.engine.Effect;
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
@@ -133,7 +134,7 @@ final class V0V1DigestWriter {
             }
         }
         wasPart = true;
-        counters.digestsPartial += isNeeded.getAsBoolean() ? 1 : 0;
+        counters.add(EngineCounter.DIGESTS_PARTIAL, isNeeded.getAsBoolean() ? 1 : 0);
         if (hasWholeDatagram) {
             warnOfSize(members.config().maxDatagramBytes());
         }

@@ -2,6 +2,7 @@
 package io.gossip.core.internal.effects;
 
 import io.gossip.core.engine.Effect;
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.Utf8;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ public final class EffectBuffer {
             case EMIT_AS_LAST ->
                 pending.add(new Effect.Notice(
                         kind, oneLine(text) + " (further " + kind + " notices of the next minute are only counted)"));
-            case COUNT -> counters.noticesWithheld++;
+            case COUNT -> counters.increment(EngineCounter.NOTICES_WITHHELD);
         }
     }
 

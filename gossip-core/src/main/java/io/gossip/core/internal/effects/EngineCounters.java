@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.effects;
 
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.engine.EngineStats.Traffic;
 import io.gossip.core.wire.DecodeError;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** The engine's running totals. They are plain fields, because only the engine updates them, on one thread. */
+/** The engine's running totals. They need no synchronization, because only the engine updates them, on one thread. */
+@SuppressWarnings("EnumOrdinal") // never stored or sent
 public final class EngineCounters {
     /** The datagrams and bytes by message type. */
     private static final class Tally {
@@ -17,7 +20,6 @@ public final class EngineCounters {
         private final long[] datagrams = new long[TYPES.length];
         private final long[] bytes = new long[TYPES.length];
 
-        @SuppressWarnings("EnumOrdinal") // never stored or sent
         void count(DatagramType type, int length) {
             datagrams[type.ordinal()]++;
             bytes[type.ordinal()] += length;
@@ -34,31 +36,35 @@ public final class EngineCounters {
         }
     }
 
+    private final long[] totals = new long[EngineCounter.values().length];
     private final Tally received = new Tally();
     private final Tally sent = new Tally();
     private final Map<DecodeError, Long> refused = new EnumMap<>(DecodeError.class);
 
     public long rounds;
-    public long badClusters;
-    public long membersCapped;
-    public long deltaEntriesSent;
-    public long deltaEntriesApplied;
-    public long deltaEntriesRejected;
-    public long nodeDeltasRejected;
-    public long nodeDeltasIgnored;
-    public long stateCapped;
-    public long evictions;
-    public long resets;
     public int digestBytes;
-    public long digestsPartial;
-    public long repliesLimited;
-    public long heartbeatJumps;
-    public long implausibleClaims;
-    public long oversizedNodeIds;
-    public long renumberings;
-    public long harmfulKeysHeld;
-    public long noticesWithheld;
     public boolean answered;
+
+    /** Counts one event, and returns the new total. */
+    public long increment(EngineCounter counter) {
+        return ++totals[counter.ordinal()];
+    }
+
+    public void add(EngineCounter counter, long events) {
+        totals[counter.ordinal()] += events;
+    }
+
+    public long get(EngineCounter counter) {
+        return totals[counter.ordinal()];
+    }
+
+    public Map<EngineCounter, Long> totals() {
+        Map<EngineCounter, Long> copy = new EnumMap<>(EngineCounter.class);
+        for (EngineCounter counter : EngineCounter.values()) {
+            copy.put(counter, get(counter));
+        }
+        return Collections.unmodifiableMap(copy);
+    }
 
     public void received(DatagramType type, int bytes) {
         received.count(type, bytes);
@@ -85,32 +91,32 @@ public final class EngineCounters {
                 received.traffic(),
                 sent.traffic(),
                 refused,
-                badClusters,
+                get(EngineCounter.BAD_CLUSTERS),
                 members,
                 hearsay,
-                membersCapped,
+                get(EngineCounter.MEMBERS_CAPPED),
                 revivals,
-                deltaEntriesSent,
-                deltaEntriesApplied,
-                deltaEntriesRejected,
-                nodeDeltasRejected,
-                nodeDeltasIgnored,
-                stateCapped,
-                resets,
+                get(EngineCounter.DELTA_ENTRIES_SENT),
+                get(EngineCounter.DELTA_ENTRIES_APPLIED),
+                get(EngineCounter.DELTA_ENTRIES_REJECTED),
+                get(EngineCounter.NODE_DELTAS_REJECTED),
+                get(EngineCounter.NODE_DELTAS_IGNORED),
+                get(EngineCounter.STATE_CAPPED),
+                get(EngineCounter.RESETS),
                 digestBytes,
-                digestsPartial,
+                get(EngineCounter.DIGESTS_PARTIAL),
                 keys,
                 stateBytes,
-                repliesLimited,
-                heartbeatJumps,
-                implausibleClaims,
-                oversizedNodeIds,
-                renumberings,
-                harmfulKeysHeld,
-                noticesWithheld,
+                get(EngineCounter.REPLIES_LIMITED),
+                get(EngineCounter.HEARTBEAT_JUMPS),
+                get(EngineCounter.IMPLAUSIBLE_CLAIMS),
+                get(EngineCounter.OVERSIZED_NODE_IDS),
+                get(EngineCounter.RENUMBERINGS),
+                get(EngineCounter.HARMFUL_KEYS_HELD),
+                get(EngineCounter.NOTICES_WITHHELD),
                 superseded,
                 answered,
-                evictions,
+                get(EngineCounter.EVICTIONS),
                 incompleteMembers);
     }
 }

@@ -5,6 +5,7 @@ import io.gossip.core.admission.DeadNodeMemory;
 import io.gossip.core.admission.HearsayTable;
 import io.gossip.core.admission.TokenBucket;
 import io.gossip.core.engine.Effect;
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
@@ -74,7 +75,7 @@ public final class MemberAdmissionPolicy {
             SourceAddressTrustTracker.Level level,
             long nowNanos) {
         if (nodeIdBytes(identity) > MAX_NODE_ID_BYTES) {
-            counters.oversizedNodeIds++;
+            counters.increment(EngineCounter.OVERSIZED_NODE_IDS);
             return null;
         }
         boolean remembered = deadNodes.contains(identity);
@@ -112,7 +113,7 @@ public final class MemberAdmissionPolicy {
         if (!unverified.isFull() || evictWithinRate(nowNanos)) {
             return true;
         }
-        counters.membersCapped++;
+        counters.increment(EngineCounter.MEMBERS_CAPPED);
         return false;
     }
 
@@ -120,7 +121,7 @@ public final class MemberAdmissionPolicy {
             NodeIdentity identity, TrackedMember.Origin origin, long heartbeat, long nowNanos) {
         boolean verified = origin == TrackedMember.Origin.VERIFIED;
         if (members.isFull() && !(verified ? evictUnverified() : evictWithinRate(nowNanos))) {
-            counters.membersCapped++;
+            counters.increment(EngineCounter.MEMBERS_CAPPED);
             reportLimit();
             return null;
         }

@@ -6,6 +6,7 @@ import io.gossip.common.internal.status.ClusterManagerMeters;
 import io.gossip.common.internal.status.ConsistentBytes;
 import io.gossip.common.internal.status.Health;
 import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.engine.EngineStats.Traffic;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +70,7 @@ public final class NodeMeters {
      * The values behind the meters at one point in time.
      *
      * @param stats the counters and gauges of the engine
+     * @param counters the totals of the engine's counters
      * @param publications the number of publications so far
      * @param phis the known phi values of live members, in ascending order
      * @param ready whether the node is ready
@@ -75,6 +78,7 @@ public final class NodeMeters {
      */
     public record Sample(
             EngineStats stats,
+            Map<EngineCounter, Long> counters,
             long publications,
             double[] phis,
             boolean ready,
@@ -89,7 +93,7 @@ public final class NodeMeters {
                     .flatMap(member -> access.getVersioned(member, ReservedKeys.GROUP).stream())
                     .flatMap(entry -> RaftGroupMembershipAnnouncement.read(entry.value()).stream())
                     .toList();
-            return new Sample(access.stats(), publications, phis, ready, group);
+            return new Sample(access.stats(), access.counters(), publications, phis, ready, group);
         }
 
         /** Returns a quantile of phi by the nearest-rank method, or NaN if there are no values. */
@@ -180,13 +184,13 @@ public final class NodeMeters {
                     it -> it.health().refused().getOrDefault(code, 0L),
                     Tag.of("code", code));
         }
-        counter("gossip.bad.cluster", "Handshakes between different clusters", EngineStats::badClusters);
+        counter("gossip.bad.cluster", "Handshakes between different clusters", EngineCounter.BAD_CLUSTERS);
         members();
         state();
         counter(
                 "gossip.replies.limited",
                 "Replies truncated or withheld by the reply limit",
-                EngineStats::repliesLimited);
+                EngineCounter.REPLIES_LIMITED);
         functionCounter("gossip.publications", "Publications on the event bus", null, it -> it.sample.publications());
         socket();
         if (node.storeHealth().state() != StoreHealth.State.NONE) {
@@ -302,7 +306,7 @@ public final class NodeMeters {
         gauge("gossip.members", description, null, it -> it.stats().members().live(), Tag.of("state", "live"));
         gauge("gossip.members", description, null, it -> it.stats().members().dead(), Tag.of("state", "dead"));
         gauge("gossip.members", description, null, it -> it.stats().members().left(), Tag.of("state", "left"));
-        counter("gossip.members.capped", "New members rejected at the member limit", EngineStats::membersCapped);
+        counter("gossip.members.capped", "New members rejected at the member limit", EngineCounter.MEMBERS_CAPPED);
         counter("gossip.members.revived", "Times a dead member became live again", EngineStats::revivals);
         // There is no tag per member, because each restart with a generated node id would leave a time series behind.
         for (double quantile : QUANTILES) {
@@ -319,18 +323,22 @@ public final class NodeMeters {
 
     private void state() {
         String description = "Key-values in deltas";
-        counter("gossip.delta.entries", description, EngineStats::deltaEntriesSent, Tag.of("result", "sent"));
-        counter("gossip.delta.entries", description, EngineStats::deltaEntriesApplied, Tag.of("result", "applied"));
-        counter("gossip.delta.entries", description, EngineStats::deltaEntriesRejected, Tag.of("result", "rejected"));
-        counter("gossip.resets", "Member states that were reset and replicated again", EngineStats::resets);
+        counter("gossip.delta.entries", description, EngineCounter.DELTA_ENTRIES_SENT, Tag.of("result", "sent"));
+        counter("gossip.delta.entries", description, EngineCounter.DELTA_ENTRIES_APPLIED, Tag.of("result", "applied"));
+        counter(
+                "gossip.delta.entries",
+                description,
+                EngineCounter.DELTA_ENTRIES_REJECTED,
+                Tag.of("result", "rejected"));
+        counter("gossip.resets", "Member states that were reset and replicated again", EngineCounter.RESETS);
         counter(
                 "gossip.state.capped",
                 "Deltas not stored in full because of the state limit",
-                EngineStats::stateCapped);
+                EngineCounter.STATE_CAPPED);
         counter(
                 "gossip.state.evictions",
                 "Dead members whose keys were evicted at the state limit",
-                EngineStats::evictions);
+                EngineCounter.EVICTIONS);
         gauge(
                 "gossip.state.incomplete",
                 "Live members whose keys do not all fit the state limit",
@@ -341,7 +349,7 @@ public final class NodeMeters {
                 "Size of the last digest sent",
                 BYTES,
                 it -> it.stats().digestBytes());
-        counter("gossip.digest.partial", "Messages sent with a partial digest", EngineStats::digestsPartial);
+        counter("gossip.digest.partial", "Messages sent with a partial digest", EngineCounter.DIGESTS_PARTIAL);
         gauge(
                 "gossip.keys",
                 "Visible keys of all listed members",
@@ -382,6 +390,15 @@ public final class NodeMeters {
 
     private void counter(String name, String description, ToDoubleFunction<EngineStats> value, Tag... extraTags) {
         functionCounter(name, description, null, it -> value.applyAsDouble(it.stats()), extraTags);
+    }
+
+    private void counter(String name, String description, EngineCounter counter, Tag... extraTags) {
+        functionCounter(
+                name,
+                description,
+                null,
+                it -> Objects.requireNonNull(it.sample.counters().get(counter)),
+                extraTags);
     }
 
     private void functionCounter(
