@@ -7,8 +7,11 @@ import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The configuration of all members in a scenario.
@@ -30,6 +33,8 @@ import java.util.Locale;
  * @param lifeLine the delay until members learn that a process has ended; with zero, only the failure detector notices
  * @param sealed whether members treat every sender as authenticated
  * @param stateBytes the state limit of each member, in bytes
+ * @param options further settings of the engine: the keywords and values of their statements, such as {@code quick-start}
+ *     and {@code off}
  */
 public record EngineSettings(
         Duration interval,
@@ -47,7 +52,8 @@ public record EngineSettings(
         MemberSet rustLike,
         Duration lifeLine,
         boolean sealed,
-        long stateBytes) {
+        long stateBytes,
+        Map<String, String> options) {
     private static final long DEFAULT_STATE_BYTES = 1L << 30;
 
     /**
@@ -70,6 +76,49 @@ public record EngineSettings(
             new MemberSet(List.of()),
             Duration.ZERO,
             false);
+
+    /** Copies the options, and orders them by keyword. */
+    public EngineSettings {
+        options = Collections.unmodifiableMap(new TreeMap<>(options));
+    }
+
+    /** Creates settings without further options. */
+    public EngineSettings(
+            Duration interval,
+            ProtocolVersion protocol,
+            int fanout,
+            double phiThreshold,
+            Duration initialInterval,
+            DetectorRule detectorRule,
+            Duration tombstoneGrace,
+            Duration deadNodeGrace,
+            int datagramBytes,
+            int maxMembers,
+            Duration pushPause,
+            MemberSet older,
+            MemberSet rustLike,
+            Duration lifeLine,
+            boolean sealed,
+            long stateBytes) {
+        this(
+                interval,
+                protocol,
+                fanout,
+                phiThreshold,
+                initialInterval,
+                detectorRule,
+                tombstoneGrace,
+                deadNodeGrace,
+                datagramBytes,
+                maxMembers,
+                pushPause,
+                older,
+                rustLike,
+                lifeLine,
+                sealed,
+                stateBytes,
+                Map.of());
+    }
 
     /** Creates settings with the default state limit. */
     public EngineSettings(
@@ -148,7 +197,7 @@ public record EngineSettings(
      * @throws IllegalArgumentException if an engine would reject the settings
      */
     public GossipConfig.Builder config(NodeIdentity self) {
-        return GossipConfig.builder(self, "simulated")
+        GossipConfig.Builder config = GossipConfig.builder(self, "simulated")
                 .gossipInterval(interval)
                 .protocolVersion(protocol)
                 .fanout(fanout)
@@ -163,6 +212,8 @@ public record EngineSettings(
                 .maxDatagramBytes(datagramBytes)
                 .maxStateBytes(stateBytes)
                 .maxMembers(maxMembers);
+        options.forEach((keyword, value) -> EngineOptions.apply(keyword, value, config));
+        return config;
     }
 
     /** {@return the scenario keyword for a protocol version} */

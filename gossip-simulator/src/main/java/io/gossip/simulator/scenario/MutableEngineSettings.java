@@ -4,6 +4,8 @@ package io.gossip.simulator.scenario;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** A mutable copy of {@link EngineSettings}, for the builder. */
 final class MutableEngineSettings {
@@ -23,6 +25,7 @@ final class MutableEngineSettings {
     Duration lifeLine;
     boolean sealed;
     long stateBytes;
+    final Map<String, String> options;
 
     MutableEngineSettings(EngineSettings from) {
         interval = from.interval();
@@ -41,6 +44,7 @@ final class MutableEngineSettings {
         lifeLine = from.lifeLine();
         sealed = from.sealed();
         stateBytes = from.stateBytes();
+        options = new TreeMap<>(from.options());
     }
 
     EngineSettings settings() {
@@ -60,6 +64,7 @@ final class MutableEngineSettings {
                 rustLike,
                 lifeLine,
                 sealed,
-                stateBytes);
+                stateBytes,
+                options);
     }
 }

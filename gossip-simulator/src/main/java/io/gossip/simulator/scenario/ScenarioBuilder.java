@@ -218,6 +218,17 @@ public final class ScenarioBuilder {
         return this;
     }
 
+    /**
+     * Sets an option of the engine that has no method of its own.
+     *
+     * @param keyword the first word of its statement in a scenario, such as {@code quick-start}
+     * @param value the rest of that statement, such as {@code off}
+     */
+    public ScenarioBuilder option(String keyword, String value) {
+        engine.options.put(keyword, value);
+        return this;
+    }
+
     /** Changes one of the initial network settings. */
     public ScenarioBuilder network(NetworkSettings.Change change) {
         network = network.with(change);

@@ -101,12 +101,17 @@ final class ScenarioParser {
             case "excuse" -> excuse(builder, words);
             case "expect" -> builder.expect(ExpectationParser.expectation(words));
             case "at" -> at(builder, words.nonNegativeDuration(), words);
-            default ->
-                throw new ScenarioException(
-                        "expected about, members, seed-nodes, start-every, keys, node-id-bytes, duration, at-most, random-seed, "
-                                + "interval, protocol, fanout, push-pause, older, rust-like, life-line, sealed, detector, detector-rule, grace, limits, "
-                                + "state-limit, network, excuse, expect or at, got '"
-                                + first + "'");
+            default -> {
+                if (!EngineOptions.exists(first)) {
+                    throw new ScenarioException(
+                            "expected about, members, seed-nodes, start-every, keys, node-id-bytes, duration, at-most, random-seed, "
+                                    + "interval, protocol, fanout, push-pause, older, rust-like, life-line, sealed, detector, detector-rule, grace, limits, "
+                                    + "state-limit, " + EngineOptions.keywords()
+                                    + ", network, excuse, expect or at, got '"
+                                    + first + "'");
+                }
+                builder.option(first, words.rest());
+            }
         }
     }
 

@@ -60,6 +60,7 @@ final class ScenarioPrinter {
                 defaults,
                 e -> "grace " + QuantityFormat.text(e.tombstoneGrace()) + " " + QuantityFormat.text(e.deadNodeGrace()));
         unlessDefault(engine, defaults, e -> "limits " + e.datagramBytes() + " " + e.maxMembers());
+        engine.options().forEach((keyword, value) -> line(keyword + " " + value));
     }
 
     private void network(NetworkSettings network) {

@@ -4,6 +4,8 @@ package io.gossip.simulator.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
 import java.util.List;
@@ -110,5 +112,28 @@ class ScenarioTextTest {
     void mergesAndSortsMemberRanges() {
         assertThat(MemberSet.parse("7,1-3,4")).hasToString("1-4,7");
         assertThat(MemberSet.parse("none").numbers()).isEmpty();
+    }
+
+    @Test
+    void anEngineOptionReachesTheConfigurationAndIsPrinted() {
+        NodeIdentity self = new NodeIdentity("n1", 1, GossipAddress.parse("10.0.0.1:7946"));
+        Scenario scenario = Scenario.parse("scenario x\nquick-start off");
+
+        assertThat(EngineSettings.DEFAULT.config(self).build().quickStart()).isTrue();
+        assertThat(scenario.engine().config(self).build().quickStart()).isFalse();
+        assertThat(Scenario.parse(ScenarioPrinter.of(scenario))).isEqualTo(scenario);
+        assertThat(new ScenarioBuilder(scenario).build()).isEqualTo(scenario);
+    }
+
+    @Test
+    void rejectsAnInvalidEngineOption() {
+        for (String statement : List.of("quick-start", "quick-start maybe", "quick-start on off")) {
+            assertThatThrownBy(() -> Scenario.parse("scenario x\n" + statement))
+                    .isInstanceOf(ScenarioException.class)
+                    .hasMessageStartingWith("line 2:");
+        }
+        assertThatThrownBy(
+                        () -> Scenario.builder("x").option("slow-start", "on").build())
+                .isInstanceOf(ScenarioException.class);
     }
 }
