@@ -697,6 +697,7 @@
                   <exclude>io/gossip/cli/**</exclude>
                   <exclude>io/gossip/examples/**</exclude>
                   <exclude>io/gossip/explorer/Explore.class</exclude>
+                  <exclude>io/gossip/junit/internal/vertx/VertxLauncher.class</exclude> <!-- It owns its Vert.x. -->
                   <exclude>io/gossip/transport/ShutdownHook.class</exclude>
                 </excludes>
               </configuration>

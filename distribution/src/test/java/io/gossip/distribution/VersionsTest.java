@@ -48,7 +48,10 @@ class VersionsTest {
     @Test
     void theDependenciesInTheDocsNameThisVersion() {
         assertThat(List.of(
-                        "README.md", "docs/guides/clustered-event-bus.md", "docs/guides/locks-and-consistent-data.md"))
+                        "README.md",
+                        "docs/guides/clustered-event-bus.md",
+                        "docs/guides/locks-and-consistent-data.md",
+                        "docs/guides/testing.md"))
                 .allSatisfy(page -> assertThat(found(
                                 "gossip-[a-z-]+</artifactId>\\s*<version>([^<]+)<",
                                 SourceTree.read(SourceTree.path(page))))

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** A machine with one IPv4 address: its power, its clocks, its ports and its firewall. */
 public final class Machine {
     /** The wall clock of every machine at the start of a simulation: 2027-01-01T00:00:00Z. */
-    private static final long EPOCH_MILLIS = 1_798_761_600_000L;
+    public static final long EPOCH_MILLIS = 1_798_761_600_000L;
 
     private static final int FIRST_EPHEMERAL_PORT = 32_768;
     private static final int EPHEMERAL_PORTS = 28_000;

@@ -65,6 +65,11 @@ public final class Host {
         return newMember().startPlain(options);
     }
 
+    /** Starts a process with only Vert.x, which is not a member of any cluster. */
+    public Member startVertx() {
+        return newMember().startVertx();
+    }
+
     private Member newMember() {
         machine.powerOn();
         members.removeIf(Member::hasEnded);

@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.logging.Filter;
 import java.util.logging.Handler;
+import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import org.jspecify.annotations.Nullable;
 
-/** Diverts what a simulation's thread logs through {@code java.util.logging} into its timeline. Other threads log as before. */
+/** Diverts what a simulation's thread logs through {@code java.util.logging} or Logback into its timeline. Other threads log as before. */
 final class LogCapture extends Handler {
     private static final ThreadLocal<@Nullable Timeline> TIMELINE = new ThreadLocal<>();
 
@@ -30,6 +31,9 @@ final class LogCapture extends Handler {
             handler.setFilter(record ->
                     !simulation.equals(Thread.currentThread()) && (before == null || before.isLoggable(record)));
             undo.add(() -> handler.setFilter(before));
+        }
+        if (LogCapture.class.getResource("/ch/qos/logback/classic/LoggerContext.class") != null) {
+            undo.add(LogbackCapture.install(simulation));
         }
         LogCapture capture = new LogCapture();
         root.addHandler(capture);
@@ -48,14 +52,17 @@ final class LogCapture extends Handler {
 
     @Override
     public void publish(LogRecord record) {
+        if (TIMELINE.get() != null) {
+            add(record.getLevel(), Objects.toString(getFormatter().formatMessage(record)), record.getThrown());
+        }
+    }
+
+    /** Adds a line to the timeline of the calling thread, if it has one. */
+    static void add(Level level, String text, @Nullable Throwable thrown) {
         Timeline timeline = TIMELINE.get();
         VirtualProcess process = SimulationThread.currentProcess();
         if (timeline != null && (process == null || !process.hasEnded())) {
-            timeline.add(
-                    process == null ? null : process.name(),
-                    record.getLevel(),
-                    Objects.toString(getFormatter().formatMessage(record)),
-                    record.getThrown());
+            timeline.add(process == null ? null : process.name(), level, text, thrown);
         }
     }
 

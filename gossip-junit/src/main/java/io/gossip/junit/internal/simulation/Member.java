@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
 
 /** One process on a {@link Host}, from its start to its end. A restart is a new member. */
@@ -38,7 +39,11 @@ public final class Member {
     Member(Simulation simulation, Host host, String name) {
         this.simulation = simulation;
         this.host = host;
-        this.process = new VirtualProcess(name, host.machine(), simulation.thread());
+        this.process = new VirtualProcess(
+                name,
+                host.machine(),
+                simulation.thread(),
+                failure -> simulation.timeline().add(name, Level.SEVERE, "Unhandled exception", failure));
         this.launcher = new VertxLauncher(process, simulation.nameServer()::resolve, host.variables());
     }
 
@@ -57,6 +62,10 @@ public final class Member {
                 return vertx;
             });
         });
+    }
+
+    Member startVertx() {
+        return start(() -> Future.succeededFuture(launcher.plain()));
     }
 
     private Member start(Supplier<Future<Vertx>> main) {
@@ -97,6 +106,16 @@ public final class Member {
     /** {@return whether the process has ended} */
     public boolean hasEnded() {
         return process.hasEnded();
+    }
+
+    /** {@return whether {@link #stop} has been called} */
+    public boolean isStopping() {
+        return isStopping;
+    }
+
+    /** {@return the Vert.x instance; null until the member is ready} */
+    public @Nullable Vertx vertx() {
+        return context == null ? null : context.owner();
     }
 
     /**

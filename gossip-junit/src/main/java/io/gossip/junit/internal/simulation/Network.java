@@ -6,6 +6,7 @@ import io.gossip.junit.internal.kernel.Impairment;
 import io.gossip.junit.internal.kernel.Machine;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
@@ -23,10 +24,20 @@ public final class Network {
 
     /** Separates some hosts from all others, including those that are added later. */
     public Fault partition(Collection<Host> side) {
+        return partition(side, List.of());
+    }
+
+    /** Like {@link #partition(Collection)}, but the bystanders reach both sides. */
+    public Fault partition(Collection<Host> side, Collection<Host> bystanders) {
+        Set<Machine> spared = bystanders.stream().map(Host::machine).collect(Collectors.toSet());
         Set<Machine> inside = side.stream().map(Host::machine).collect(Collectors.toSet());
         return impair(
                 "partition " + side + " from the others",
-                Impairment.loss((source, target) -> inside.contains(source) != inside.contains(target), 1));
+                Impairment.loss(
+                        (source, target) -> inside.contains(source) != inside.contains(target)
+                                && !spared.contains(source)
+                                && !spared.contains(target),
+                        1));
     }
 
     /** Drops all packets from one host to another. The other direction is not affected. */

@@ -5,6 +5,7 @@ import io.gossip.junit.Fault;
 import io.gossip.junit.internal.kernel.Fabric;
 import io.gossip.junit.internal.kernel.Scheduler;
 import io.gossip.junit.internal.kernel.Trace;
+import io.gossip.junit.internal.vertx.ClientCleaner;
 import io.gossip.junit.internal.vertx.CloseOrder;
 import io.gossip.junit.internal.vertx.SimulationThread;
 import io.vertx.core.Future;
@@ -89,7 +90,8 @@ public final class Simulation {
                 result.completeExceptionally(failure);
             }
         });
-        LogCapture.during(thread, () -> CloseOrder.withFixedDeploymentIds(() -> Watchdog.supervise(thread)));
+        Runnable supervised = () -> ClientCleaner.suspendDuring(() -> Watchdog.supervise(thread));
+        LogCapture.during(thread, () -> CloseOrder.withFixedDeploymentIds(supervised));
         try {
             return result.join();
         } catch (CompletionException failed) {
@@ -104,11 +106,10 @@ public final class Simulation {
         LogCapture.sendTo(timeline);
         try {
             T result = body.apply(this);
-            for (Timeline.Entry entry : timeline.entries()) {
-                if (entry.thrown() instanceof AssertionError failure) { // Vert.x only logs what a handler throws
-                    throw new AssertionError(
-                            "An assertion has failed in " + entry.member() + ":\n" + timeline, failure);
-                }
+            Timeline.Entry failed = timeline.failedAssertion();
+            if (failed != null) {
+                throw new AssertionError(
+                        "An assertion has failed in " + failed.member() + ":\n" + timeline, failed.thrown());
             }
             return result;
         } finally {
@@ -131,6 +132,11 @@ public final class Simulation {
         Host host = new Host(this, name, fabric.addMachine());
         hosts.put(name, host);
         return host;
+    }
+
+    /** {@return whether the caller runs on the thread of this simulation} Thread-safe. */
+    public boolean isCurrentThread() {
+        return thread.equals(Thread.currentThread());
     }
 
     /** {@return the network between the hosts} */
@@ -189,7 +195,7 @@ public final class Simulation {
     public boolean runUntil(BooleanSupplier condition, Duration limit) {
         if (isAdvancing) {
             throw new IllegalStateException(
-                    "Only the body of a simulation can advance its time. Use a timer or a future here");
+                    "Only the test itself can wait for virtual time, and not a handler or a condition. Use a timer or a future here");
         }
         isAdvancing = true;
         try {

@@ -39,6 +39,7 @@ public final class Timeline {
     private final Scheduler scheduler;
     private final Trace trace;
     private final List<Entry> entries = new ArrayList<>();
+    private @Nullable Entry failedAssertion;
 
     Timeline(Scheduler scheduler, Trace trace) {
         this.scheduler = scheduler;
@@ -50,8 +51,22 @@ public final class Timeline {
         add(null, Level.INFO, text, null);
     }
 
+    /** Adds a failed assertion that belongs to no member. */
+    public void fail(AssertionError failure) {
+        add(null, Level.SEVERE, "Failure", failure);
+    }
+
+    /** {@return the first line with an {@link AssertionError}; null if there is none} Vert.x does not rethrow what a handler throws. */
+    public @Nullable Entry failedAssertion() {
+        return failedAssertion;
+    }
+
     void add(@Nullable String member, Level level, String text, @Nullable Throwable thrown) {
-        entries.add(new Entry(scheduler.nowNanos(), member, level, text, thrown));
+        Entry entry = new Entry(scheduler.nowNanos(), member, level, text, thrown);
+        entries.add(entry);
+        if (failedAssertion == null && thrown instanceof AssertionError) {
+            failedAssertion = entry;
+        }
         trace.add(scheduler.nowNanos());
         trace.add(text.hashCode());
     }

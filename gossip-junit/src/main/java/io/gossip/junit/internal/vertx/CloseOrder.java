@@ -23,6 +23,9 @@ public final class CloseOrder {
 
     private CloseOrder() {}
 
+    /** Does nothing but initialize this class, which fails if Vert.x lacks one of the fields. */
+    static void requireFields() {}
+
     /** Runs a simulation with the same deployment ids as every other. Simulations must therefore not overlap. */
     public static void withFixedDeploymentIds(Runnable simulation) {
         AtomicLong ids = (AtomicLong) Objects.requireNonNull(read(DEPLOYMENT_IDS, null));
@@ -41,7 +44,7 @@ public final class CloseOrder {
             try {
                 HOOKS.set(owner, hooks == null ? new LinkedHashMap<>() : new LinkedHashMap<>(hooks));
             } catch (IllegalAccessException e) {
-                throw unsupported(e);
+                throw VertxSupport.unsupported(e);
             }
         }
     }
@@ -50,7 +53,7 @@ public final class CloseOrder {
         try {
             return field.get(owner);
         } catch (IllegalAccessException e) {
-            throw unsupported(e);
+            throw VertxSupport.unsupported(e);
         }
     }
 
@@ -60,13 +63,7 @@ public final class CloseOrder {
             field.setAccessible(true);
             return field;
         } catch (NoSuchFieldException e) {
-            throw unsupported(e);
+            throw VertxSupport.unsupported(e);
         }
-    }
-
-    private static IllegalStateException unsupported(ReflectiveOperationException cause) {
-        return new IllegalStateException(
-                "The simulation cannot drive this version of Vert.x, because its internals have changed: " + cause,
-                cause);
     }
 }

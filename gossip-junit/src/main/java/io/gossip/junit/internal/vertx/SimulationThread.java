@@ -3,7 +3,6 @@ package io.gossip.junit.internal.vertx;
 
 import io.vertx.core.impl.VertxThread;
 import io.vertx.core.internal.ContextInternal;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,10 +34,9 @@ public final class SimulationThread extends VertxThread {
                 : null;
     }
 
-    /** {@return a number that identifies the turn that is running; empty between turns} Thread-safe. */
-    public OptionalLong turn() {
-        long turn = turns.getAcquire();
-        return turn % 2 == 1 ? OptionalLong.of(turn) : OptionalLong.empty();
+    /** {@return a number that grows at the start and the end of each turn, and is odd during one} Thread-safe. */
+    public long progress() {
+        return turns.getAcquire();
     }
 
     /** {@return the first call that another thread has made into the simulation; null if there was none} Thread-safe. */
@@ -61,8 +59,10 @@ public final class SimulationThread extends VertxThread {
             IllegalStateException failure = new IllegalStateException(
                     "The thread " + Thread.currentThread().getName()
                             + " has called into a simulation, which would make the run unrepeatable."
-                            + " Use the timers and worker pools of Vert.x instead of other threads");
+                            + " Use the timers and worker pools of Vert.x instead of other threads."
+                            + " If it is a Cleaner thread, keep the client that it closes in a field");
             intrusion.compareAndSet(null, failure);
+            isAbandoned = true;
             throw failure;
         }
     }

@@ -9,7 +9,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.dns.AddressResolverOptions;
-import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.impl.VertxThread;
 import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.internal.VertxInternal;
@@ -57,25 +56,24 @@ public final class VertxLauncher {
         return bootstrap().clusterManager(manager).init().clusteredVertx();
     }
 
-    private static void adopt(Vertx vertx) {
+    private void adopt(Vertx vertx) {
         VertxInternal internal = (VertxInternal) vertx;
         internal.blockedThreadChecker().close(); // it is a real thread
         CloseOrder.fix(internal.closeFuture());
+        vertx.exceptionHandler(process::reportUnhandled);
     }
 
     private VertxBootstrap bootstrap() {
-        // Nothing is read from the real machine: neither its hosts file and name servers, nor a directory for cached
-        // files.
+        // Neither the hosts file nor the name servers of the real machine are used.
         VertxOptions options = new VertxOptions()
                 .setEventLoopPoolSize(EVENT_LOOPS)
                 .setAddressResolverOptions(new AddressResolverOptions()
                         .setHostsValue(Buffer.buffer("127.0.0.1 localhost"))
                         .addServer("127.0.0.1")
-                        .setSearchDomains(List.of()))
-                .setFileSystemOptions(
-                        new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false));
+                        .setSearchDomains(List.of()));
         return VertxBootstrap.create()
                 .options(options)
+                .fileResolver(process.files())
                 .serviceProviders(List.of())
                 .verticleFactories(List.of())
                 .transport(new VirtualTransport(process, environment))

@@ -2,7 +2,6 @@
 package io.gossip.junit.internal.vertx;
 
 import io.gossip.junit.internal.kernel.Machine;
-import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPromise;
@@ -32,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * differently for each random seed.
  */
 final class VirtualLoop extends AbstractScheduledEventExecutor implements EventLoop {
-    private static final System.Logger LOG = VertxAwareLoggerFactory.of(VirtualLoop.class);
     private static final long MAX_WAKE_NANOS = 100_000;
 
     /** A turn that reaches this limit costs a millisecond, so that time passes even if tasks keep queueing tasks. */
@@ -185,14 +183,11 @@ final class VirtualLoop extends AbstractScheduledEventExecutor implements EventL
         }
     }
 
-    private static void run(Runnable task) {
+    private void run(Runnable task) {
         try {
             task.run();
         } catch (RuntimeException | AssertionError failure) {
-            LOG.log(
-                    System.Logger.Level.ERROR,
-                    "Unhandled exception",
-                    failure); // the words of Vert.x for the same event
+            process.reportUnhandled(failure);
         }
     }
 

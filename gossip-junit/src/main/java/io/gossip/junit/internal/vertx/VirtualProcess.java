@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /** One JVM on a machine: its threads and its open sockets. */
 public final class VirtualProcess {
@@ -18,6 +19,8 @@ public final class VirtualProcess {
     private final List<VirtualLoop> loops = new ArrayList<>();
     private final Set<VirtualChannel> channels = new LinkedHashSet<>();
     private final VirtualLoop otherThreads;
+    private final Consumer<Throwable> unhandled;
+    private final LazyFileResolver files = new LazyFileResolver();
 
     /** Each role appears once for every fault that freezes it. */
     private final List<Role> frozen = new ArrayList<>();
@@ -25,8 +28,9 @@ public final class VirtualProcess {
     private int channelIds;
     private volatile boolean hasEnded;
 
-    /** Creates a process whose name is unique in its simulation. */
-    public VirtualProcess(String name, Machine machine, SimulationThread thread) {
+    /** Creates a process whose name is unique in its simulation. {@code unhandled} receives what its tasks and handlers throw. */
+    public VirtualProcess(String name, Machine machine, SimulationThread thread, Consumer<Throwable> unhandled) {
+        this.unhandled = unhandled;
         this.name = name;
         this.machine = machine;
         this.thread = thread;
@@ -44,6 +48,16 @@ public final class VirtualProcess {
 
     SplittableRandom random() {
         return random;
+    }
+
+    LazyFileResolver files() {
+        return files;
+    }
+
+    void reportUnhandled(Throwable failure) {
+        if (!hasEnded) {
+            unhandled.accept(failure);
+        }
     }
 
     VirtualLoop newLoop(Role role) {
@@ -94,6 +108,7 @@ public final class VirtualProcess {
         hasEnded = true;
         List.copyOf(channels).forEach(VirtualChannel::closeSocket);
         loops.forEach(VirtualLoop::discard);
+        files.close();
     }
 
     int nextChannelId() {

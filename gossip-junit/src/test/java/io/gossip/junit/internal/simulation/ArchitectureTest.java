@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import org.junit.jupiter.api.Test;
 
-/** Checks the layers: the kernel, then the adapters for Vert.x, then the API. */
+/** Checks the layers: the kernel, then the adapters for Vert.x, then the simulation and the extension. */
 class ArchitectureTest {
     private static final JavaClasses CLASSES = productionClasses();
 
@@ -21,7 +21,9 @@ class ArchitectureTest {
                         "io.vertx..",
                         "io.netty..",
                         "io.gossip.transport..",
-                        "io.gossip.junit.internal.simulation",
+                        "io.gossip.junit",
+                        "..junit.internal.extension",
+                        "..junit.internal.simulation",
                         "..junit.internal.vertx"));
     }
 
@@ -32,7 +34,17 @@ class ArchitectureTest {
                 .resideOutsideOfPackage("io.gossip.junit.internal.vertx")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("io.netty..", "io.vertx..internal..", "io.vertx..impl..", "java.lang.reflect..")
+                .resideInAnyPackage("io.netty..", "io.vertx..internal..", "io.vertx..impl..")
+                .check(CLASSES);
+        // The interfaces of JUnit name the test method and its parameters.
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.gossip.junit.internal.vertx")
+                .and()
+                .doNotHaveSimpleName("ClusterExtension")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("java.lang.reflect..")
                 .check(CLASSES);
     }
 }

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.examples;
+
+import java.util.Map;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
+
+/** Runs a test class as a build tool does. */
+final class Launch {
+    private Launch() {}
+
+    static TestExecutionSummary run(Class<?> tests, Map<String, String> parameters) {
+        SummaryGeneratingListener listener = new SummaryGeneratingListener();
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(DiscoverySelectors.selectClass(tests))
+                                .enableImplicitConfigurationParameters(false)
+                                .configurationParameters(parameters)
+                                .build(),
+                        listener);
+        return listener.getSummary();
+    }
+}

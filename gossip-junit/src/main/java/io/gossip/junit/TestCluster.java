@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.junit;
+
+import io.gossip.transport.GossipNodeOptions;
+import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster of one {@link ClusterTest} or {@link RandomFaultTest}: real members, each with its own clustered Vert.x, on a simulated
+ * network. Do not implement this interface, because it may gain methods.
+ *
+ * <p>Time passes, and members run, only inside the methods that <em>wait</em>: {@link #start}, {@link #addMember}, {@code deploy},
+ * {@link #heal}, {@link #runFor}, {@code await} and {@link #awaitFailure}. Only the test method may call them, and not a handler or a
+ * condition. They throw {@link AssertionError} if they have waited in vain for ten virtual minutes, or if an assertion has failed in a
+ * handler of a member.
+ *
+ * <p><b>Threads:</b> the cluster and everything in it are confined to the thread of the test method. The test and the verticles can
+ * therefore share objects without synchronization.
+ */
+public interface TestCluster {
+    /**
+     * {@return the options of all members, which the test may change} A member copies them whenever it starts, and gets its own node id and
+     * the seed nodes from the cluster. If {@code gossip-consistent} is on the class path, {@code expectedMembers} is the number of initial
+     * members. Set it to null to test without consistent data.
+     */
+    GossipNodeOptions options();
+
+    /** Sets the {@linkplain io.gossip.cluster.GossipClusterManager#setEventualMaps eventual maps} of the members that start later. */
+    void setEventualMaps(Set<String> names);
+
+    /**
+     * Starts the initial members, and waits until they have formed the cluster and its Raft group, if any.
+     *
+     * @return the same as {@link #members}
+     * @throws IllegalStateException if the cluster has been started before
+     */
+    List<TestMember> start();
+
+    /** {@return one more member, on a new host} Waits until it has started and has deployed the verticles. */
+    TestMember addMember();
+
+    /** {@return a snapshot of all members in the order of their creation, including those that are not running} */
+    List<TestMember> members();
+
+    /** Deploys a verticle like {@link #deploy(Function, DeploymentOptions)}, with the default options. */
+    void deploy(Function<TestMember, ? extends Deployable> verticle);
+
+    /**
+     * Deploys a verticle on every running member, and waits until that has succeeded. Members that start or restart later deploy it too,
+     * in the order of the calls.
+     *
+     * @param verticle creates a new instance, on an event loop of the member
+     * @param options copied
+     * @throws IllegalArgumentException if the threading model is {@code VIRTUAL_THREAD}
+     */
+    void deploy(Function<TestMember, ? extends Deployable> verticle, DeploymentOptions options);
+
+    /**
+     * {@return a Vert.x instance that is not a member, for HTTP clients and for stand-ins of external services} It has its own host, which
+     * reaches both sides of a partition.
+     *
+     * @throws IllegalStateException before {@link #start}
+     */
+    Vertx client();
+
+    /** {@return the IP address of the host of the {@link #client}} */
+    String clientAddress();
+
+    /**
+     * Separates some members from all others, including those that are added later.
+     *
+     * @throws IllegalArgumentException if no member is given
+     */
+    Fault partition(TestMember... side);
+
+    /**
+     * Ends all faults and the injection of random ones, and waits until the running members see each other and no others. Members that a
+     * random fault has ended are restarted, but not those that the test has ended. The maps and Raft may need more time to catch up.
+     */
+    void heal();
+
+    /**
+     * Lets virtual time pass. In a {@link RandomFaultTest}, it also begins the random faults.
+     *
+     * @throws IllegalArgumentException if the duration is negative
+     */
+    void runFor(Duration duration);
+
+    /** Waits until a condition holds. It is tested after every event, so it must be cheap and have no side effect. */
+    void await(BooleanSupplier condition);
+
+    /** Waits like {@link #await(BooleanSupplier)}, but for at most the given virtual time. */
+    void await(BooleanSupplier condition, Duration limit);
+
+    /**
+     * {@return the result of a future} Waits until it has completed. Use this method instead of {@code Future.await()}.
+     *
+     * @throws AssertionError if the future fails, with that failure as its cause
+     */
+    <T extends @Nullable Object> T await(Future<T> future);
+
+    /**
+     * {@return the failure of a future} Waits until it has completed.
+     *
+     * @throws AssertionError if the future succeeds
+     */
+    Throwable awaitFailure(Future<?> future);
+
+    /** {@return the virtual wall clock, in UTC} Pass it to code that reads the time, because the system clock stays real. */
+    Clock clock();
+
+    /** {@return a generator that depends only on the seed of the test} */
+    RandomGenerator random();
+
+    /** {@return the faults and the members' logs so far, one per line, each with its virtual time in seconds} */
+    String timeline();
+}

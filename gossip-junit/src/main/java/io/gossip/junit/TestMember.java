@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.junit;
+
+import io.gossip.cluster.GossipClusterManager;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+
+/**
+ * A member of a {@link TestCluster}. It keeps its name and its address when it restarts. No method waits, so handlers may call them too.
+ * Do not implement this interface, because it may gain methods.
+ *
+ * <p><b>Threads:</b> confined to the thread of the test method.
+ */
+public interface TestMember {
+    /** {@return the node id, such as {@code member-1}} In the timeline, {@code member-1#2} is its second process. */
+    String name();
+
+    /** {@return the IP address on the simulated network} Every member can listen on the same ports. */
+    String address();
+
+    /** {@return whether the member has started, has deployed the verticles, and is not stopping} A paused member counts as running. */
+    boolean isRunning();
+
+    /**
+     * {@return the clustered Vert.x instance of the current process} When the process ends, its pending futures never complete.
+     *
+     * @throws IllegalStateException if the process has ended, or has not joined the cluster yet
+     */
+    Vertx vertx();
+
+    /**
+     * {@return the cluster manager of the current process}
+     *
+     * @throws IllegalStateException if the process has ended, or has not joined the cluster yet
+     */
+    GossipClusterManager manager();
+
+    /**
+     * Stops the member gracefully, as a shutdown hook does: it closes Vert.x, which undeploys the verticles.
+     *
+     * @return completes when the process has ended
+     */
+    Future<Void> stop();
+
+    /** Ends the process at once, as SIGKILL does. No {@code stop()} of a verticle runs, and the host closes the connections. */
+    void kill();
+
+    /** Ends the process like {@link #kill}, but the host is silent until the restart, so the others need longer to notice. */
+    void powerOff();
+
+    /**
+     * Starts a new process, which deploys the verticles again. If the previous one has not ended, it is first stopped gracefully.
+     *
+     * @return completes when the member {@linkplain #isRunning is running}. Fails if the start or a deployment fails, or if the new
+     *     process ends first
+     */
+    Future<Void> restart();
+
+    /** Freezes the current process, as SIGSTOP or a long garbage collection does. Its host still accepts connections and buffers data. */
+    Fault pause();
+
+    /**
+     * Loses packets from and to this member. TCP retransmits them.
+     *
+     * @param percent from 0 to 100
+     * @throws IllegalArgumentException if it is out of range
+     */
+    Fault losePackets(int percent);
+
+    /**
+     * Delays the packets from and to this member, by this time and up to a quarter more.
+     *
+     * @throws IllegalArgumentException if the latency is negative
+     */
+    Fault delayPackets(Duration latency);
+}

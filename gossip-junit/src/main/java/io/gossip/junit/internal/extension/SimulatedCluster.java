@@ -1,0 +1,375 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.junit.internal.extension;
+
+import io.gossip.junit.Fault;
+import io.gossip.junit.TestCluster;
+import io.gossip.junit.TestMember;
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Simulation;
+import io.gossip.junit.internal.simulation.Timeline;
+import io.gossip.junit.internal.vertx.VertxSupport;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.group.GroupStatus;
+import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.Vertx;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** The members of a test, their verticles and their faults. */
+final class SimulatedCluster implements TestCluster {
+    /** Resolves to the members that have a process, as the headless service of Kubernetes does. */
+    private static final String SEED_NAME = "members.test";
+
+    private static final int MAX_VOTERS = 3;
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    record Deployment(Function<TestMember, ? extends Deployable> verticle, DeploymentOptions options) {}
+
+    private final Plan plan;
+    private final GossipNodeOptions options = new GossipNodeOptions();
+    private final List<SimulatedMember> members = new ArrayList<>();
+    private final List<Deployment> deployments = new ArrayList<>();
+    private final List<Fault> faults = new ArrayList<>();
+    private @Nullable Set<String> eventualMaps;
+    private @Nullable Member client;
+
+    // JUnit asks for the parameter before the simulation exists.
+    private @Nullable Simulation simulation;
+    private @Nullable RandomFaults randomFaults;
+    private @Nullable RandomGenerator random;
+
+    SimulatedCluster(Plan plan) {
+        this.plan = plan;
+        if (TestCluster.class.getResource("/io/gossip/consistent/ConsistentData.class") != null) {
+            options.setExpectedMembers(plan.members());
+        }
+    }
+
+    Plan plan() {
+        return plan;
+    }
+
+    void attach(Simulation running) {
+        simulation = running;
+        random = running.random("test");
+        randomFaults = plan.faults().isEmpty() ? null : new RandomFaults(this, plan.faults());
+        running.nameServer()
+                .put(
+                        SEED_NAME,
+                        () -> members.stream()
+                                .filter(SimulatedMember::hasProcess)
+                                .map(SimulatedMember::host)
+                                .toList());
+    }
+
+    /** Checks a test whose method has returned. */
+    void finish() {
+        requireNoFailure();
+        if (randomFaults != null && !randomFaults.hasBegun()) {
+            throw new AssertionError("The test has had no random fault. They begin when it calls cluster.runFor");
+        }
+    }
+
+    Simulation simulation() {
+        if (simulation == null || !simulation.isCurrentThread()) {
+            throw new IllegalStateException(
+                    "The cluster can be used only while the test method runs, and only on its thread, but the caller is "
+                            + Thread.currentThread().getName());
+        }
+        return simulation;
+    }
+
+    @Override
+    public GossipNodeOptions options() {
+        return options;
+    }
+
+    @Override
+    public void setEventualMaps(Set<String> names) {
+        eventualMaps = Set.copyOf(names);
+    }
+
+    @Override
+    public List<TestMember> start() {
+        if (client != null) {
+            throw new IllegalStateException("The cluster has already been started. Use addMember or restart");
+        }
+        for (int i = 0; i < plan.members(); i++) {
+            newMember();
+        }
+        client = simulation().addHost("client").startVertx();
+        awaitStart("The client", client.ready());
+        for (SimulatedMember member : members) {
+            awaitStart(member.name(), member.started());
+        }
+        awaitMembership();
+        Integer expected = options.getExpectedMembers();
+        if (expected != null && expected <= members.size()) {
+            awaitVoters();
+        }
+        return members();
+    }
+
+    @Override
+    public TestMember addMember() {
+        requireStarted();
+        SimulatedMember member = newMember();
+        awaitStart(member.name(), member.started());
+        return member;
+    }
+
+    private SimulatedMember newMember() {
+        SimulatedMember member = new SimulatedMember(this, simulation().addHost("member-" + (members.size() + 1)));
+        members.add(member);
+        return member;
+    }
+
+    /** Starts a process with the current settings. */
+    Member launch(Host host) {
+        GossipNodeOptions own =
+                new GossipNodeOptions(options).setNodeId(host.toString()).setSeedNodes(List.of(SEED_NAME + ":7280"));
+        boolean isFirst = members.stream().noneMatch(SimulatedMember::hasProcess);
+        if (isFirst && Objects.equals(own.getExpectedMembers(), 1)) {
+            // Only a member without seed nodes bootstraps a group alone.
+            own.setSeedNodes(List.of()).setListenAddress(host.gossipAddress());
+        }
+        Member process = host.start(own);
+        if (eventualMaps != null) {
+            process.manager().setEventualMaps(eventualMaps);
+        }
+        return process;
+    }
+
+    private void awaitStart(String name, Future<?> start) {
+        waitUntil(start::isComplete, LIMIT, name + " has not started");
+        if (start.failed()) {
+            VertxSupport.rejectIfIncompatible(start.cause());
+            throw new AssertionError(name + " has failed to start: " + start.cause(), start.cause());
+        }
+    }
+
+    private void awaitMembership() {
+        waitUntil(
+                () -> {
+                    long count =
+                            members.stream().filter(SimulatedMember::hasProcess).count();
+                    return members.stream().allMatch(member -> !member.hasProcess() || member.sees(count));
+                },
+                LIMIT,
+                "The members do not agree on who is running");
+    }
+
+    private void awaitVoters() {
+        long deadlineNanos = simulation().nowNanos() + LIMIT.toNanos();
+        while (!await(hasAllVoters())) {
+            if (simulation().nowNanos() > deadlineNanos) {
+                throw new AssertionError("The members have not formed a Raft group within " + describe(LIMIT));
+            }
+            advance(() -> false, POLL_INTERVAL);
+        }
+    }
+
+    /** {@return whether no member is starting, and each one with consistent data knows a leader, and as many running voters as there can be} */
+    Future<Boolean> hasAllVoters() {
+        if (members.stream().anyMatch(member -> !member.started().isComplete())) {
+            return Future.succeededFuture(false);
+        }
+        List<SimulatedMember> running = running();
+        List<String> names = running.stream().map(TestMember::name).toList();
+        List<Future<GroupStatus>> statuses = running.stream()
+                .flatMap(member -> member.groupStatus().stream())
+                .toList();
+        return Future.all(statuses)
+                .map(all -> statuses.stream()
+                        .map(Future::result)
+                        .allMatch(status -> status.leader() != null
+                                && status.trouble() == null
+                                && status.voters().size() >= Math.min(MAX_VOTERS, statuses.size())
+                                && names.containsAll(status.voters())));
+    }
+
+    @Override
+    public List<TestMember> members() {
+        return List.copyOf(members);
+    }
+
+    List<SimulatedMember> running() {
+        return members.stream().filter(TestMember::isRunning).toList();
+    }
+
+    @Override
+    public void deploy(Function<TestMember, ? extends Deployable> verticle) {
+        deploy(verticle, new DeploymentOptions());
+    }
+
+    @Override
+    public void deploy(Function<TestMember, ? extends Deployable> verticle, DeploymentOptions deploymentOptions) {
+        requireStarted();
+        if (deploymentOptions.getThreadingModel() == ThreadingModel.VIRTUAL_THREAD) {
+            throw new IllegalArgumentException("A simulated member cannot run virtual threads, because all members"
+                    + " share one thread. Use another threading model, or test this verticle with real processes");
+        }
+        Deployment deployment = new Deployment(verticle, new DeploymentOptions(deploymentOptions));
+        deployments.add(deployment);
+        Future<?> deployed = Future.all(
+                running().stream().map(member -> member.deploy(deployment)).toList());
+        waitUntil(deployed::isComplete, LIMIT, "The verticles have not started");
+        if (deployed.failed()) {
+            throw new AssertionError("A verticle has failed to start: " + deployed.cause(), deployed.cause());
+        }
+    }
+
+    List<Deployment> deployments() {
+        return deployments;
+    }
+
+    @Override
+    public Vertx client() {
+        return Objects.requireNonNull(requireStarted().vertx());
+    }
+
+    @Override
+    public String clientAddress() {
+        return requireStarted().host().address();
+    }
+
+    private Member requireStarted() {
+        if (client == null) {
+            throw new IllegalStateException("The cluster has no members yet. Call cluster.start() first");
+        }
+        return client;
+    }
+
+    @Override
+    public Fault partition(TestMember... side) {
+        if (side.length == 0) {
+            throw new IllegalArgumentException("A partition needs the members of one side");
+        }
+        List<Host> hosts = Arrays.stream(side)
+                .map(member -> ((SimulatedMember) member).host())
+                .toList();
+        return track(
+                simulation().network().partition(hosts, List.of(requireStarted().host())));
+    }
+
+    /** Makes {@link #heal} end a fault. */
+    Fault track(Fault fault) {
+        faults.add(fault);
+        return fault;
+    }
+
+    @Override
+    public void heal() {
+        requireStarted();
+        if (randomFaults != null) {
+            randomFaults.end();
+        }
+        faults.forEach(Fault::end);
+        faults.clear();
+        waitUntil(
+                () -> members.stream().allMatch(member -> member.started().isComplete()),
+                LIMIT,
+                "A member has not restarted");
+        advance(() -> false, Duration.ZERO); // reports a restart that has just failed
+        awaitMembership();
+    }
+
+    @Override
+    public void runFor(Duration duration) {
+        if (randomFaults != null) {
+            requireStarted();
+            randomFaults.begin();
+        }
+        advance(() -> false, duration);
+    }
+
+    @Override
+    public void await(BooleanSupplier condition) {
+        await(condition, LIMIT);
+    }
+
+    @Override
+    public void await(BooleanSupplier condition, Duration limit) {
+        waitUntil(condition, limit, "The condition has not come true");
+    }
+
+    @Override
+    public <T extends @Nullable Object> T await(Future<T> future) {
+        awaitCompletion(future);
+        if (future.failed()) {
+            throw new AssertionError("The awaited future has failed: " + future.cause(), future.cause());
+        }
+        return future.result();
+    }
+
+    @Override
+    public Throwable awaitFailure(Future<?> future) {
+        awaitCompletion(future);
+        if (future.succeeded()) {
+            throw new AssertionError("The awaited future should have failed, but its result is " + future.result());
+        }
+        return future.cause();
+    }
+
+    private void awaitCompletion(Future<?> future) {
+        waitUntil(future::isComplete, LIMIT, "The future has not completed");
+    }
+
+    private void waitUntil(BooleanSupplier condition, Duration limit, String problem) {
+        if (!advance(condition, limit)) {
+            throw new AssertionError(problem + " after " + describe(limit));
+        }
+    }
+
+    private static String describe(Duration duration) {
+        return duration.toMillis() / 1e3 + " s of virtual time";
+    }
+
+    private boolean advance(BooleanSupplier condition, Duration limit) {
+        Timeline timeline = simulation().timeline();
+        boolean holds =
+                simulation().runUntil(() -> timeline.failedAssertion() != null || condition.getAsBoolean(), limit);
+        requireNoFailure();
+        return holds;
+    }
+
+    private void requireNoFailure() {
+        Timeline.Entry failed = simulation().timeline().failedAssertion();
+        if (failed != null) {
+            throw new AssertionError(
+                    "An assertion has failed in " + Objects.requireNonNullElse(failed.member(), "the test") + ": "
+                            + failed.thrown(),
+                    failed.thrown());
+        }
+    }
+
+    @Override
+    public Clock clock() {
+        return new VirtualClock(simulation()).withZone(ZoneOffset.UTC);
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return Objects.requireNonNull(random);
+    }
+
+    @Override
+    public String timeline() {
+        return simulation().timeline().toString();
+    }
+}

@@ -1,0 +1,166 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.junit.internal.extension;
+
+import io.gossip.cluster.GossipClusterManager;
+import io.gossip.junit.Fault;
+import io.gossip.junit.TestMember;
+import io.gossip.junit.internal.extension.SimulatedCluster.Deployment;
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.group.GroupPart;
+import io.gossip.transport.group.GroupStatus;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A host, and the latest of the processes that have run on it. */
+final class SimulatedMember implements TestMember {
+    private final SimulatedCluster cluster;
+    private final Host host;
+    private Member process;
+
+    /** The start of the current process with its deployments, or of the next one if a restart waits for a stop. */
+    private Future<Void> started;
+
+    /** The process that a restart waits for. */
+    private @Nullable Member replaced;
+
+    SimulatedMember(SimulatedCluster cluster, Host host) {
+        this.cluster = cluster;
+        this.host = host;
+        this.process = cluster.launch(host);
+        this.started = deployWhenReady();
+    }
+
+    private Future<Void> deployWhenReady() {
+        return process.ready().compose(ready -> deployFrom(0));
+    }
+
+    /** Includes the deployments that the test adds meanwhile. */
+    private Future<Void> deployFrom(int index) {
+        List<Deployment> all = cluster.deployments();
+        return index == all.size()
+                ? Future.succeededFuture()
+                : deploy(all.get(index)).compose(deployed -> deployFrom(index + 1));
+    }
+
+    Future<String> deploy(Deployment deployment) {
+        return process.call(
+                vertx -> vertx.deployVerticle(() -> deployment.verticle().apply(this), deployment.options()));
+    }
+
+    Host host() {
+        return host;
+    }
+
+    Future<Void> started() {
+        return started;
+    }
+
+    boolean hasProcess() {
+        return !process.hasEnded();
+    }
+
+    /** {@return whether the cluster manager lists that many members} */
+    boolean sees(long members) {
+        return process.manager().getNodes().size() == members;
+    }
+
+    /** {@return empty without consistent data} */
+    Optional<Future<GroupStatus>> groupStatus() {
+        return Optional.ofNullable(process.node())
+                .flatMap(GossipNode::group)
+                .map((GroupPart group) -> process.call(vertx -> group.status()));
+    }
+
+    @Override
+    public String name() {
+        return host.toString();
+    }
+
+    @Override
+    public String address() {
+        return host.address();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return started.succeeded() && hasProcess() && !process.isStopping();
+    }
+
+    @Override
+    public Vertx vertx() {
+        Vertx vertx = current().vertx();
+        if (vertx == null || !hasProcess()) {
+            throw new IllegalStateException(name()
+                    + (hasProcess() ? " is still starting. Wait for the future of restart()" : " has ended")
+                    + ". Choose a member for which isRunning() is true");
+        }
+        return vertx;
+    }
+
+    @Override
+    public GossipClusterManager manager() {
+        return GossipClusterManager.of(vertx());
+    }
+
+    @Override
+    public Future<Void> stop() {
+        return current().stop();
+    }
+
+    @Override
+    public void kill() {
+        current().kill();
+    }
+
+    @Override
+    public void powerOff() {
+        current().host().powerOff();
+    }
+
+    @Override
+    public Future<Void> restart() {
+        if (!current().equals(replaced)) {
+            replaced = process;
+            Promise<Void> next = Promise.promise();
+            started = next.future();
+            // As an event of its own, so that no process starts when the end of the simulation kills this one.
+            stop().onComplete(ended -> cluster.simulation().after(Duration.ZERO, () -> {
+                process = cluster.launch(host);
+                deployWhenReady().onComplete(next);
+            }));
+        }
+        return started;
+    }
+
+    @Override
+    public Fault pause() {
+        return cluster.track(current().pause());
+    }
+
+    @Override
+    public Fault losePackets(int percent) {
+        return cluster.track(cluster.simulation().network().lose(host, percent));
+    }
+
+    @Override
+    public Fault delayPackets(Duration latency) {
+        return cluster.track(cluster.simulation().network().delay(host, latency));
+    }
+
+    private Member current() {
+        cluster.simulation(); // rejects other threads
+        return process;
+    }
+
+    @Override
+    public String toString() {
+        return name();
+    }
+}
