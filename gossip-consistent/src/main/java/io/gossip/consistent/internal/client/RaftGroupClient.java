@@ -208,6 +208,11 @@ public final class RaftGroupClient {
         return route != null && route.relay() != null && isResponsive();
     }
 
+    /** {@return whether no call is unfinished, and no direct route to the leader is being looked for} */
+    public boolean isIdle() {
+        return !hasCalls() && !isForwarding();
+    }
+
     private boolean hasCalls() {
         return !queue.isEmpty() || !inFlight.isEmpty();
     }

@@ -48,6 +48,9 @@ public interface RaftMemberEnvironment extends TimerScheduler {
         return null;
     }
 
+    /** Notes that the member no longer rests. The group was available until now. */
+    default void restEnded() {}
+
     /** Logs a warning for the operator. */
     default void warn(String message) {}
 

@@ -26,7 +26,7 @@ public record RaftMemberSettings(
     /** A timeout that never expires. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** The interval of a member's periodic work. */
+    /** The interval of a member's periodic work. An idle member skips most ticks. */
     public static final long TICK_MILLIS = 100;
 
     /** The lease that a leader running 0.2.0 applies to every session. */

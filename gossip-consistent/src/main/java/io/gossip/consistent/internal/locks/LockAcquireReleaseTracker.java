@@ -267,6 +267,11 @@ public final class LockAcquireReleaseTracker {
         return held.stream().anyMatch(request -> request.isWatched);
     }
 
+    /** {@return whether this member neither holds a lock nor waits for one} */
+    public boolean isIdle() {
+        return held.isEmpty() && waiting.isEmpty();
+    }
+
     /** {@return the highest token that this member was granted, or 0 for none} */
     public long highestToken() {
         return highestToken;

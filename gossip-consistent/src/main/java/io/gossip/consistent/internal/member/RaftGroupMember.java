@@ -28,7 +28,6 @@ import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.gossip.consistent.internal.voters.VoterSpreadScorer;
-import io.gossip.transport.internal.timer.TimerHandle;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,7 +56,8 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // a keep-alive that is lost is followed by another
 public final class RaftGroupMember {
 
-    private static final int TICKS_BETWEEN_KEEP_ALIVES = 4;
+    /** A resting voter without a session has no lease to renew. Its keep-alives only check that the leader still serves it. */
+    private static final int TICKS_BETWEEN_CHECKS = 5 * Ticker.TICKS_BETWEEN_KEEP_ALIVES;
 
     private static final int MAX_FORMER_GROUPS = 64;
 
@@ -72,6 +72,7 @@ public final class RaftGroupMember {
     private final RaftGroupClient client;
     private final LockAcquireReleaseTracker locks;
     private final ListingClient listings;
+    private final Ticker ticker;
     private PeerRaftRoleTable peers = new PeerRaftRoleTable(Map.of(), Set.of());
     private @Nullable String group;
     private @Nullable String otherGroup;
@@ -85,9 +86,7 @@ public final class RaftGroupMember {
 
     private String published = "";
     private GroupSuccession.@Nullable Group publishedGroup;
-    private int ticks;
     private int unavailableTicks;
-    private TimerHandle timer = TimerHandle.NONE;
     private @Nullable LocalGracefulLeaveProgress gracefulLeave;
     private @Nullable CompletableFuture<Void> memberSearch;
     private @Nullable VoterRollCall rollCall;
@@ -112,6 +111,7 @@ public final class RaftGroupMember {
                 new RaftGroupClient(self, environment, this::send, lease, this::sessionEnded, bootstrap::describeWait);
         this.locks = new LockAcquireReleaseTracker(client, lease, environment);
         this.listings = new ListingClient(self, environment, this::send);
+        this.ticker = new Ticker(environment, this::isIdle, this::tick);
     }
 
     private void sessionEnded(long session) {
@@ -124,7 +124,26 @@ public final class RaftGroupMember {
 
     /** Starts the timer. */
     public void start() {
-        tick();
+        if (!isStopped) {
+            ticker.start();
+        }
+    }
+
+    /** {@return whether this member has been idle for a while, and ticks less often} */
+    public boolean isResting() {
+        return ticker.isResting();
+    }
+
+    /** {@return whether the group works, and nothing waits for a tick except the next keep-alive} */
+    private boolean isIdle() {
+        return rollCall == null
+                && tokenFloor == 0
+                && groups.rivals().isEmpty()
+                && locks.isIdle()
+                && client.isIdle()
+                && !lease.awaitsConfirmation()
+                && (voter == null || voter.isIdle())
+                && view().trouble() == null;
     }
 
     /**
@@ -136,7 +155,11 @@ public final class RaftGroupMember {
      */
     public void updateMembership(Map<String, String> members, Set<String> departed) {
         Set<String> before = peers.live().keySet();
-        peers = new PeerRaftRoleTable(members, departed);
+        PeerRaftRoleTable updated = new PeerRaftRoleTable(members, departed);
+        if (!updated.equals(peers)) {
+            ticker.wake();
+        }
+        peers = updated;
         before.stream().filter(member -> !members.containsKey(member)).forEach(client::memberLost);
         lease.setLimited(mayBeLedByOldVersion());
         groups.update(peers);
@@ -156,6 +179,7 @@ public final class RaftGroupMember {
     public CompletableFuture<Void> awaitVoters() {
         VoterRollCall call = rollCall == null ? new VoterRollCall(self, settings.voters()) : rollCall;
         rollCall = call;
+        ticker.wake();
         probeVoters();
         return call.done;
     }
@@ -243,12 +267,19 @@ public final class RaftGroupMember {
                 node.receive(raft.message());
             }
         } else if (message instanceof ConsistentDataMessage.Call call) {
+            StateMachineOperation command = call.request().command();
+            if (command.verb() != StateMachineOperation.Verb.KEEP_ALIVE || command.isLeaving()) {
+                ticker.wake();
+            }
             if (node != null && call.group().equals(group)) {
                 node.serve(from, call.request());
             } else {
                 send(from, new ConsistentDataMessage.Reply(call.request().number(), Outcome.RETRY, null, null));
             }
         } else if (message instanceof ConsistentDataMessage.Reply reply) {
+            if (reply.outcome() != Outcome.SUCCESS) {
+                ticker.wake();
+            }
             client.replied(from, reply);
         } else if (message instanceof ConsistentDataMessage.LockGranted granted) {
             locks.granted(granted.session(), granted.requestId(), granted.token());
@@ -306,6 +337,7 @@ public final class RaftGroupMember {
 
     private void moveTo(GroupSuccession.Group next) {
         tokenFloor = Math.max(tokenFloor, Math.max(locks.highestToken(), voter == null ? 0 : voter.tokenBound()));
+        ticker.wake();
         group = next.name();
         groups.join(next);
         stopVoting();
@@ -380,8 +412,9 @@ public final class RaftGroupMember {
             lastAdmissions.remove(lastAdmissions.keySet().iterator().next());
         }
         stopVoting();
-        RaftReplicaServer node =
-                new RaftReplicaServer(initialVoters, new VoterId(self, admission), settings, environment, this::send);
+        RaftReplicaServer node = new RaftReplicaServer(
+                initialVoters, new VoterId(self, admission), settings, environment, this::send, ticker::wake);
+        ticker.wake();
         node.start(exportedState);
         voter = node;
         publish();
@@ -416,11 +449,7 @@ public final class RaftGroupMember {
         updateClient();
     }
 
-    private void tick() {
-        if (isStopped) {
-            return;
-        }
-        timer = environment.setTimer(RaftMemberSettings.TICK_MILLIS, this::tick);
+    private void tick(long number) {
         lease.tick();
         locks.tick();
         groups.tick(voter != null && self.equals(voter.leader()));
@@ -442,10 +471,10 @@ public final class RaftGroupMember {
         }
         boolean isKnownToLeader = client.session() != 0 || voter != null || tokenFloor != 0;
         boolean isUrgent = lease.awaitsConfirmation() || gracefulLeave != null;
-        if (isKnownToLeader && (ticks % TICKS_BETWEEN_KEEP_ALIVES == 0 || isUrgent)) {
+        int interval = isResting() && client.session() == 0 ? TICKS_BETWEEN_CHECKS : Ticker.TICKS_BETWEEN_KEEP_ALIVES;
+        if (isKnownToLeader && (number % interval == 0 || isUrgent)) {
             sendKeepAlive();
         }
-        ticks++;
         client.tick();
         probeVoters();
         unavailableTicks = view().trouble() == null ? 0 : unavailableTicks + 1;
@@ -577,6 +606,7 @@ public final class RaftGroupMember {
     }
 
     private <T> CompletableFuture<T> unlessUnavailable(Supplier<CompletableFuture<T>> operation) {
+        ticker.wake();
         String reason = unavailableReason();
         CompletableFuture<T> result =
                 reason == null ? operation.get() : CompletableFuture.failedFuture(new IllegalStateException(reason));
@@ -637,6 +667,7 @@ public final class RaftGroupMember {
         if (left == null) {
             left = new LocalGracefulLeaveProgress(environment.nanoTime(), locks.hasWatchedLocks());
             gracefulLeave = left;
+            ticker.wake();
             locks.failAll(RaftFailureMessages.LEFT);
             closeSessionIfDue();
             if (voter != null) {
@@ -664,8 +695,8 @@ public final class RaftGroupMember {
     public void stop() {
         if (!isStopped) {
             isStopped = true;
+            ticker.stop();
             stopVoting();
-            timer.cancel();
             locks.failAll(RaftFailureMessages.LEFT);
             client.stop();
             listings.stop();

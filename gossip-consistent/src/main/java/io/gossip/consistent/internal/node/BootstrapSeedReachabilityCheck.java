@@ -130,6 +130,11 @@ final class BootstrapSeedReachabilityCheck {
         });
     }
 
+    /** {@return whether the last {@link #contactOnlySeed} found the seed node missing} */
+    boolean isContacting() {
+        return missingSteps > 0;
+    }
+
     /** The slower rate still reaches a restarted seed node within {@link #STEPS_TO_BE_FOUND}. */
     static boolean isContactDue(long missingSteps) {
         return missingSteps <= EAGER_STEPS || missingSteps % STEPS_BETWEEN_PROBES == 0;

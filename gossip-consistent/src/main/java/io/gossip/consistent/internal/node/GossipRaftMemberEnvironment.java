@@ -47,6 +47,9 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     /** Named after the public class, which is the logger that operators configure. */
     private static final Logger LOG = VertxAwareLoggerFactory.named("io.gossip.consistent.ConsistentData");
 
+    /** While the member rests and misses no seed node, a step only looks for seed addresses that have changed. */
+    private static final long SLOW_STEP_MILLIS = 2_000;
+
     private final GossipNode node;
     private final Context context;
     private final Environment machine;
@@ -59,6 +62,8 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     private final BootstrapSeedReachabilityCheck seeds;
     private final boolean requiresSignatures;
     private @Nullable BestEffortPeerChannel channel;
+    private TimerHandle stepTimer = TimerHandle.NONE;
+    private boolean isStepSlow;
     private boolean isLeaving;
 
     private GossipRaftMemberEnvironment(GossipNode node, RaftMemberSettings settings, Context context) {
@@ -171,21 +176,35 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     }
 
     private void scheduleStep() {
-        setTimer(SeedlessDuplicateBootstrapGuard.STEP_MILLIS, () -> {
-            if (!isLeaving && !node.termination().isComplete()) {
-                GroupStatus status = status(0);
-                availability.update(status, nanoTime());
-                if (seedless != null) {
-                    seedless.step(status.isVoter());
-                } else if (status.isVoter()) {
-                    seeds.contactOnlySeed();
-                }
-                if (status.group() == null) {
-                    checkSeeds();
-                }
-                scheduleStep();
-            }
-        });
+        isStepSlow = member.isResting() && !(seedless == null ? seeds.isContacting() : seedless.isContacting());
+        stepTimer = setTimer(isStepSlow ? SLOW_STEP_MILLIS : SeedlessDuplicateBootstrapGuard.STEP_MILLIS, this::step);
+    }
+
+    private void step() {
+        isStepSlow = false;
+        if (isLeaving || node.termination().isComplete()) {
+            return;
+        }
+        GroupStatus status = status(0);
+        availability.update(status, nanoTime());
+        if (seedless != null) {
+            seedless.step(status.isVoter());
+        } else if (status.isVoter()) {
+            seeds.contactOnlySeed();
+        }
+        if (status.group() == null) {
+            checkSeeds();
+        }
+        scheduleStep();
+    }
+
+    @Override
+    public void restEnded() {
+        if (isStepSlow) {
+            availability.wasAvailable(nanoTime());
+            stepTimer.cancel();
+            scheduleStep();
+        }
     }
 
     private void checkSeeds() {

@@ -24,6 +24,11 @@ final class RaftAvailabilityLogger {
         availableNanos = nowNanos;
     }
 
+    /** Notes that the group was available until now, although there was no update. */
+    void wasAvailable(long nowNanos) {
+        availableNanos = nowNanos;
+    }
+
     void update(GroupStatus status, long nowNanos) {
         if (!Objects.equals(group, status.group())) {
             group = status.group();

@@ -35,6 +35,7 @@ final class SeedlessDuplicateBootstrapGuard {
     private final boolean hasLifeLine;
     private final LocalBootstrapTurnTimer turn = new LocalBootstrapTurnTimer();
     private int steps;
+    private boolean isContacting;
 
     SeedlessDuplicateBootstrapGuard(GossipNode node, GossipRaftMemberTracker membership) {
         this.node = node;
@@ -62,10 +63,18 @@ final class SeedlessDuplicateBootstrapGuard {
         turn.step(liveLowerPorts());
         if (isVoter) {
             // Without the liveness connection, a seed node may restart before its failure is detected.
-            node.withState(ClusterAccess::seedAddresses)
-                    .onSuccess(seedNodes -> seedNodes.stream()
-                            .filter(seedNode -> !hasLifeLine || !membership.isLiveAt(seedNode))
-                            .forEach(NodeInternals.of(node)::contactSeed));
+            node.withState(ClusterAccess::seedAddresses).onSuccess(seedNodes -> {
+                List<GossipAddress> due = seedNodes.stream()
+                        .filter(seedNode -> !hasLifeLine || !membership.isLiveAt(seedNode))
+                        .toList();
+                isContacting = !due.isEmpty();
+                due.forEach(NodeInternals.of(node)::contactSeed);
+            });
         }
+    }
+
+    /** {@return whether the last step of a voter contacted a seed node} */
+    boolean isContacting() {
+        return isContacting;
     }
 }

@@ -117,6 +117,11 @@ final class LeaderClientRequestHandler {
         }
     }
 
+    /** {@return whether the lease of a session may run out soon} */
+    boolean awaitsExpiry() {
+        return expiry.isAnySilent(state.sessions(), environment.nanoTime());
+    }
+
     private void endSession(long session) {
         relayedMembers.remove(state.owner(session));
         raft.replicate(RaftLogRequest.byLeader(clock.millis(), StateMachineOperation.endSession(session)));

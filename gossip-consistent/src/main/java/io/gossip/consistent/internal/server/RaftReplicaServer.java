@@ -17,6 +17,7 @@ import io.gossip.consistent.internal.voters.VoterChangeExecutor;
 import io.gossip.consistent.internal.voters.VoterChangePlanner;
 import io.gossip.consistent.internal.voters.VoterChangePlanner.ReplicaStatus;
 import io.microraft.RaftEndpoint;
+import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.RaftMessage;
@@ -40,6 +41,12 @@ public final class RaftReplicaServer {
     /** The time that a recovered group waits for a second voter before it serves alone. */
     private static final long SECOND_VOTER_NANOS = TimeUnit.SECONDS.toNanos(4);
 
+    /** Two heartbeats. The leader notices a longer silence well before it costs the quorum. */
+    private static final long IDLE_SILENCE_MILLIS = 400;
+
+    /** What a replica knows about its group. {@code membersIndex} is the log index of the latest configuration. */
+    private record Situation(@Nullable RaftEndpoint leader, long membersIndex, RaftNodeStatus status) {}
+
     private final InitialRaftGroupConfiguration initialVoters;
     private final VoterId self;
     private final RaftMemberEnvironment environment;
@@ -49,6 +56,8 @@ public final class RaftReplicaServer {
     private final PatchedMicroRaftNode raft;
     private final LeaderClientRequestHandler requests;
     private final VoterChangeExecutor voterChanges;
+    private final Runnable changeListener;
+    private @Nullable Situation situation;
     private Set<String> gone = Set.of();
 
     /** Whether MicroRaft last reported this replica as the leader. */
@@ -61,12 +70,15 @@ public final class RaftReplicaServer {
     private long startNanos;
     private long lastInvitedAdmission;
 
+    /** Creates a replica. {@code changeListener} is run when the leader or the members of the group have changed. */
     public RaftReplicaServer(
             InitialRaftGroupConfiguration initialVoters,
             VoterId self,
             RaftMemberSettings settings,
             RaftMemberEnvironment environment,
-            BiConsumer<RaftMessageRoute, ConsistentDataMessage> sender) {
+            BiConsumer<RaftMessageRoute, ConsistentDataMessage> sender,
+            Runnable changeListener) {
+        this.changeListener = changeListener;
         this.initialVoters = initialVoters;
         this.self = self;
         this.environment = environment;
@@ -212,6 +224,17 @@ public final class RaftReplicaServer {
                 .orElse(null);
     }
 
+    /** {@return whether it votes and has a leader, and as the leader waits for no replica and no session} */
+    public boolean isIdle() {
+        return votes()
+                && leader() != null
+                && raft.progress().stream()
+                        .allMatch(replica -> replica.votes()
+                                && replica.silentMillis() < IDLE_SILENCE_MILLIS
+                                && replica.lag() < MAX_LAG)
+                && !(isElected && requests.awaitsExpiry());
+    }
+
     private boolean serves() {
         return leads && !awaitsSecondVoter;
     }
@@ -221,6 +244,13 @@ public final class RaftReplicaServer {
             isElected = isLeader;
             leads = isLeader;
             requests.roleChanged();
+        }
+        RaftNode node = raft.node();
+        Situation reported = new Situation(
+                node.getTerm().getLeaderEndpoint(), node.getEffectiveMembers().getLogIndex(), node.getStatus());
+        if (!reported.equals(situation)) {
+            situation = reported;
+            changeListener.run();
         }
     }
 

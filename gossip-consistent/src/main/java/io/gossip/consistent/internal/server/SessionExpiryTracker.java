@@ -13,6 +13,9 @@ import java.util.function.LongUnaryOperator;
 public final class SessionExpiryTracker {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A session that is silent for longer has missed a keep-alive. The shortest lease is three times as long. */
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final LongUnaryOperator leaseMillis;
     private final Map<Long, Long> heardNanos = new HashMap<>();
 
@@ -40,6 +43,12 @@ public final class SessionExpiryTracker {
     /** Restarts every lease that has not expired. */
     void clear() {
         heardNanos.clear();
+    }
+
+    /** {@return whether a session has missed a keep-alive, so that its lease may run out} */
+    boolean isAnySilent(Set<Long> sessions, long nowNanos) {
+        return sessions.stream()
+                .anyMatch(session -> nowNanos - heardNanos.getOrDefault(session, nowNanos) > SILENCE_NANOS);
     }
 
     /** {@return the sessions whose lease has expired} Must be called several times a second. */

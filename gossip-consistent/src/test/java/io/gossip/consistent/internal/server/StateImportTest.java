@@ -17,7 +17,8 @@ class StateImportTest extends SimulatedGroupTestBase {
                         new VoterId("self", 0),
                         settings(3),
                         world.start("self"),
-                        (route, message) -> {})
+                        (route, message) -> {},
+                        () -> {})
                 .start(new RaftStateMachine((member, session, request, token) -> {}).exportedState(1));
     }
 

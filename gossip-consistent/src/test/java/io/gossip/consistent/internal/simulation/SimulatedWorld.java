@@ -104,6 +104,8 @@ public final class SimulatedWorld {
         /** As in 0.2.0 and 0.3.0, if the first gossip snapshot shows the group. */
         public boolean losesNextAnnouncement;
 
+        public long firedTimers;
+
         private GroupSuccession.@Nullable Group superseding;
         private String published = "";
         private @Nullable Machine seed;
@@ -221,6 +223,7 @@ public final class SimulatedWorld {
             timers.add(timer);
             events.add(new Event(nowNanos + TimeUnit.MILLISECONDS.toNanos(delayMillis), timer, this, () -> {
                 if (timers.remove(timer)) {
+                    firedTimers++;
                     task.run();
                 }
             }));
