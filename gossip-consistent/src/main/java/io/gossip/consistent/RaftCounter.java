@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Add;
+import io.gossip.consistent.internal.state.StateMachineOperation.GetCounter;
+import io.gossip.consistent.internal.state.StateMachineOperation.SetIfEqual;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Counter;
@@ -10,7 +12,7 @@ import io.vertx.core.shareddata.Counter;
 record RaftCounter(ConsistentData data, String name) implements Counter {
     @Override
     public Future<Long> get() {
-        return data.submit(StateMachineOperation.getCounter(name), StateMachineResponse::number);
+        return data.submit(new GetCounter(name), StateMachineResponse::number);
     }
 
     @Override
@@ -30,16 +32,16 @@ record RaftCounter(ConsistentData data, String name) implements Counter {
 
     @Override
     public Future<Long> addAndGet(long amount) {
-        return data.submit(StateMachineOperation.add(name, amount), StateMachineResponse::number);
+        return data.submit(new Add(name, amount), StateMachineResponse::number);
     }
 
     @Override
     public Future<Long> getAndAdd(long amount) {
-        return data.submit(StateMachineOperation.add(name, amount), response -> response.number() - amount);
+        return data.submit(new Add(name, amount), response -> response.number() - amount);
     }
 
     @Override
     public Future<Boolean> compareAndSet(long expected, long value) {
-        return data.submit(StateMachineOperation.setIfEqual(name, expected, value), StateMachineResponse::isDone);
+        return data.submit(new SetIfEqual(name, expected, value), StateMachineResponse::isDone);
     }
 }

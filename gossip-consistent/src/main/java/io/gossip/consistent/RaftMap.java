@@ -5,7 +5,11 @@ import io.gossip.common.internal.serialization.AbstractSerializingMap;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
 import io.gossip.common.internal.serialization.MapValueFormat;
 import io.gossip.consistent.internal.state.StateMachineOperation;
-import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
+import io.gossip.consistent.internal.state.StateMachineOperation.Clear;
+import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.Get;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
+import io.gossip.consistent.internal.state.StateMachineOperation.Size;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.vertx.core.Future;
 import java.util.Collection;
@@ -26,18 +30,17 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
 
     @Override
     protected Future<@Nullable String> getEncoded(String key) {
-        return data.submit(StateMachineOperation.get(name, key), StateMachineResponse::text);
+        return data.submit(new Get(name, key), StateMachineResponse::text);
     }
 
     @Override
     protected Future<Void> putEncoded(String key, String value, long ttlMillis) {
-        return data.submit(StateMachineOperation.put(Verb.PUT, name, key, null, value, ttlMillis), response -> null);
+        return data.submit(new Put(Condition.ALWAYS, name, key, null, value, ttlMillis), response -> null);
     }
 
     @Override
     protected Future<@Nullable String> removeEncoded(String key) {
-        return data.submit(
-                StateMachineOperation.put(Verb.PUT, name, key, null, null, NO_EXPIRY), StateMachineResponse::text);
+        return data.submit(new Put(Condition.ALWAYS, name, key, null, null, NO_EXPIRY), StateMachineResponse::text);
     }
 
     @Override
@@ -52,12 +55,12 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
 
     @Override
     public Future<Void> clear() {
-        return data.submit(StateMachineOperation.clear(name), response -> null);
+        return data.submit(new Clear(name), response -> null);
     }
 
     @Override
     public Future<Integer> size() {
-        return data.submit(StateMachineOperation.size(name), response -> (int) response.number());
+        return data.submit(new Size(name), response -> (int) response.number());
     }
 
     @Override
@@ -67,7 +70,7 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
 
     @Override
     public Future<@Nullable V> putIfAbsent(K key, V value, long ttlMillis) {
-        return validated(() -> decoded(putIf(Verb.PUT_IF_ABSENT, encodeKey(key), value, ttlMillis)));
+        return validated(() -> decoded(putIf(Condition.IF_ABSENT, encodeKey(key), value, ttlMillis)));
     }
 
     @Override
@@ -79,7 +82,7 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
     public Future<@Nullable V> replace(K key, V value, long ttlMillis) {
         ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
         // Null would mean that nothing was replaced, so an unreadable previous value has to fail the call.
-        return validated(() -> putIf(Verb.PUT_IF_PRESENT, lookupKey(key), value, ttlMillis))
+        return validated(() -> putIf(Condition.IF_PRESENT, lookupKey(key), value, ttlMillis))
                 .compose(previous -> decode(previous, loader)
                         .recover(failure -> Future.failedFuture(new IllegalStateException(
                                 "The value was replaced, but the previous one is unreadable. " + failure.getMessage(),
@@ -101,10 +104,9 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
         return validated(() -> compareAndSet(lookupKey(key), expected, encodeValue(value), ttl(ttlMillis)));
     }
 
-    private Future<@Nullable String> putIf(Verb verb, String key, V value, long ttlMillis) {
+    private Future<@Nullable String> putIf(Condition condition, String key, V value, long ttlMillis) {
         return data.submit(
-                StateMachineOperation.put(verb, name, key, null, encodeValue(value), ttl(ttlMillis)),
-                StateMachineResponse::text);
+                new Put(condition, name, key, null, encodeValue(value), ttl(ttlMillis)), StateMachineResponse::text);
     }
 
     private Future<Boolean> compareAndSet(String key, V expected, @Nullable String value, long ttlMillis) {
@@ -145,8 +147,7 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
                         + "' conflicted with concurrent writes " + MAX_ATTEMPTS
                         + " times and changed nothing. Try again."));
             }
-            StateMachineOperation command =
-                    StateMachineOperation.put(Verb.PUT_IF_EQUAL, name, key, form, value, ttlMillis);
+            StateMachineOperation command = new Put(Condition.IF_EQUAL, name, key, form, value, ttlMillis);
             return data.submit(command, response -> response).compose(response -> {
                 String current = response.text();
                 if (response.isDone() || current == null) {

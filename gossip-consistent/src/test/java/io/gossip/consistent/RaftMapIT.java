@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.gossip.consistent.internal.state.StateMachineOperation;
-import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
+import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
@@ -169,8 +169,7 @@ class RaftMapIT {
 
     private void putUnreadable() {
         await(data.submit(
-                StateMachineOperation.put(Verb.PUT, NAME, "skey", null, "cno.such.Class AP8=", 0),
-                response -> response));
+                new Put(Condition.ALWAYS, NAME, "skey", null, "cno.such.Class AP8=", 0), response -> response));
     }
 
     private static <T> T await(Future<T> future) {

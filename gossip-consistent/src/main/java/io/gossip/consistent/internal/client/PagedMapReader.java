@@ -2,6 +2,9 @@
 package io.gossip.consistent.internal.client;
 
 import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
+import io.gossip.consistent.internal.state.StateMachineOperation.NextPage;
+import io.gossip.consistent.internal.state.StateMachineOperation.Paging;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -26,7 +29,7 @@ public final class PagedMapReader {
 
     /** {@return the entries of a map at one point in time} With {@code isKeysOnly}, the values may be empty. */
     public static CompletableFuture<Map<String, String>> read(RaftGroupClient client, String map, boolean isKeysOnly) {
-        PagedMapReader reader = new PagedMapReader(client, StateMachineOperation.firstPage(map, isKeysOnly));
+        PagedMapReader reader = new PagedMapReader(client, new Entries(map, isKeysOnly ? Paging.KEYS : Paging.ENTRIES));
         reader.start();
         return reader.result;
     }
@@ -48,7 +51,7 @@ public final class PagedMapReader {
             return;
         }
         // Ahead of the queue, where first pages may be waiting for this listing to end.
-        await(client.callUrgently(StateMachineOperation.nextPage(page.number(), entries.size())), next -> {
+        await(client.callUrgently(new NextPage(page.number(), entries.size())), next -> {
             if (next.text() == null) {
                 start();
             } else {

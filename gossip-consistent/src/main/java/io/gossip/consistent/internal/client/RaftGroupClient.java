@@ -10,6 +10,11 @@ import io.gossip.consistent.internal.message.ConsistentDataMessage.Outcome;
 import io.gossip.consistent.internal.routing.RaftMessageRoute;
 import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Acquire;
+import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
+import io.gossip.consistent.internal.state.StateMachineOperation.GetCounter;
+import io.gossip.consistent.internal.state.StateMachineOperation.OpenSession;
+import io.gossip.consistent.internal.state.StateMachineOperation.Release;
 import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.ArrayDeque;
@@ -57,8 +62,8 @@ public final class RaftGroupClient {
     /** The replicas keep each response, including the previous value, until a later write of the session settles it. */
     private static final long MAX_UNSETTLED_CHARACTERS = 100_000;
 
-    private static final StateMachineOperation NO_OP = StateMachineOperation.release("", 0);
-    private static final StateMachineOperation PROBE = StateMachineOperation.getCounter("");
+    private static final StateMachineOperation NO_OP = new Release("", 0);
+    private static final StateMachineOperation PROBE = new GetCounter("");
 
     /** One operation, from its submission to its outcome. */
     public static final class Call {
@@ -167,7 +172,7 @@ public final class RaftGroupClient {
             group = name;
             locator.reset();
             // In another group, the number may belong to the session of another member.
-            allCalls(call -> call.command.verb() == Verb.END_SESSION)
+            allCalls(call -> call.command instanceof EndSession)
                     .forEach(call -> fail(call, new IllegalStateException(RaftFailureMessages.SESSION_ENDED)));
         }
         locator.setVoters(voters);
@@ -220,7 +225,7 @@ public final class RaftGroupClient {
     /** Queues a call. To withdraw a queued call, complete its response. */
     public Call submit(StateMachineOperation command, long timeoutNanos) {
         Call call = new Call(command, timeoutNanos, environment.nanoTime());
-        if (command.verb() == Verb.RELEASE) {
+        if (command instanceof Release) {
             call.session = session; // it means nothing in a later one
         }
         queue.add(call);
@@ -310,7 +315,7 @@ public final class RaftGroupClient {
             return;
         }
         isOpening = true;
-        callUrgently(StateMachineOperation.openSession(self, lease.millis())).whenComplete((response, failure) -> {
+        callUrgently(new OpenSession(self, lease.millis())).whenComplete((response, failure) -> {
             isOpening = false;
             if (failure == null) {
                 session = response.number();
@@ -386,9 +391,9 @@ public final class RaftGroupClient {
                     call.response.complete(StateMachineResponse.of(false, 0));
                 } else {
                     // Another attempt may still be queued at the leader, and only the log can decide.
-                    windowCharacters -= call.command.length();
-                    call.command = StateMachineOperation.acquire(call.command.name(), call.command.number());
-                    windowCharacters += call.command.length();
+                    if (call.command instanceof Acquire acquire) {
+                        call.command = new Acquire(acquire.lock(), acquire.requestId(), false);
+                    }
                     call.isDue = true;
                 }
             }
@@ -440,7 +445,7 @@ public final class RaftGroupClient {
         long abandoned = session;
         if (abandoned != 0 && silentTicks > ticks) {
             endSession(abandoned, RaftFailureMessages.NO_QUORUM_UNKNOWN_OUTCOME);
-            submit(StateMachineOperation.endSession(abandoned), NO_TIMEOUT);
+            submit(new EndSession(abandoned), NO_TIMEOUT);
         }
     }
 

@@ -7,7 +7,9 @@ import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
-import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Acquire;
+import io.gossip.consistent.internal.state.StateMachineOperation.LockStatus;
+import io.gossip.consistent.internal.state.StateMachineOperation.Release;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.transport.internal.timer.TimerHandle;
 import java.util.LinkedHashMap;
@@ -101,10 +103,8 @@ public final class LockAcquireReleaseTracker {
             session = 0;
             token = 0;
             deferred.remove(this);
-            StateMachineOperation command = isOverdue
-                    ? StateMachineOperation.tryAcquire(lock, number)
-                    : StateMachineOperation.acquire(lock, number);
-            RaftGroupClient.Call submitted = client.submit(command, RaftGroupClient.NO_TIMEOUT);
+            RaftGroupClient.Call submitted =
+                    client.submit(new Acquire(lock, number, isOverdue), RaftGroupClient.NO_TIMEOUT);
             call = submitted;
             submitted.response.whenComplete((response, failure) -> {
                 call = null;
@@ -135,7 +135,7 @@ public final class LockAcquireReleaseTracker {
                 return;
             }
             if (call != null && call.isQueued()) {
-                call.replace(StateMachineOperation.tryAcquire(lock, number));
+                call.replace(new Acquire(lock, number, true));
             }
             timer = environment.setTimer(FIRST_RESPONSE_MILLIS - timeoutMillis, this::timeOut);
         }
@@ -209,7 +209,7 @@ public final class LockAcquireReleaseTracker {
 
         private void sendRelease() {
             if (session != 0 && session == client.session()) {
-                client.submit(StateMachineOperation.release(lock, number), RaftGroupClient.NO_TIMEOUT);
+                client.submit(new Release(lock, number), RaftGroupClient.NO_TIMEOUT);
             }
         }
 
@@ -308,7 +308,7 @@ public final class LockAcquireReleaseTracker {
         long session = request.session;
         if (session != 0) {
             openPolls++;
-            client.submit(StateMachineOperation.lockStatus(request.lock, request.number), RaftGroupClient.TIMEOUT_NANOS)
+            client.submit(new LockStatus(request.lock, request.number), RaftGroupClient.TIMEOUT_NANOS)
                     .response
                     .whenComplete((response, failure) -> {
                         openPolls--;

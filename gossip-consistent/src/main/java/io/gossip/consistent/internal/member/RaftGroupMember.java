@@ -25,6 +25,8 @@ import io.gossip.consistent.internal.routing.RelayingRaftMessageRouter;
 import io.gossip.consistent.internal.server.RaftReplicaServer;
 import io.gossip.consistent.internal.state.ListingQuery;
 import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
+import io.gossip.consistent.internal.state.StateMachineOperation.KeepAlive;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.gossip.consistent.internal.voters.VoterSpreadScorer;
@@ -267,8 +269,7 @@ public final class RaftGroupMember {
                 node.receive(raft.message());
             }
         } else if (message instanceof ConsistentDataMessage.Call call) {
-            StateMachineOperation command = call.request().command();
-            if (command.verb() != StateMachineOperation.Verb.KEEP_ALIVE || command.isLeaving()) {
+            if (!(call.request().command() instanceof KeepAlive alive) || alive.isLeaving()) {
                 ticker.wake();
             }
             if (node != null && call.group().equals(group)) {
@@ -538,8 +539,7 @@ public final class RaftGroupMember {
         long session = client.session();
         long floor = tokenFloor;
         String sentIn = group;
-        client.callUrgently(StateMachineOperation.keepAlive(
-                        self, admission, gracefulLeave != null, locks.heldCount(), floor))
+        client.callUrgently(new KeepAlive(self, admission, gracefulLeave != null, locks.heldCount(), floor))
                 .thenAccept(response -> {
                     if (response.isDone()) {
                         locks.keepAliveCompleted(session, response);
@@ -682,7 +682,7 @@ public final class RaftGroupMember {
     private void closeSessionIfDue() {
         long session = client.session();
         if (gracefulLeave != null && gracefulLeave.startsClosing(session, environment.nanoTime())) {
-            client.submit(StateMachineOperation.endSession(session), LocalGracefulLeaveProgress.MAX_NANOS)
+            client.submit(new EndSession(session), LocalGracefulLeaveProgress.MAX_NANOS)
                     .response
                     .thenAccept(ended -> {
                         client.endSession(session);

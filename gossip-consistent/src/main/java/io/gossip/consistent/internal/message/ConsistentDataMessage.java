@@ -4,6 +4,7 @@ package io.gossip.consistent.internal.message;
 import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.ListingQuery;
 import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.WireCode;
 import io.microraft.model.message.RaftMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -58,29 +59,37 @@ public sealed interface ConsistentDataMessage {
             @Nullable String leader,
             @Nullable StateMachineResponse response) implements ConsistentDataMessage {}
 
-    /**
-     * The outcome of one attempt of a request. The ordinals are the codes on the wire, so new constants must be added
-     * at the end.
-     */
-    enum Outcome {
+    /** The outcome of one attempt of a request. */
+    enum Outcome implements WireCode {
         /** The request was applied exactly once. */
-        SUCCESS,
+        SUCCESS(0),
         /** The outcome is unknown. The client must retry, at the leader if this member is not the leader. */
-        RETRY,
+        RETRY(1),
         /** The session has ended. This attempt had no effect, but an earlier one may have had one. */
-        SESSION_ENDED,
+        SESSION_ENDED(2),
 
         /** This attempt had no effect and will have none. The client must retry, at the leader. Never sent to 0.2.0. */
-        DECLINED,
+        DECLINED(3),
 
         /**
          * This attempt was rejected, because the state would exceed the limit that is given in the response's number.
          * Never sent to 0.2.0.
          */
-        STATE_FULL,
+        STATE_FULL(4),
 
         /** This attempt to take a lock only if it is free was rejected. Never sent to 0.2.0. */
-        LOCK_HELD
+        LOCK_HELD(5);
+
+        private final int code;
+
+        Outcome(int code) {
+            this.code = code;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
     }
 
     /** Notifies a member that one of its waiting lock requests was granted. */

@@ -7,7 +7,6 @@ import io.gossip.consistent.internal.state.StateMachineResponse;
  * Encodes and decodes {@link ConsistentDataMessage}s. Each is a type code followed by its fields in order. The
  * format is compatible with 0.2.0.
  */
-@SuppressWarnings("EnumOrdinal") // the ordinals are the codes on the wire
 public final class ConsistentDataMessageCodec {
     private static final ConsistentDataMessage.Outcome[] OUTCOMES = ConsistentDataMessage.Outcome.values();
 
@@ -32,7 +31,7 @@ public final class ConsistentDataMessageCodec {
         } else if (message instanceof ConsistentDataMessage.Reply reply) {
             out.code(2);
             out.number(reply.number());
-            out.code(reply.outcome().ordinal());
+            out.code(reply.outcome().code());
             out.textOrNull(reply.leader());
             StateMachineResponse response = reply.response();
             out.flag(response != null);

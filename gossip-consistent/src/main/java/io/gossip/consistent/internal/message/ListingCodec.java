@@ -5,14 +5,13 @@ import io.gossip.consistent.internal.state.Listing;
 import io.gossip.consistent.internal.state.ListingQuery;
 
 /** Encodes and decodes the fields of the messages for listings. */
-@SuppressWarnings("EnumOrdinal") // the ordinals are the codes on the wire
 final class ListingCodec {
     private static final ListingQuery.Kind[] KINDS = ListingQuery.Kind.values();
 
     private ListingCodec() {}
 
     static void write(RaftWireWriter out, ListingQuery query) {
-        out.code(query.kind().ordinal());
+        out.code(query.kind().code());
         out.text(query.prefix());
         out.textOrNull(query.after());
         out.number(query.limit());

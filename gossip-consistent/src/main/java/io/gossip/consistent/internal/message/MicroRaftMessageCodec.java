@@ -30,11 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Encodes and decodes MicroRaft's messages. Each is a type code, the group, the sender and the term, followed by its
  * other fields.
  */
-@SuppressWarnings("EnumOrdinal") // the ordinals are the codes on the wire
 final class MicroRaftMessageCodec {
-
-    private static final MembershipChangeMode[] MODES = MembershipChangeMode.values();
-
     private MicroRaftMessageCodec() {}
 
     static void write(RaftWireWriter out, RaftMessage message) {
@@ -236,7 +232,12 @@ final class MicroRaftMessageCodec {
             writeVoters(out, change.getMembers());
             writeVoters(out, change.getVotingMembers());
             writeVoter(out, change.getEndpoint());
-            out.code(change.getMode().ordinal());
+            out.code(
+                    switch (change.getMode()) {
+                        case ADD_LEARNER -> 0;
+                        case ADD_OR_PROMOTE_TO_FOLLOWER -> 1;
+                        case REMOVE_MEMBER -> 2;
+                    });
         } else if (operation instanceof RaftLogRequest request) {
             out.code(0);
             StateMachineCodec.write(out, request);
@@ -278,8 +279,18 @@ final class MicroRaftMessageCodec {
                 .setMembers(readVoters(in))
                 .setVotingMembers(readVoters(in))
                 .setEndpoint(readVoter(in))
-                .setMode(in.code(MODES))
+                .setMode(readMode(in))
                 .build();
+    }
+
+    private static MembershipChangeMode readMode(RaftWireReader in) {
+        int code = in.code();
+        return switch (code) {
+            case 0 -> MembershipChangeMode.ADD_LEARNER;
+            case 1 -> MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER;
+            case 2 -> MembershipChangeMode.REMOVE_MEMBER;
+            default -> throw new IllegalArgumentException("it has the unknown enum code " + code);
+        };
     }
 
     private static void writeView(RaftWireWriter out, RaftGroupMembersView view) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.message;
 
+import io.gossip.consistent.internal.state.WireCode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,12 +27,14 @@ final class RaftWireReader {
         return bytes[position++] & 0xff;
     }
 
-    <E> E code(E[] all) {
+    <E extends WireCode> E code(E[] all) {
         int code = code();
-        if (code >= all.length) {
-            throw new IllegalArgumentException("it has the unknown enum code " + code);
+        for (E constant : all) {
+            if (constant.code() == code) {
+                return constant;
+            }
         }
-        return all[code];
+        throw new IllegalArgumentException("it has the unknown enum code " + code);
     }
 
     boolean flag() {

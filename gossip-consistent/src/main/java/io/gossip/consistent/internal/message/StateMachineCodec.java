@@ -3,16 +3,13 @@ package io.gossip.consistent.internal.message;
 
 import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.RaftLogRequest;
-import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Encodes and decodes the requests, responses and snapshot records of the state machine. */
-@SuppressWarnings("EnumOrdinal") // the ordinals are the codes on the wire
 final class StateMachineCodec {
-    private static final StateMachineOperation.Verb[] VERBS = StateMachineOperation.Verb.values();
     private static final StateMachineSnapshotEntry.Kind[] KINDS = StateMachineSnapshotEntry.Kind.values();
 
     private StateMachineCodec() {}
@@ -21,22 +18,11 @@ final class StateMachineCodec {
         out.number(request.session());
         out.number(request.number());
         out.number(request.settledBelow());
-        StateMachineOperation command = request.command();
-        out.code(command.verb().ordinal());
-        out.text(command.name());
-        out.text(command.key());
-        out.textOrNull(command.expected());
-        out.textOrNull(command.value());
-        out.number(command.number());
+        OperationCodec.write(out, request.command());
     }
 
     static ClientRequest readRequest(RaftWireReader in) {
-        return new ClientRequest(
-                in.number(),
-                in.number(),
-                in.number(),
-                new StateMachineOperation(
-                        in.code(VERBS), in.text(), in.text(), in.textOrNull(), in.textOrNull(), in.number()));
+        return new ClientRequest(in.number(), in.number(), in.number(), OperationCodec.read(in));
     }
 
     static void write(RaftWireWriter out, RaftLogRequest entry) {
@@ -68,7 +54,7 @@ final class StateMachineCodec {
     }
 
     static void write(RaftWireWriter out, StateMachineSnapshotEntry item) {
-        out.code(item.kind().ordinal());
+        out.code(item.kind().code());
         out.text(item.name());
         out.text(item.key());
         out.textOrNull(item.text());

@@ -12,7 +12,15 @@ import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.RaftStateMachine;
 import io.gossip.consistent.internal.state.StateMachineOperation;
-import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
+import io.gossip.consistent.internal.state.StateMachineOperation.Acquire;
+import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
+import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
+import io.gossip.consistent.internal.state.StateMachineOperation.KeepAlive;
+import io.gossip.consistent.internal.state.StateMachineOperation.NextPage;
+import io.gossip.consistent.internal.state.StateMachineOperation.Paging;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
+import io.gossip.consistent.internal.state.StateMachineOperation.Tick;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.microraft.exception.CannotReplicateException;
 import java.util.HashMap;
@@ -124,12 +132,12 @@ final class LeaderClientRequestHandler {
 
     private void endSession(long session) {
         relayedMembers.remove(state.owner(session));
-        raft.replicate(RaftLogRequest.byLeader(clock.millis(), StateMachineOperation.endSession(session)));
+        raft.replicate(RaftLogRequest.byLeader(clock.millis(), new EndSession(session)));
     }
 
     /** Appends the current time to the log. */
     CompletableFuture<?> advanceTime() {
-        return raft.replicate(RaftLogRequest.byLeader(clock.millis(), StateMachineOperation.tick()));
+        return raft.replicate(RaftLogRequest.byLeader(clock.millis(), new Tick()));
     }
 
     void notifyGranted(String member, long session, long requestId, long token) {
@@ -144,7 +152,7 @@ final class LeaderClientRequestHandler {
             decline(from, request);
             return;
         }
-        if (command.verb() == Verb.KEEP_ALIVE) {
+        if (command instanceof KeepAlive) {
             noteRoute(from);
         }
         boolean isControl = switch (command.verb()) {
@@ -157,15 +165,17 @@ final class LeaderClientRequestHandler {
             read(from, request);
         } else if (isControl) {
             append(from, request, 0);
-        } else if (command.isTryAcquire() && isLockHeld(request)) {
-            rejectIfHeld(from, request);
+        } else if (command instanceof Acquire acquire
+                && acquire.isOnlyIfFree()
+                && isLockHeld(acquire.lock(), request)) {
+            rejectIfHeld(from, acquire.lock(), request);
         } else {
             write(from, request);
         }
     }
 
     private static boolean isOrdered(StateMachineOperation command) {
-        return command.verb().needsSession() || command.verb() == Verb.END_SESSION;
+        return command.verb().needsSession() || command instanceof EndSession;
     }
 
     private void noteRoute(RaftMessageRoute from) {
@@ -176,13 +186,13 @@ final class LeaderClientRequestHandler {
         }
     }
 
-    private boolean isLockHeld(ClientRequest request) {
-        return state.isHeld(request.command().name()) && !state.isSettled(request);
+    private boolean isLockHeld(String lock, ClientRequest request) {
+        return state.isHeld(lock) && !state.isSettled(request);
     }
 
-    private void rejectIfHeld(RaftMessageRoute from, ClientRequest request) {
+    private void rejectIfHeld(RaftMessageRoute from, String lock, ClientRequest request) {
         pending++;
-        raft.read(() -> isLockHeld(request)).whenComplete((isHeld, failure) -> {
+        raft.read(() -> isLockHeld(lock, request)).whenComplete((isHeld, failure) -> {
             pending--;
             if (failure != null) {
                 decline(from, request);
@@ -230,8 +240,9 @@ final class LeaderClientRequestHandler {
                         reply(from, request, Outcome.SESSION_ENDED, null);
                     } else {
                         // Only remove, which is a put without a value, returns the former value to the application.
-                        boolean isPut = request.command().verb() == Verb.PUT
-                                && request.command().value() != null;
+                        boolean isPut = request.command() instanceof Put put
+                                && put.condition() == Condition.ALWAYS
+                                && put.value() != null;
                         respond(from, request, isPut ? StateMachineResponse.of(response.isDone(), 0) : response);
                     }
                 });
@@ -239,7 +250,7 @@ final class LeaderClientRequestHandler {
 
     private void read(RaftMessageRoute from, ClientRequest request) {
         pending++;
-        long floor = request.command().tokenFloor();
+        long floor = request.command() instanceof KeepAlive alive ? alive.tokenFloor() : 0;
         CompletableFuture<?> preparation = floor > state.highestToken()
                 ? raft.replicate(RaftStateMachine.raiseTokens(clock.millis(), floor))
                 : state.isBehind(clock.millis()) ? advanceTime() : null;
@@ -259,15 +270,15 @@ final class LeaderClientRequestHandler {
 
     private @Nullable StateMachineResponse readNow(RaftMessageRoute from, ClientRequest request) {
         StateMachineOperation command = request.command();
-        if (command.isFirstPage()) {
+        if (command instanceof Entries entries && entries.paging() != Paging.NONE) {
             boolean isOverBudget = responseBytes.getOrDefault(from.member(), 0L) > MAX_RESPONSE_BYTES_PER_TICK;
-            return isOverBudget ? null : pager.first(command);
+            return isOverBudget ? null : pager.first(entries);
         }
-        if (command.isNextPage()) {
-            return pager.next(command);
+        if (command instanceof NextPage page) {
+            return pager.next(page);
         }
         StateMachineResponse response = state.read(request);
-        return command.verb() == Verb.KEEP_ALIVE && isInGroup(new VoterId(command.name(), command.number()))
+        return command instanceof KeepAlive alive && isInGroup(new VoterId(alive.member(), alive.admission()))
                 ? new StateMachineResponse(response.isDone(), 1, null, response.entries())
                 : response;
     }
@@ -280,9 +291,9 @@ final class LeaderClientRequestHandler {
     private void respond(RaftMessageRoute from, ClientRequest request, StateMachineResponse response) {
         StateMachineOperation command = request.command();
         // A listing has only one page in flight, and a keep-alive must not be delayed.
-        boolean isExempt = command.verb() == Verb.KEEP_ALIVE
-                || command.isNextPage()
-                || (command.isFirstPage() && response.number() != 0);
+        boolean isExempt = command instanceof KeepAlive
+                || command instanceof NextPage
+                || (command instanceof Entries && response.number() != 0);
         long bytes = isExempt ? 0 : response.length();
         if (bytes > LARGE_RESPONSE_BYTES
                 && responseBytes.merge(from.member(), bytes, Long::sum) - bytes > MAX_RESPONSE_BYTES_PER_TICK) {

@@ -3,7 +3,9 @@ package io.gossip.consistent.internal.server;
 
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.state.RaftStateMachine;
-import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
+import io.gossip.consistent.internal.state.StateMachineOperation.NextPage;
+import io.gossip.consistent.internal.state.StateMachineOperation.Paging;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,14 +52,14 @@ final class MapListingPaginator {
 
     /** {@return the first page, or null if too many listings are open} */
     @Nullable
-    StateMachineResponse first(StateMachineOperation command) {
+    StateMachineResponse first(Entries command) {
         boolean isFull = open.size() >= MAX_OPEN;
-        if (isFull && state.size(command.name()) > PAGE_BYTES / BYTES_PER_ENTRY) {
+        if (isFull && state.size(command.map()) > PAGE_BYTES / BYTES_PER_ENTRY) {
             return null;
         }
         Listing listing = new Listing();
-        state.forEachEntry(command.name(), (key, value) -> {
-            String listed = command.isKeysOnly() ? "" : value;
+        state.forEachEntry(command.map(), (key, value) -> {
+            String listed = command.paging() == Paging.KEYS ? "" : value;
             listing.keys.add(key);
             listing.values.add(listed);
             listing.bytes += bytes(key, listed);
@@ -69,12 +71,12 @@ final class MapListingPaginator {
     }
 
     /** {@return a later page, or a response without text if the listing was dropped} */
-    StateMachineResponse next(StateMachineOperation command) {
-        Listing listing = open.get(command.number());
-        long offset = command.pageOffset();
+    StateMachineResponse next(NextPage command) {
+        Listing listing = open.get(command.listing());
+        long offset = command.offset();
         return listing == null || offset < 0 || offset > listing.keys.size()
                 ? StateMachineResponse.of(false, 0)
-                : page(command.number(), listing, (int) offset);
+                : page(command.listing(), listing, (int) offset);
     }
 
     private StateMachineResponse page(long id, Listing listing, int offset) {

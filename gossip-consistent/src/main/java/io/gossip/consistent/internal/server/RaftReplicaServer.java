@@ -12,6 +12,7 @@ import io.gossip.consistent.internal.routing.RaftMessageRoute;
 import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.ListingQuery;
 import io.gossip.consistent.internal.state.RaftStateMachine;
+import io.gossip.consistent.internal.state.StateMachineOperation.KeepAlive;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.gossip.consistent.internal.voters.VoterChangeExecutor;
 import io.gossip.consistent.internal.voters.VoterChangePlanner;
@@ -279,7 +280,7 @@ public final class RaftReplicaServer {
             requests.decline(from, request);
             return;
         }
-        if (request.command().isLeaving()) {
+        if (request.command() instanceof KeepAlive alive && alive.isLeaving()) {
             voterChanges.memberIsLeaving(from.member());
         }
         requests.serve(from, request);

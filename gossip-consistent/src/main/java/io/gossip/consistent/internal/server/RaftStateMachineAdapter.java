@@ -4,7 +4,7 @@ package io.gossip.consistent.internal.server;
 import io.gossip.consistent.internal.microraft.PatchedMicroRaftNode;
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.RaftStateMachine;
-import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Tick;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import java.util.List;
@@ -62,7 +62,7 @@ final class RaftStateMachineAdapter implements PatchedMicroRaftNode.Host {
         if (unapplied instanceof RaftLogRequest entry) {
             clock.advanceTo(entry.timeMillis());
         }
-        return RaftLogRequest.byLeader(clock.millis(), StateMachineOperation.tick());
+        return RaftLogRequest.byLeader(clock.millis(), new Tick());
     }
 
     @Override

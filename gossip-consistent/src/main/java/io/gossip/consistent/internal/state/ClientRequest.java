@@ -12,4 +12,11 @@ package io.gossip.consistent.internal.state;
 public record ClientRequest(long session, long number, long settledBelow, StateMachineOperation command) {
     /** The number of the probes with which a client looks for the leader. No other request of a client has it. */
     public static final long PROBE_NUMBER = 0;
+
+    /** Omits names, keys and values, because MicroRaft logs operations at level DEBUG. */
+    @Override
+    public String toString() {
+        return "Request " + number + " of session " + session + ": " + command.verb() + " (" + command.length()
+                + " characters)";
+    }
 }

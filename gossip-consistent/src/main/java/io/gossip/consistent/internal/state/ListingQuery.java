@@ -13,12 +13,23 @@ public record ListingQuery(
 
     private static final int MAX_LIMIT = 1_000;
 
-    /** What to list. The ordinals are the codes on the wire, and a new constant needs a new capability. */
-    public enum Kind {
-        NOTHING,
-        LOCKS,
-        MAPS,
-        COUNTERS
+    /** What to list. A new constant needs a new capability. */
+    public enum Kind implements WireCode {
+        NOTHING(0),
+        LOCKS(1),
+        MAPS(2),
+        COUNTERS(3);
+
+        private final int code;
+
+        Kind(int code) {
+            this.code = code;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
     }
 
     public ListingQuery {

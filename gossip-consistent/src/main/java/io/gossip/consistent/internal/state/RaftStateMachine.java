@@ -1,6 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.state;
 
+import io.gossip.consistent.internal.state.StateMachineOperation.Acquire;
+import io.gossip.consistent.internal.state.StateMachineOperation.Add;
+import io.gossip.consistent.internal.state.StateMachineOperation.Clear;
+import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
+import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
+import io.gossip.consistent.internal.state.StateMachineOperation.Get;
+import io.gossip.consistent.internal.state.StateMachineOperation.GetCounter;
+import io.gossip.consistent.internal.state.StateMachineOperation.KeepAlive;
+import io.gossip.consistent.internal.state.StateMachineOperation.LockStatus;
+import io.gossip.consistent.internal.state.StateMachineOperation.OpenSession;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
+import io.gossip.consistent.internal.state.StateMachineOperation.Release;
+import io.gossip.consistent.internal.state.StateMachineOperation.SetIfEqual;
+import io.gossip.consistent.internal.state.StateMachineOperation.Size;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -123,19 +137,14 @@ public final class RaftStateMachine {
             Session session = sessions.get(request.session());
             return session == null ? null : applyOnce(index, request, session);
         }
-        return switch (command.verb()) {
-            case OPEN_SESSION -> {
-                sessions.put(index, new Session(command.name(), command.number(), 0));
-                yield StateMachineResponse.of(true, index);
-            }
-            case END_SESSION -> {
-                if (sessions.remove(command.number()) != null) {
-                    locks.releaseAll(command.number(), index);
-                }
-                yield StateMachineResponse.DONE;
-            }
-            default -> StateMachineResponse.DONE;
-        };
+        if (command instanceof OpenSession open) {
+            sessions.put(index, new Session(open.member(), open.leaseMillis(), 0));
+            return StateMachineResponse.of(true, index);
+        }
+        if (command instanceof EndSession end && sessions.remove(end.session()) != null) {
+            locks.releaseAll(end.session(), index);
+        }
+        return StateMachineResponse.DONE;
     }
 
     private StateMachineResponse applyOnce(long index, ClientRequest request, Session session) {
@@ -154,32 +163,32 @@ public final class RaftStateMachine {
 
     private StateMachineResponse perform(long index, ClientRequest request) {
         StateMachineOperation command = request.command();
-        String name = command.name();
-        return switch (command.verb()) {
-            case PUT, PUT_IF_ABSENT, PUT_IF_PRESENT, PUT_IF_EQUAL -> maps.put(command, nowMillis);
-            case CLEAR -> {
-                maps.clear(name);
-                yield StateMachineResponse.DONE;
+        if (command instanceof Put put) {
+            return maps.put(put, nowMillis);
+        } else if (command instanceof Clear clear) {
+            maps.clear(clear.map());
+            return StateMachineResponse.DONE;
+        } else if (command instanceof Add add) {
+            return StateMachineResponse.of(true, setCounter(add.counter(), counter(add.counter()) + add.amount()));
+        } else if (command instanceof SetIfEqual set) {
+            boolean isEqual = counter(set.counter()) == set.expected();
+            if (isEqual) {
+                setCounter(set.counter(), set.value());
             }
-            case ADD ->
-                StateMachineResponse.of(true, setCounter(name, counters.getOrDefault(name, 0L) + command.number()));
-            case SET_IF_EQUAL -> {
-                boolean isEqual = Long.toString(counters.getOrDefault(name, 0L)).equals(command.expected());
-                if (isEqual) {
-                    setCounter(name, command.number());
-                }
-                yield StateMachineResponse.of(isEqual, 0);
-            }
-            case ACQUIRE ->
-                StateMachineResponse.of(true, locks.acquire(name, request.session(), command.number(), index));
-            case RELEASE -> {
-                locks.release(name, request.session(), command.number(), index);
-                yield StateMachineResponse.DONE;
-            }
-            case GET, SIZE, ENTRIES, GET_COUNTER, LOCK_STATUS, KEEP_ALIVE, OPEN_SESSION, END_SESSION, TICK ->
-                throw new IllegalArgumentException(
-                        command.verb() + " was applied as a session command. Please report this bug");
-        };
+            return StateMachineResponse.of(isEqual, 0);
+        } else if (command instanceof Acquire acquire) {
+            return StateMachineResponse.of(
+                    true, locks.acquire(acquire.lock(), request.session(), acquire.requestId(), index));
+        } else if (command instanceof Release release) {
+            locks.release(release.lock(), request.session(), release.requestId(), index);
+            return StateMachineResponse.DONE;
+        }
+        throw new IllegalArgumentException(
+                command.verb() + " was applied as a session command. Please report this bug");
+    }
+
+    private long counter(String name) {
+        return counters.getOrDefault(name, 0L);
     }
 
     private long setCounter(String name, long value) {
@@ -210,23 +219,24 @@ public final class RaftStateMachine {
     /** {@return the response to a read-only command} */
     public StateMachineResponse read(ClientRequest request) {
         StateMachineOperation command = request.command();
-        String name = command.name();
-        return switch (command.verb()) {
-            case GET -> StateMachineResponse.ofText(true, maps.get(name, command.key()));
-            case SIZE -> StateMachineResponse.of(true, maps.size(name));
-            case ENTRIES -> {
-                Map<String, String> entries = new LinkedHashMap<>();
-                maps.forEach(name, entries::put);
-                yield new StateMachineResponse(true, 0, null, entries);
-            }
-            case GET_COUNTER -> StateMachineResponse.of(true, counters.getOrDefault(name, 0L));
-            case LOCK_STATUS -> StateMachineResponse.of(true, locks.token(name, request.session(), command.number()));
-            default -> {
-                long held = command.heldLocks();
-                Map<String, String> tokens = held < 0 ? Map.of() : locks.tokensUnlessCountIs(request.session(), held);
-                yield new StateMachineResponse(sessions.containsKey(request.session()), 0, null, tokens);
-            }
-        };
+        if (command instanceof Get get) {
+            return StateMachineResponse.ofText(true, maps.get(get.map(), get.key()));
+        } else if (command instanceof Size size) {
+            return StateMachineResponse.of(true, maps.size(size.map()));
+        } else if (command instanceof Entries all) {
+            Map<String, String> entries = new LinkedHashMap<>();
+            maps.forEach(all.map(), entries::put);
+            return new StateMachineResponse(true, 0, null, entries);
+        } else if (command instanceof GetCounter get) {
+            return StateMachineResponse.of(true, counter(get.counter()));
+        } else if (command instanceof LockStatus status) {
+            return StateMachineResponse.of(true, locks.token(status.lock(), request.session(), status.requestId()));
+        } else if (command instanceof KeepAlive alive) {
+            long held = alive.heldLocks();
+            Map<String, String> tokens = held < 0 ? Map.of() : locks.tokensUnlessCountIs(request.session(), held);
+            return new StateMachineResponse(sessions.containsKey(request.session()), 0, null, tokens);
+        }
+        throw new IllegalArgumentException(command.verb() + " was read from the state. Please report this bug");
     }
 
     /** Passes each key and value of a map to an action. */
@@ -259,11 +269,16 @@ public final class RaftStateMachine {
 
     /** {@return by how much a command would increase {@link #bytes()} now, or 0 if it would not} */
     public long growth(StateMachineOperation command) {
-        return switch (command.verb()) {
-            case PUT, PUT_IF_ABSENT, PUT_IF_PRESENT, PUT_IF_EQUAL -> Math.max(0, maps.growth(command));
-            case ADD, SET_IF_EQUAL -> counters.containsKey(command.name()) ? 0 : counterBytes(command.name());
-            default -> 0;
-        };
+        if (command instanceof Put put) {
+            return Math.max(0, maps.growth(put));
+        } else if (command instanceof Add add) {
+            return counterGrowth(add.counter());
+        }
+        return command instanceof SetIfEqual set ? counterGrowth(set.counter()) : 0;
+    }
+
+    private long counterGrowth(String name) {
+        return counters.containsKey(name) ? 0 : counterBytes(name);
     }
 
     /** {@return the time of the latest entry} */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.state;
 
-import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,9 +43,9 @@ final class ReplicatedMapTable {
     }
 
     /** {@return by how much a write would change {@link #bytes()}} */
-    long growth(StateMachineOperation command) {
-        String former = get(command.name(), command.key());
-        long name = maps.containsKey(command.name()) ? 0 : bytes(command.name(), "");
+    long growth(Put command) {
+        String former = get(command.map(), command.key());
+        long name = maps.containsKey(command.map()) ? 0 : bytes(command.map(), "");
         return !matches(command, former) || command.value() == null
                 ? 0
                 : name + bytes(command.key(), command.value()) - bytes(command.key(), former);
@@ -80,21 +80,23 @@ final class ReplicatedMapTable {
         maps.getOrDefault(map, Map.of()).forEach((key, value) -> action.accept(key, value.text));
     }
 
-    private static boolean matches(StateMachineOperation command, @Nullable String former) {
-        return command.verb() == Verb.PUT
-                || (command.verb() == Verb.PUT_IF_ABSENT && former == null)
-                || (command.verb() == Verb.PUT_IF_PRESENT && former != null)
-                || (command.verb() == Verb.PUT_IF_EQUAL && former != null && former.equals(command.expected()));
+    private static boolean matches(Put command, @Nullable String former) {
+        return switch (command.condition()) {
+            case ALWAYS -> true;
+            case IF_ABSENT -> former == null;
+            case IF_PRESENT -> former != null;
+            case IF_EQUAL -> former != null && former.equals(command.expected());
+        };
     }
 
-    StateMachineResponse put(StateMachineOperation command, long nowMillis) {
-        String former = get(command.name(), command.key());
+    StateMachineResponse put(Put command, long nowMillis) {
+        String former = get(command.map(), command.key());
         boolean matches = matches(command, former);
         if (matches) {
             String text = command.value();
-            long ttlMillis = Math.min(command.number(), Long.MAX_VALUE - nowMillis);
+            long ttlMillis = Math.min(command.ttlMillis(), Long.MAX_VALUE - nowMillis);
             long expiresAtMillis = ttlMillis == 0 ? 0 : nowMillis + ttlMillis;
-            set(command.name(), command.key(), text == null ? null : new Value(text, expiresAtMillis));
+            set(command.map(), command.key(), text == null ? null : new Value(text, expiresAtMillis));
         }
         return StateMachineResponse.ofText(matches, former);
     }

@@ -5,8 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine's response to a command. The factory methods of {@link StateMachineOperation} define what the fields mean in each
- * case.
+ * The state machine's response to a command. Each {@link StateMachineOperation} defines what the fields mean in its case.
  *
  * @param isDone whether the command took effect, or whether the queried condition holds
  * @param number a count, a fencing token or a session id

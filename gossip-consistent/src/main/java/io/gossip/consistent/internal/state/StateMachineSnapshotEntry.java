@@ -15,32 +15,43 @@ import org.jspecify.annotations.Nullable;
  */
 public record StateMachineSnapshotEntry(
         Kind kind, String name, String key, @Nullable String text, long number, long second) {
-    /** The record types. The ordinals are the codes on the wire, so new constants must be added at the end. */
-    public enum Kind {
+    /** The record types. */
+    public enum Kind implements WireCode {
         /**
          * The clock. {@code number} is the time in milliseconds, and {@code second} is the offset that is added to each
          * log index.
          */
-        TIME,
+        TIME(0),
         /** A map entry. {@code number} is its expiry time, or 0 for none. */
-        ENTRY,
+        ENTRY(1),
         /** A counter. {@code number} is its value. */
-        COUNTER,
+        COUNTER(2),
         /**
          * A lock request, in queue order. {@code number} is the session, {@code second} the request id, and {@code key}
          * the token.
          */
-        LOCK_REQUEST,
+        LOCK_REQUEST(3),
         /**
          * A session. {@code number} is its id, requests below {@code second} are settled, and {@code key} is its lease
          * in milliseconds, if known.
          */
-        SESSION,
+        SESSION(4),
         /**
          * A cached response of the preceding session. {@code number} is the request number, {@code second} the
          * response's number, and {@code key} whether the command took effect.
          */
-        RESPONSE
+        RESPONSE(5);
+
+        private final int code;
+
+        Kind(int code) {
+            this.code = code;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
     }
 
     /** {@return the approximate size in characters} */

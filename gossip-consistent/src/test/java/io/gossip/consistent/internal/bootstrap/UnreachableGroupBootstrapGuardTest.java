@@ -7,7 +7,7 @@ import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
-import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Add;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
@@ -30,9 +30,7 @@ class UnreachableGroupBootstrapGuardTest {
         world = new SimulatedWorld(randomSeed, TestSettings.of(3, 5_000, 1_000));
         List<Machine> first = Stream.of("a", "b", "c").map(world::start).toList();
         survivor = first.get(0);
-        assertThat(get(survivor.member.call(StateMachineOperation.add("counter", 1)))
-                        .number())
-                .isOne();
+        assertThat(get(survivor.member.call(new Add("counter", 1))).number()).isOne();
         world.run(2_000);
         for (Machine leaving : first.subList(1, 3)) {
             get(leaving.member.leave());
@@ -52,8 +50,7 @@ class UnreachableGroupBootstrapGuardTest {
         assertThat(added).allMatch(machine -> machine.member.view().group() == null);
 
         world.heal();
-        assertThat(get(added.get(0).member.call(StateMachineOperation.add("counter", 1)))
-                        .number())
+        assertThat(get(added.get(0).member.call(new Add("counter", 1))).number())
                 .isEqualTo(2);
         assertThat(world.warnings).isEmpty();
         assertThat(world.bugs).isEmpty();

@@ -11,7 +11,7 @@ import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Add;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
         countCallsOf(client);
 
         List<CompletableFuture<StateMachineResponse>> burst = IntStream.range(0, 10_000)
-                .mapToObj(i -> client.member.call(StateMachineOperation.add("counter", 1)))
+                .mapToObj(i -> client.member.call(new Add("counter", 1)))
                 .toList();
 
         assertThat(calls).isEqualTo(RaftGroupClient.WINDOW_CALLS);
@@ -54,7 +54,7 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
         world.delayMessagesTo(client, 400);
 
         List<CompletableFuture<StateMachineResponse>> burst = IntStream.range(0, 12_000)
-                .mapToObj(i -> client.member.call(StateMachineOperation.add("counter", 1)))
+                .mapToObj(i -> client.member.call(new Add("counter", 1)))
                 .toList();
         CompletableFuture<StateMachineResponse> other = put(world.leader(), "key", "value");
         world.run(100);
@@ -163,7 +163,7 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
     void leavesAtOnceWhileItsSessionIsBeingOpened() {
         start(1, settings(3), 3);
         RaftGroupMember member = follower().member;
-        member.call(StateMachineOperation.add("counter", 1));
+        member.call(new Add("counter", 1));
 
         CompletableFuture<Void> left = member.leave();
         world.run(1_000);

@@ -9,7 +9,10 @@ import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
-import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Add;
+import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
+import io.gossip.consistent.internal.state.StateMachineOperation.Size;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -51,7 +54,7 @@ class RaftGroupMemberTest {
     }
 
     private long increment(Machine machine) {
-        return get(machine.member.call(StateMachineOperation.add("counter", 1))).number();
+        return get(machine.member.call(new Add("counter", 1))).number();
     }
 
     private void assertFails(Machine machine, String reason) {
@@ -168,17 +171,13 @@ class RaftGroupMemberTest {
         List<Machine> machines = start(2);
         String value = "x".repeat(400_000);
         for (int i = 0; i < 20; i++) {
-            get(machines.get(0)
-                    .member
-                    .call(StateMachineOperation.put(
-                            StateMachineOperation.Verb.PUT, "map", "key " + i, null, value, 0)));
+            get(machines.get(0).member.call(new Put(Condition.ALWAYS, "map", "key " + i, null, value, 0)));
         }
         Machine newMember = world.start("m2");
         world.run(3_000);
 
         assertThat(newMember.member.view().voters()).contains("m2");
-        assertThat(get(newMember.member.call(StateMachineOperation.size("map"))).number())
-                .isEqualTo(20);
+        assertThat(get(newMember.member.call(new Size("map"))).number()).isEqualTo(20);
     }
 
     @Test
@@ -392,7 +391,7 @@ class RaftGroupMemberTest {
             machines.remove(leader);
             CompletableFuture<Void> left = leader.member.leave().thenRun(() -> world.kill(leader));
             for (int i = 0; i < 5; i++) {
-                CompletableFuture<?> response = machines.get(0).member.call(StateMachineOperation.add("counter", 1));
+                CompletableFuture<?> response = machines.get(0).member.call(new Add("counter", 1));
                 world.run(700); // an election would start only after 1 s
                 assertThat(response).as("random seed %d", seed).isCompleted();
             }

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.ListingQuery;
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
+import io.gossip.consistent.internal.state.StateMachineOperation.SetIfEqual;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
+import io.gossip.consistent.internal.state.WireCode;
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.RaftModelFactory;
@@ -28,12 +33,8 @@ class ConsistentDataMessageCodecTest {
     private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
     private static final VoterId VOTER = new VoterId("1/ä", 77);
     private static final List<RaftEndpoint> VOTERS = List.of(VOTER, new VoterId("b", 0));
-    private static final ClientRequest REQUEST = new ClientRequest(
-            5,
-            6,
-            4,
-            StateMachineOperation.put(
-                    StateMachineOperation.Verb.PUT_IF_EQUAL, "map", "k", "old", "new", Long.MAX_VALUE));
+    private static final ClientRequest REQUEST =
+            new ClientRequest(5, 6, 4, new Put(Condition.IF_EQUAL, "map", "k", "old", "new", Long.MAX_VALUE));
 
     static Stream<ConsistentDataMessage> messages() {
         InitialRaftGroupConfiguration initialVoters = new InitialRaftGroupConfiguration("group", List.of("a", "b"));
@@ -158,14 +159,35 @@ class ConsistentDataMessageCodecTest {
     }
 
     @Test
-    void keepsTheOrderOfConstantsWhoseOrdinalsAreOnTheWire() {
-        assertThat(Arrays.toString(StateMachineOperation.Verb.values()))
+    void keepsTheCodesOfConstantsOnTheWire() {
+        assertThat(inOrderOfCodes(StateMachineOperation.Verb.values()))
                 .isEqualTo(
                         "[GET, SIZE, ENTRIES, GET_COUNTER, LOCK_STATUS, KEEP_ALIVE, OPEN_SESSION, END_SESSION, TICK, PUT,"
                                 + " PUT_IF_ABSENT, PUT_IF_PRESENT, PUT_IF_EQUAL, CLEAR, ADD, SET_IF_EQUAL, ACQUIRE, RELEASE]");
-        assertThat(Arrays.toString(StateMachineSnapshotEntry.Kind.values()))
+        assertThat(inOrderOfCodes(StateMachineSnapshotEntry.Kind.values()))
                 .isEqualTo("[TIME, ENTRY, COUNTER, LOCK_REQUEST, SESSION, RESPONSE]");
-        assertThat(Arrays.toString(ConsistentDataMessage.Outcome.values()))
+        assertThat(inOrderOfCodes(ConsistentDataMessage.Outcome.values()))
                 .isEqualTo("[SUCCESS, RETRY, SESSION_ENDED, DECLINED, STATE_FULL, LOCK_HELD]");
+        assertThat(inOrderOfCodes(ListingQuery.Kind.values())).isEqualTo("[NOTHING, LOCKS, MAPS, COUNTERS]");
+    }
+
+    private static String inOrderOfCodes(WireCode[] constants) {
+        WireCode[] sorted = new WireCode[constants.length];
+        for (WireCode constant : constants) {
+            sorted[constant.code()] = constant;
+        }
+        return Arrays.toString(sorted);
+    }
+
+    @Test
+    void rejectsAMalformedDecimalNumberWithoutQuotingIt() {
+        byte[] bytes = ConsistentDataMessageCodec.write(
+                new ConsistentDataMessage.Call("group", new ClientRequest(5, 6, 4, new SetIfEqual("counter", 7, 8))));
+        bytes[bytes.length - 3] = 'x';
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ConsistentDataMessageCodec.read(bytes))
+                .withMessageNotContaining("x")
+                .withNoCause();
     }
 }

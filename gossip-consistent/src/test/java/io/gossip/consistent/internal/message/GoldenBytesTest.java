@@ -10,6 +10,8 @@ import io.gossip.consistent.internal.message.ConsistentDataMessage.Reply;
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.RaftStateMachine;
 import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
+import io.gossip.consistent.internal.state.StateMachineOperation.Paging;
 import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.Kind;
@@ -25,7 +27,6 @@ import io.microraft.model.message.RaftMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -119,15 +120,17 @@ class GoldenBytesTest {
                         Stream.of(Verb.values()).filter(verb -> !verb.isRead()).toList());
     }
 
-    /** A factory method can add a hint to an existing verb, which changes the bytes as much as a new verb does. */
+    /** An operation can add a hint to an existing verb, which changes the bytes as much as a new verb does. */
     @Test
-    void coversEveryFactoryMethodOfAnOperation() {
-        List<String> calls = Stream.of(StateMachineOperation.class.getMethods())
-                .filter(method -> Modifier.isStatic(method.getModifiers()))
-                .map(method -> "call/" + method.getName())
-                .toList();
+    void coversEveryTypeOfOperation() {
+        List<StateMachineOperation> operations =
+                messages(Call.class).map(call -> call.request().command()).toList();
 
-        assertThat(calls).isNotEmpty().isSubsetOf(MESSAGES.keySet());
+        assertThat(StateMachineOperation.class.getPermittedSubclasses())
+                .isNotEmpty()
+                .allSatisfy(type -> assertThat(operations).hasAtLeastOneElementOfType(type));
+        assertThat(only(Entries.class, operations.stream()).map(Entries::paging))
+                .contains(Paging.values());
     }
 
     @Test

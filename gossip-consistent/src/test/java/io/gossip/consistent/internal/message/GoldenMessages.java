@@ -24,7 +24,24 @@ import io.gossip.consistent.internal.state.ListingQuery;
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.RaftStateMachine;
 import io.gossip.consistent.internal.state.StateMachineOperation;
-import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
+import io.gossip.consistent.internal.state.StateMachineOperation.Acquire;
+import io.gossip.consistent.internal.state.StateMachineOperation.Add;
+import io.gossip.consistent.internal.state.StateMachineOperation.Clear;
+import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
+import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
+import io.gossip.consistent.internal.state.StateMachineOperation.Get;
+import io.gossip.consistent.internal.state.StateMachineOperation.GetCounter;
+import io.gossip.consistent.internal.state.StateMachineOperation.KeepAlive;
+import io.gossip.consistent.internal.state.StateMachineOperation.LockStatus;
+import io.gossip.consistent.internal.state.StateMachineOperation.NextPage;
+import io.gossip.consistent.internal.state.StateMachineOperation.OpenSession;
+import io.gossip.consistent.internal.state.StateMachineOperation.Paging;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
+import io.gossip.consistent.internal.state.StateMachineOperation.Release;
+import io.gossip.consistent.internal.state.StateMachineOperation.SetIfEqual;
+import io.gossip.consistent.internal.state.StateMachineOperation.Size;
+import io.gossip.consistent.internal.state.StateMachineOperation.Tick;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.microraft.MembershipChangeMode;
@@ -75,6 +92,7 @@ final class GoldenMessages {
         golden.addWrites();
         golden.addReads();
         golden.addSnapshots();
+        golden.call("entries-unpaged", new Entries("map", Paging.NONE));
         return Collections.unmodifiableMap(golden.messages);
     }
 
@@ -108,7 +126,7 @@ final class GoldenMessages {
         add("client/state-full", new Reply(6, Outcome.STATE_FULL, "b", StateMachineResponse.of(false, 64 << 20)));
         add("client/lock-held", new Reply(6, Outcome.LOCK_HELD, "b", null));
         Map<String, ConsistentDataMessage> relayed = new LinkedHashMap<>();
-        relayed.put("call", new Call(GROUP, new ClientRequest(5, 6, 4, StateMachineOperation.add("counter", 7))));
+        relayed.put("call", new Call(GROUP, new ClientRequest(5, 6, 4, new Add("counter", 7))));
         relayed.put(
                 "reply", new Reply(6, Outcome.SUCCESS, "b", new StateMachineResponse(true, -1, "", Map.of("k", "v"))));
         relayed.put("lock-granted", new LockGranted(5, 6, Long.MAX_VALUE));
@@ -173,8 +191,8 @@ final class GoldenMessages {
         add(
                 "raft/append-two-entries",
                 append(
-                        entry(RaftLogRequest.byLeader(TIME_MILLIS, StateMachineOperation.tick())),
-                        entry(RaftLogRequest.byLeader(TIME_MILLIS + 1, StateMachineOperation.endSession(5)))));
+                        entry(RaftLogRequest.byLeader(TIME_MILLIS, new Tick())),
+                        entry(RaftLogRequest.byLeader(TIME_MILLIS + 1, new EndSession(5)))));
         add(
                 "raft/append-success",
                 FACTORY.createAppendEntriesSuccessResponseBuilder()
@@ -224,44 +242,42 @@ final class GoldenMessages {
         }
     }
 
-    /** The name of an operation begins with that of its factory method. */
     private void addWrites() {
-        long ended = perform("openSession-without-lease", StateMachineOperation.openSession("b", 0))
-                .number();
-        session = perform("openSession", StateMachineOperation.openSession("a", 5_000))
-                .number();
-        perform("endSession", StateMachineOperation.endSession(ended));
-        perform("tick", StateMachineOperation.tick());
-        perform("put", StateMachineOperation.put(Verb.PUT, "map", "k", null, "one", 0));
-        perform("put-expiring", StateMachineOperation.put(Verb.PUT, "map", "€😀", null, "", 60_000));
-        perform("put-removal", StateMachineOperation.put(Verb.PUT, "map", "absent", null, null, 0));
-        perform("put-if-absent", StateMachineOperation.put(Verb.PUT_IF_ABSENT, "map", "k", null, "lost", 0));
-        perform("put-if-present", StateMachineOperation.put(Verb.PUT_IF_PRESENT, "map", "k", null, "two", 0));
-        perform("put-if-equal", StateMachineOperation.put(Verb.PUT_IF_EQUAL, "map", "k", "two", "three", 0));
-        perform("clear", StateMachineOperation.clear("other"));
-        perform("add", StateMachineOperation.add("counter", -2));
-        perform("setIfEqual", StateMachineOperation.setIfEqual("counter", -2, Long.MIN_VALUE));
-        perform("setIfEqual-unequal", StateMachineOperation.setIfEqual("counter", 1, 2));
-        perform("tryAcquire", StateMachineOperation.tryAcquire("lock", 41));
-        perform("acquire", StateMachineOperation.acquire("lock", 42));
-        perform("acquire-behind", StateMachineOperation.acquire("lock", 43));
-        perform("release", StateMachineOperation.release("lock", 41));
+        long ended =
+                perform("openSession-without-lease", new OpenSession("b", 0)).number();
+        session = perform("openSession", new OpenSession("a", 5_000)).number();
+        perform("endSession", new EndSession(ended));
+        perform("tick", new Tick());
+        perform("put", new Put(Condition.ALWAYS, "map", "k", null, "one", 0));
+        perform("put-expiring", new Put(Condition.ALWAYS, "map", "€😀", null, "", 60_000));
+        perform("put-removal", new Put(Condition.ALWAYS, "map", "absent", null, null, 0));
+        perform("put-if-absent", new Put(Condition.IF_ABSENT, "map", "k", null, "lost", 0));
+        perform("put-if-present", new Put(Condition.IF_PRESENT, "map", "k", null, "two", 0));
+        perform("put-if-equal", new Put(Condition.IF_EQUAL, "map", "k", "two", "three", 0));
+        perform("clear", new Clear("other"));
+        perform("add", new Add("counter", -2));
+        perform("setIfEqual", new SetIfEqual("counter", -2, Long.MIN_VALUE));
+        perform("setIfEqual-unequal", new SetIfEqual("counter", 1, 2));
+        perform("tryAcquire", new Acquire("lock", 41, true));
+        perform("acquire", new Acquire("lock", 42, false));
+        perform("acquire-behind", new Acquire("lock", 43, false));
+        perform("release", new Release("lock", 41));
     }
 
     private void addReads() {
-        perform("get", StateMachineOperation.get("map", "k"));
-        perform("get-absent", StateMachineOperation.get("map", "absent"));
-        perform("size", StateMachineOperation.size("map"));
-        perform("getCounter", StateMachineOperation.getCounter("counter"));
-        perform("lockStatus", StateMachineOperation.lockStatus("lock", 42));
-        perform("lockStatus-waiting", StateMachineOperation.lockStatus("lock", 43));
-        perform("lockStatus-unknown", StateMachineOperation.lockStatus("lock", 44));
-        perform("keepAlive", StateMachineOperation.keepAlive("a", 300, false, -1, 0));
-        perform("keepAlive-with-hints", StateMachineOperation.keepAlive("a", 300, true, 0, 77));
-        perform("firstPage", StateMachineOperation.firstPage("map", false));
+        perform("get", new Get("map", "k"));
+        perform("get-absent", new Get("map", "absent"));
+        perform("size", new Size("map"));
+        perform("getCounter", new GetCounter("counter"));
+        perform("lockStatus", new LockStatus("lock", 42));
+        perform("lockStatus-waiting", new LockStatus("lock", 43));
+        perform("lockStatus-unknown", new LockStatus("lock", 44));
+        perform("keepAlive", new KeepAlive("a", 300, false, -1, 0));
+        perform("keepAlive-with-hints", new KeepAlive("a", 300, true, 0, 77));
+        perform("firstPage", new Entries("map", Paging.ENTRIES));
         // The leader answers these two itself.
-        call("firstPage-of-keys", StateMachineOperation.firstPage("map", true));
-        call("nextPage", StateMachineOperation.nextPage(17, 500));
+        call("firstPage-of-keys", new Entries("map", Paging.KEYS));
+        call("nextPage", new NextPage(17, 500));
     }
 
     private void addSnapshots() {

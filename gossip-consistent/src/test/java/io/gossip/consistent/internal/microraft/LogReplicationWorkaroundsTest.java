@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.state.RaftLogRequest;
-import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import io.microraft.model.RaftModelFactory;
 import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.LogEntry;
@@ -27,10 +28,8 @@ class LogReplicationWorkaroundsTest {
                 .mapToObj(i -> MODEL.createLogEntryBuilder()
                         .setTerm(2)
                         .setIndex(101 + i)
-                        .setOperation(RaftLogRequest.byLeader(
-                                1,
-                                StateMachineOperation.put(
-                                        StateMachineOperation.Verb.PUT, "map", "key", null, value, 0)))
+                        .setOperation(
+                                RaftLogRequest.byLeader(1, new Put(Condition.ALWAYS, "map", "key", null, value, 0)))
                         .build())
                 .toList();
         return MODEL.createAppendEntriesRequestBuilder()

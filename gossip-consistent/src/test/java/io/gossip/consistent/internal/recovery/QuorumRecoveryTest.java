@@ -9,7 +9,8 @@ import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Add;
+import io.gossip.consistent.internal.state.StateMachineOperation.KeepAlive;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +32,7 @@ class QuorumRecoveryTest extends SimulatedGroupTestBase {
         for (int round = 1; round <= 6; round++) {
             Machine victim = machines.remove(world.random.nextInt(2));
             // If the victim leads, the survivor has this entry but does not know that it is committed.
-            CompletableFuture<StateMachineResponse> last = victim.member.call(StateMachineOperation.add("counter", 1));
+            CompletableFuture<StateMachineResponse> last = victim.member.call(new Add("counter", 1));
             last.thenRun(() -> world.partition(List.of(victim)));
             assertThat(await(last).number()).isEqualTo(2L * round - 1);
             world.kill(victim);
@@ -197,7 +198,7 @@ class QuorumRecoveryTest extends SimulatedGroupTestBase {
         assertThat(increment(client)).isPositive();
         // Stands for millions of entries that the former group commits during the partition.
         long jump = await(leader.member.acquire("other", 1_000)).token() + 50_000_000;
-        await(leader.member.call(StateMachineOperation.keepAlive(leader.name, -1, false, -1, jump)));
+        await(leader.member.call(new KeepAlive(leader.name, -1, false, -1, jump)));
         HeldLock former = await(leader.member.acquire("lock", 1_000));
         assertThat(former.token()).isGreaterThan(jump);
 

@@ -8,8 +8,8 @@ import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
-import io.gossip.consistent.internal.state.StateMachineOperation;
-import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
+import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -24,11 +24,11 @@ class ExpiryTimingTest extends SimulatedGroupTestBase {
         Machine leader = world.leader();
         machines.remove(leader);
         Machine client = machines.get(0);
-        await(client.member.call(StateMachineOperation.put(Verb.PUT, "map", "before", null, "value", 20_000)));
+        await(client.member.call(new Put(Condition.ALWAYS, "map", "before", null, "value", 20_000)));
 
         world.setClockOffset(leader, offsetMillis);
         world.run(5_000);
-        await(client.member.call(StateMachineOperation.put(Verb.PUT, "map", "during", null, "value", 20_000)));
+        await(client.member.call(new Put(Condition.ALWAYS, "map", "during", null, "value", 20_000)));
         machines.forEach(machine -> world.setClockOffset(machine, -offsetMillis));
         world.kill(leader);
         world.run(14_500);

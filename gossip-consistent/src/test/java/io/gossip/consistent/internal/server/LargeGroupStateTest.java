@@ -10,8 +10,9 @@ import io.gossip.consistent.internal.message.ConsistentDataMessageCodec;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
-import io.gossip.consistent.internal.state.StateMachineOperation;
-import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
+import io.gossip.consistent.internal.state.StateMachineOperation.Clear;
+import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotRequest;
@@ -66,7 +67,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         await(client.member.acquire("lock", 0));
         await(put(client, "key 1", null));
         await(put(client, "key 9", LARGE));
-        await(client.member.call(StateMachineOperation.clear("map")));
+        await(client.member.call(new Clear("map")));
         fill(client, 9, LARGE);
     }
 
@@ -201,8 +202,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         Machine idle = follower();
         await(put(idle, "key", LARGE));
         IntStream.range(0, 50)
-                .mapToObj(
-                        i -> idle.member.call(StateMachineOperation.put(Verb.PUT_IF_ABSENT, "map", "key", null, "", 0)))
+                .mapToObj(i -> idle.member.call(new Put(Condition.IF_ABSENT, "map", "key", null, "", 0)))
                 .toList()
                 .forEach(this::await);
         world.run(1_000);

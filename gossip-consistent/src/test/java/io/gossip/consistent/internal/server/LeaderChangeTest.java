@@ -7,7 +7,10 @@ import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Add;
+import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.Get;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import io.microraft.MembershipChangeMode;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.message.AppendEntriesRequest;
@@ -75,9 +78,7 @@ class LeaderChangeTest {
 
     private void assertWorks() {
         world.run(10_000);
-        assertThat(get(leader.member.call(StateMachineOperation.add("counter", 1)))
-                        .isDone())
-                .isTrue();
+        assertThat(get(leader.member.call(new Add("counter", 1))).isDone()).isTrue();
         assertThat(world.bugs).isEmpty();
     }
 
@@ -93,10 +94,10 @@ class LeaderChangeTest {
     @ValueSource(longs = {1, 2, 3, 4})
     void electsTheVoterWithTheBestLogAlthoughItsTermIsOld(long randomSeed) {
         start(randomSeed, RaftMemberSettings.NEVER, 0);
-        get(leader.member.call(StateMachineOperation.add("counter", 1)));
+        get(leader.member.call(new Add("counter", 1)));
         world.run(500);
         world.partition(List.of(leader));
-        leader.member.call(StateMachineOperation.add("counter", 1));
+        leader.member.call(new Add("counter", 1));
         Machine candidate = intercept(
                 (sender, message) -> message instanceof VoteRequest,
                 sender -> followers.forEach(follower -> world.cutLinkOneWay(follower, sender)));
@@ -163,19 +164,14 @@ class LeaderChangeTest {
         world.heal();
         world.run(1_000);
 
-        CompletableFuture<?> put = leader.member.call(
-                StateMachineOperation.put(StateMachineOperation.Verb.PUT, "map", "key", null, "value", 5_000));
+        CompletableFuture<?> put = leader.member.call(new Put(Condition.ALWAYS, "map", "key", null, "value", 5_000));
         world.run(100);
         assertThat(put).isCompleted();
         world.kill(world.leader());
         world.run(4_860);
 
-        assertThat(get(leader.member.call(StateMachineOperation.get("map", "key")))
-                        .text())
-                .isEqualTo("value");
+        assertThat(get(leader.member.call(new Get("map", "key"))).text()).isEqualTo("value");
         world.run(300);
-        assertThat(get(leader.member.call(StateMachineOperation.get("map", "key")))
-                        .text())
-                .isNull();
+        assertThat(get(leader.member.call(new Get("map", "key"))).text()).isNull();
     }
 }

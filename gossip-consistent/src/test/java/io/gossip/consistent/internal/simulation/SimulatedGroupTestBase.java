@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.StateMachineOperation;
-import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
+import io.gossip.consistent.internal.state.StateMachineOperation.Add;
+import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.Get;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,17 +69,16 @@ public abstract class SimulatedGroupTestBase {
     }
 
     protected long increment(Machine machine) {
-        return await(machine.member.call(StateMachineOperation.add("counter", 1)))
-                .number();
+        return await(machine.member.call(new Add("counter", 1))).number();
     }
 
     protected static CompletableFuture<StateMachineResponse> put(Machine machine, String key, @Nullable String value) {
-        return machine.member.call(StateMachineOperation.put(Verb.PUT, "map", key, null, value, 0));
+        return machine.member.call(new Put(Condition.ALWAYS, "map", key, null, value, 0));
     }
 
     @Nullable
     protected String get(Machine machine, String key) {
-        return await(machine.member.call(StateMachineOperation.get("map", key))).text();
+        return await(machine.member.call(new Get("map", key))).text();
     }
 
     protected static RejectedOperationException.@Nullable Kind rejectionOf(CompletableFuture<?> future) {

@@ -10,8 +10,12 @@ import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.simulation.LockChecker.Holder;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
-import io.gossip.consistent.internal.state.StateMachineOperation;
-import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
+import io.gossip.consistent.internal.state.StateMachineOperation.Add;
+import io.gossip.consistent.internal.state.StateMachineOperation.Clear;
+import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.Get;
+import io.gossip.consistent.internal.state.StateMachineOperation.GetCounter;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -139,7 +143,7 @@ final class SimulatedWorkload {
         checker.incrementStarted();
         return track(
                 machine,
-                machine.member.call(StateMachineOperation.add(checker.name, 1)),
+                machine.member.call(new Add(checker.name, 1)),
                 response -> checker.incremented(floor, response.number()),
                 checker::incrementRejected);
     }
@@ -148,7 +152,7 @@ final class SimulatedWorkload {
         long floor = checker.floor();
         return track(
                 machine,
-                machine.member.call(StateMachineOperation.getCounter(checker.name)),
+                machine.member.call(new GetCounter(checker.name)),
                 response -> checker.read(floor, response.number()));
     }
 
@@ -157,7 +161,7 @@ final class SimulatedWorkload {
         String value = "attempt " + attempts++;
         return track(
                 machine,
-                machine.member.call(StateMachineOperation.put(Verb.PUT_IF_ABSENT, "races", key, null, value, 0)),
+                machine.member.call(new Put(Condition.IF_ABSENT, "races", key, null, value, 0)),
                 response -> small.raced(key, response.isDone() ? value : String.valueOf(response.text())));
     }
 
@@ -169,7 +173,7 @@ final class SimulatedWorkload {
         String value = write.label + "x".repeat(world.random.nextInt(maxLength / 3, maxLength));
         return track(
                 machine,
-                machine.member.call(StateMachineOperation.put(Verb.PUT, map, key, null, value, ttlMillis)),
+                machine.member.call(new Put(Condition.ALWAYS, map, key, null, value, ttlMillis)),
                 response -> checker.acknowledged(write),
                 () -> checker.rejected(write));
     }
@@ -179,7 +183,7 @@ final class SimulatedWorkload {
         long beginNanos = world.nanoTime();
         return track(
                 machine,
-                machine.member.call(StateMachineOperation.get("small", key)),
+                machine.member.call(new Get("small", key)),
                 response -> small.read(key, beginNanos, response.text()));
     }
 
@@ -253,9 +257,7 @@ final class SimulatedWorkload {
     /** Checks that every member can write and take every lock. */
     void checkService() {
         Machine first = world.machines().get(0);
-        requireSuccess(
-                "making room",
-                List.of(track(first, first.member.call(StateMachineOperation.clear("large")), response -> {})));
+        requireSuccess("making room", List.of(track(first, first.member.call(new Clear("large")), response -> {})));
         CounterChecker last = newCounter();
         List<CompletableFuture<?>> operations = new ArrayList<>();
         for (Machine machine : world.machines()) {

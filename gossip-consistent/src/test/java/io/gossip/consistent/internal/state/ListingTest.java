@@ -6,7 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.consistent.internal.state.Listing.Row;
 import io.gossip.consistent.internal.state.ListingQuery.Kind;
-import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
+import io.gossip.consistent.internal.state.StateMachineOperation.Acquire;
+import io.gossip.consistent.internal.state.StateMachineOperation.Add;
+import io.gossip.consistent.internal.state.StateMachineOperation.Clear;
+import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
+import io.gossip.consistent.internal.state.StateMachineOperation.OpenSession;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
+import io.gossip.consistent.internal.state.StateMachineOperation.Release;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -19,10 +26,8 @@ import org.junit.jupiter.api.Test;
 class ListingTest {
     private final RaftStateMachine state = new RaftStateMachine((member, session, requestId, token) -> {});
     private long index;
-    private final long first =
-            apply(0, StateMachineOperation.openSession("first", 5_000)).number();
-    private final long second =
-            apply(0, StateMachineOperation.openSession("second", 5_000)).number();
+    private final long first = apply(0, new OpenSession("first", 5_000)).number();
+    private final long second = apply(0, new OpenSession("second", 5_000)).number();
 
     private StateMachineResponse apply(long session, StateMachineOperation command) {
         index++;
@@ -44,14 +49,14 @@ class ListingTest {
 
     @Test
     void followsALockFromHolderToHolder() {
-        long token = apply(first, StateMachineOperation.acquire("door", 1)).number();
-        apply(second, StateMachineOperation.acquire("door", 1));
+        long token = apply(first, new Acquire("door", 1, false)).number();
+        apply(second, new Acquire("door", 1, false));
         assertThat(all(state, Kind.LOCKS, "", 1)).containsExactly(new Row("door", "first", 1, token));
 
-        apply(0, StateMachineOperation.endSession(first));
+        apply(0, new EndSession(first));
         assertThat(all(state, Kind.LOCKS, "", 1)).containsExactly(new Row("door", "second", 0, state.highestToken()));
 
-        apply(second, StateMachineOperation.release("door", 1));
+        apply(second, new Release("door", 1));
         assertThat(all(state, Kind.LOCKS, "", 1)).isEmpty();
     }
 
@@ -65,13 +70,18 @@ class ListingTest {
             apply(
                     first,
                     switch (random.nextInt(10)) {
-                        case 0 -> StateMachineOperation.clear(name);
-                        case 1 -> StateMachineOperation.add(name, 7);
-                        case 2 -> StateMachineOperation.acquire(name, 1 + random.nextInt(2));
-                        case 3 -> StateMachineOperation.release(name, 1 + random.nextInt(2));
+                        case 0 -> new Clear(name);
+                        case 1 -> new Add(name, 7);
+                        case 2 -> new Acquire(name, 1 + random.nextInt(2), false);
+                        case 3 -> new Release(name, 1 + random.nextInt(2));
                         default ->
-                            StateMachineOperation.put(
-                                    Verb.PUT, name, "k" + random.nextInt(3), null, value, random.nextInt(3) * 40L);
+                            new Put(
+                                    Condition.ALWAYS,
+                                    name,
+                                    "k" + random.nextInt(3),
+                                    null,
+                                    value,
+                                    random.nextInt(3) * 40L);
                     });
             copy.install(index, state.snapshot());
             String prefix = List.of("", "1", "20", "3").get(random.nextInt(4));
@@ -113,9 +123,9 @@ class ListingTest {
     void pagesThroughLongNamesThatDifferOnlyAtTheirEnds() {
         String common = "x".repeat(199) + "😀" + "y".repeat(10_000);
         for (int i = 0; i < 1_000; i++) {
-            apply(first, StateMachineOperation.acquire(common + i, i));
+            apply(first, new Acquire(common + i, i, false));
         }
-        apply(first, StateMachineOperation.release(common + 0, 0));
+        apply(first, new Release(common + 0, 0));
 
         assertThat(state.list(new ListingQuery(Kind.LOCKS, "", null, 1_000)).rows())
                 .hasSizeBetween(1, 300);

@@ -8,7 +8,9 @@ import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;
-import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.Add;
+import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.microraft.MembershipChangeMode;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
@@ -55,8 +57,7 @@ class VoterReplacementTest {
         CompletableFuture<Void> left = leaving.member.leave();
         world.runUntil(() -> leaders.size() == 2, 5_000);
         List<CompletableFuture<StateMachineResponse>> puts = machines.stream()
-                .map(machine -> machine.member.call(StateMachineOperation.put(
-                        StateMachineOperation.Verb.PUT_IF_ABSENT, "map", "key", null, machine.name, 0)))
+                .map(machine -> machine.member.call(new Put(Condition.IF_ABSENT, "map", "key", null, machine.name, 0)))
                 .toList();
         world.run(2_500);
 
@@ -98,7 +99,7 @@ class VoterReplacementTest {
 
     private static List<CompletableFuture<StateMachineResponse>> incrementAtEach(List<Machine> machines) {
         return machines.stream()
-                .map(machine -> machine.member.call(StateMachineOperation.add("counter", 1)))
+                .map(machine -> machine.member.call(new Add("counter", 1)))
                 .toList();
     }
 
