@@ -151,21 +151,15 @@ final class GossipRaftMemberTracker {
                 .toList();
     }
 
-    /** {@return the node id of a member, or its full name if gossip has removed it} */
+    /**
+     * {@return the node id of a member, or its full name if gossip has removed it or it was restarted} An operator would
+     * take the node id for the restarted member, which has none of its data.
+     */
     String nodeId(String name) {
         Member member = members.named(name);
-        return member == null || !member.isListed() || hasLiveNamesake(member)
+        return member == null || !member.isListed() || members.hasLiveNamesake(member)
                 ? name
                 : member.identity().nodeId();
-    }
-
-    /** An operator would take the node id of such a member for the restarted one, which has none of its data. */
-    private boolean hasLiveNamesake(Member member) {
-        String nodeId = member.identity().nodeId();
-        return !member.isLive()
-                && members.members().stream()
-                        .anyMatch(other ->
-                                other.isLive() && other.identity().nodeId().equals(nodeId));
     }
 
     /** {@return the peer port of a listed member, or null if it does not use consistent data} */

@@ -107,6 +107,11 @@ public final class MemberTable {
         return null;
     }
 
+    /** {@return whether a member is not live, and a live one has its node id} */
+    public boolean hasLiveNamesake(Member member) {
+        return !member.isLive() && withId(member.identity().nodeId()).stream().anyMatch(Member::isLive);
+    }
+
     /** {@return the listed members with a gossip address} */
     public Stream<Member> at(GossipAddress address) {
         return withAddress(address).stream().filter(Member::isListed);
