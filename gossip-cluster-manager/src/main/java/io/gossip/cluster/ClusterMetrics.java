@@ -33,7 +33,7 @@ public final class ClusterMetrics implements AutoCloseable {
 
     private ClusterMetrics(Vertx vertx, GossipNode node, MeterRegistry registry) {
         this.node = node;
-        meters = new ClusterManagerMeters(registry, node.clusterId(), () -> Health.managerStatus(node));
+        meters = new ClusterManagerMeters(registry, node.clusterId(), () -> Health.managerSummary(node));
         // Not the caller's context: the meters must outlive the verticle that happened to register them.
         context = ClusterManagerVertxInternals.newEventLoopContext(vertx);
     }

@@ -7,7 +7,9 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.MapUsage;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
@@ -19,9 +21,13 @@ import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -101,19 +107,69 @@ class MapTest {
         });
     }
 
+    private static ClusterManagerStatusSupplier statusOf(Member member) {
+        return NodeInternals.of(Objects.requireNonNull(member.node()))
+                .extension(ClusterManagerStatusSupplier.class)
+                .orElseThrow();
+    }
+
+    @Test
+    void idleMembersWithManyMapsAndSessionsRest() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 3, options -> options);
+            Member member = members.get(0);
+            simulation.await(call(member, map -> forKeys(1_000, key -> map.put(key, "value", 70_000))));
+            simulation.await(member.call(vertx -> forKeys(
+                    1_000, name -> vertx.sharedData().getAsyncMap(name).compose(map -> map.put("key", "value")))));
+            simulation.sleep(ofSeconds(1));
+            List<MapUsage> listed = statusOf(member).status().maps();
+            Set<ClusterManagerStatus> snapshots = Collections.newSetFromMap(new IdentityHashMap<>());
+            AtomicInteger events = new AtomicInteger();
+
+            simulation.runUntil(
+                    () -> {
+                        events.incrementAndGet();
+                        snapshots.add(statusOf(member).summary());
+                        return false;
+                    },
+                    ofSeconds(60));
+
+            assertThat(events.get() / 60 / members.size())
+                    .as("events per second and member")
+                    .isBetween(1, 36);
+            assertThat(snapshots).as("only anti-entropy renews the status").hasSizeLessThan(20);
+            assertThat(statusOf(member).status().maps()).hasSize(1_001).isSameAs(listed);
+            simulation.sleep(ofSeconds(10));
+            assertThat(statusOf(member).status().maps()).as("after the expiry").hasSize(1_000);
+        });
+    }
+
+    @Test
+    void aMemberThatPausesAtAnyPointOfItsRestServesNoRemovedSession() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 3, options -> options.setPhiThreshold(1_000));
+            Member paused = members.get(2);
+            for (int offsetMillis = 0; offsetMillis < 500; offsetMillis += 50) {
+                simulation.await(call(members.get(0), map -> map.put("session", "alice")));
+                simulation.sleep(ofMillis(3_000 + offsetMillis));
+                Fault pause = paused.pause();
+                simulation.await(call(members.get(0), map -> map.remove("session")));
+
+                Future<String> waiting = call(paused, map -> map.get("session"));
+                pause.end();
+
+                assertThat(simulation.<String>await(waiting)).isNull();
+                simulation.sleep(ofSeconds(1));
+            }
+        });
+    }
+
     private static @Nullable String read(Simulation simulation, Member member, String key) {
         return simulation.await(call(member, map -> map.get(key)));
     }
 
     private static List<Kind> problems(Member member) {
-        return NodeInternals.of(Objects.requireNonNull(member.node()))
-                .extension(ClusterManagerStatusSupplier.class)
-                .orElseThrow()
-                .status()
-                .problems()
-                .stream()
-                .map(Problem::kind)
-                .toList();
+        return statusOf(member).status().problems().stream().map(Problem::kind).toList();
     }
 
     /** Writes two sessions behind a partition, and then removes one of them on the other side. */

@@ -64,17 +64,21 @@ public final class ClusterManagerMeters implements AutoCloseable {
     }
 
     /** Shows a new status, and registers the meters that are missing. Does nothing after {@link #close}. */
+    @SuppressWarnings("ReferenceEquality") // maps that have not changed keep their list, which may be long
     public void update(ClusterManagerStatus latest) {
         synchronized (REGISTRATION) {
             if (closed || (meters.isEmpty() && registry.find(UP).tags(tags).meter() != null)) {
                 return;
             }
+            boolean haveMapsChanged = latest.maps() != status.maps();
             status = latest;
             if (meters.isEmpty()) {
                 registerHealth();
                 registerTotals();
             }
-            updateMaps(latest.maps());
+            if (haveMapsChanged) {
+                updateMaps(latest.maps());
+            }
         }
     }
 

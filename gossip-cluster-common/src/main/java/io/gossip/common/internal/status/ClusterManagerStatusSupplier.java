@@ -16,4 +16,9 @@ public interface ClusterManagerStatusSupplier {
      * @return the status, which is immutable
      */
     ClusterManagerStatus status();
+
+    /** {@return the same as {@link #status}, except that the list of maps may be empty} Its cost does not depend on the maps. */
+    default ClusterManagerStatus summary() {
+        return status();
+    }
 }

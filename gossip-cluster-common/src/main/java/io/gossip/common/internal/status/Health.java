@@ -12,6 +12,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -29,7 +30,7 @@ public final class Health {
     /** {@return the current problems} */
     public static List<Problem> problems(GossipNode node) {
         List<Problem> problems = ofNode(node);
-        snapshot(node).ifPresent(status -> problems.addAll(status.problems()));
+        supplier(node).ifPresent(manager -> problems.addAll(manager.summary().problems()));
         return List.copyOf(problems);
     }
 
@@ -45,7 +46,17 @@ public final class Health {
 
     /** {@return the status of the node's cluster manager, with all problems of the member; empty if it has none} */
     public static Optional<ClusterManagerStatus> managerStatus(GossipNode node) {
-        return snapshot(node).map(status -> {
+        return managerStatus(node, ClusterManagerStatusSupplier::status);
+    }
+
+    /** {@return the same as {@link #managerStatus(GossipNode)}, except that the list of maps may be empty} */
+    public static Optional<ClusterManagerStatus> managerSummary(GossipNode node) {
+        return managerStatus(node, ClusterManagerStatusSupplier::summary);
+    }
+
+    private static Optional<ClusterManagerStatus> managerStatus(
+            GossipNode node, Function<ClusterManagerStatusSupplier, ClusterManagerStatus> read) {
+        return supplier(node).map(read).map(status -> {
             List<Problem> problems = ofNode(node);
             problems.addAll(status.problems());
             return new ClusterManagerStatus(
@@ -78,10 +89,8 @@ public final class Health {
                 .collect(Collectors.joining("; "));
     }
 
-    private static Optional<ClusterManagerStatus> snapshot(GossipNode node) {
-        return NodeInternals.of(node)
-                .extension(ClusterManagerStatusSupplier.class)
-                .map(ClusterManagerStatusSupplier::status);
+    private static Optional<ClusterManagerStatusSupplier> supplier(GossipNode node) {
+        return NodeInternals.of(node).extension(ClusterManagerStatusSupplier.class);
     }
 
     private static List<Problem> ofNode(GossipNode node) {

@@ -5,6 +5,7 @@ import io.gossip.cluster.internal.logging.ClusterManagerLoggerHolder;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.MapUsage;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.transport.internal.logging.RateLimitedLog;
@@ -18,12 +19,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records the status of the cluster manager, including every degraded state. It counts timeouts and rejections, logs when a problem
- * begins and ends, and keeps the snapshot that the health check and the meters read.
+ * begins and ends, and keeps the snapshot that the health check and the meters read. The size of each map is not in
+ * that snapshot, because there may be many. The thread that asks for them lists them, at most once for each snapshot.
  *
- * <p><b>Threads:</b> confined to the context of the node, except for {@link #status}.
+ * <p><b>Threads:</b> confined to the context of the node, except for {@link #status} and {@link #summary}.
  */
 public final class ClusterManagerStatusRecorder implements ClusterManagerStatusSupplier {
     private static final Logger LOG = ClusterManagerLoggerHolder.LOG;
@@ -45,37 +48,94 @@ public final class ClusterManagerStatusRecorder implements ClusterManagerStatusS
             0,
             Map.of());
 
+    /** The status of a member that has joined. */
+    public interface Source {
+        /** {@return the status, without the size of each map} */
+        ClusterManagerStatus summary();
+
+        /** {@return whether there is a problem that no event of the maps or the members announces} */
+        boolean hasUnannouncedProblem();
+
+        /** {@return a number that grows whenever {@link #usage} changes} */
+        long mapsVersion();
+
+        /** {@return the size of each map} May be called from any thread. */
+        List<MapUsage> usage();
+    }
+
+    private record Snapshot(ClusterManagerStatus summary, long mapsVersion) {}
+
+    private record Listing(List<MapUsage> maps, long bytes, long mapsVersion) {}
+
     private final LongSupplier nanoClock;
-    private final Runnable onRefresh;
+    private final Runnable onTick;
     private final RateLimitedLog log;
     private final Map<Operation, Long> timeouts = new EnumMap<>(Operation.class);
-    private Supplier<ClusterManagerStatus> source = () -> JOINING;
+    private volatile @Nullable Source source;
     private Set<Kind> loggedKinds = EnumSet.noneOf(Kind.class);
     private long rejectedWrites;
     private long rejectedGrowth;
     private long rejectedAtNanos;
-    private volatile ClusterManagerStatus status = JOINING;
+    private volatile Snapshot snapshot = new Snapshot(JOINING, 0);
+    private volatile Listing listing = new Listing(List.of(), 0, 0);
 
-    public ClusterManagerStatusRecorder(LongSupplier nanoClock, Runnable onRefresh) {
-        this.onRefresh = onRefresh;
+    public ClusterManagerStatusRecorder(LongSupplier nanoClock, Runnable onTick) {
+        this.onTick = onTick;
         this.nanoClock = nanoClock;
         this.log = new RateLimitedLog(LOG, nanoClock, LOG_PERIOD_NANOS);
     }
 
     @Override
     public ClusterManagerStatus status() {
-        return status;
+        Snapshot current = snapshot;
+        Listing listed = listing;
+        Source joined = source;
+        if (joined != null && listed.mapsVersion() < current.mapsVersion()) {
+            List<MapUsage> maps = List.copyOf(joined.usage());
+            listed = new Listing(maps, maps.stream().mapToLong(MapUsage::bytes).sum(), current.mapsVersion());
+            listing = listed;
+        }
+        ClusterManagerStatus summary = current.summary();
+        return new ClusterManagerStatus(
+                summary.problems(),
+                listed.maps(),
+                listed.bytes(),
+                summary.limitBytes(),
+                summary.laggingMembers(),
+                summary.fallbackMembers(),
+                summary.rejectedWrites(),
+                summary.timeouts());
     }
 
-    /** Ends the status "joining". From now on, {@link #refresh} reads the status from the given source. */
-    public void useSource(Supplier<ClusterManagerStatus> statusSource) {
-        source = () -> logged(statusSource.get());
+    @Override
+    public ClusterManagerStatus summary() {
+        return snapshot.summary();
+    }
+
+    /** Ends the status "joining". From now on, the status comes from the given source. */
+    public void useSource(Source statusSource) {
+        source = statusSource;
         refresh();
     }
 
-    public void refresh() {
-        status = source.get();
-        onRefresh.run();
+    /** Renews the snapshot, unless it cannot have changed. A problem can end by time alone. */
+    public void tick(boolean hadEvent) {
+        Source joined = source;
+        if (hadEvent
+                || joined == null
+                || !snapshot.summary().problems().isEmpty()
+                || joined.mapsVersion() != snapshot.mapsVersion()
+                || joined.hasUnannouncedProblem()) {
+            refresh();
+        }
+        onTick.run();
+    }
+
+    private void refresh() {
+        Source joined = source;
+        if (joined != null) {
+            snapshot = new Snapshot(logged(joined.summary()), joined.mapsVersion());
+        }
     }
 
     private ClusterManagerStatus logged(ClusterManagerStatus current) {

@@ -99,10 +99,10 @@ public final class ClusterManagerRuntime {
         this.vertx = vertx;
         this.node = node;
         this.members = members;
-        // Every tick of the maps refreshes the status, so the member is down when the ticks stop.
+        // Every tick of the maps keeps the status current, so the member is down when the ticks stop.
         LoopWatch.Pulse ticks = NodeInternals.of(node).health().loop().add(MapReplicator.TICK_MILLIS);
         statusRecorder = new ClusterManagerStatusRecorder(
-                Environment.of(vertx)::nanoTime, () -> ticks.beat(MapReplicator.TICK_MILLIS));
+                Environment.of(vertx)::nanoTime, () -> ticks.beat(MapReplicator.REST_TICK_MILLIS));
         controlKeys = new ControlKeyWriter(node, context);
         staleConnections = new EventBusReconnectTrigger(
                 node.self(), new EventBusReconnector(vertx)::reconnect, controlKeys::setLater);

@@ -5,7 +5,6 @@ import io.gossip.cluster.internal.health.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
 import io.gossip.cluster.internal.maps.MapHealthCheck;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
-import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.propagation.StateVersionAckTracker;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
@@ -36,10 +35,33 @@ record ClusterManagerStatusCollector(
         List<Supplier<Optional<Problem>>> checks,
         List<StateVersionAckTracker> registrations,
         StateVersionAckTracker fallbackWrites)
-        implements Supplier<ClusterManagerStatus> {
+        implements ClusterManagerStatusRecorder.Source {
 
     @Override
-    public ClusterManagerStatus get() {
+    public boolean hasUnannouncedProblem() {
+        for (Supplier<Optional<Problem>> check : checks) {
+            if (check.get().isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public long mapsVersion() {
+        return maps.store().usageVersion();
+    }
+
+    @Override
+    public List<MapUsage> usage() {
+        return maps.store().usage().stream()
+                .map(map -> new MapUsage(map.name(), map.entries(), map.bytes()))
+                .sorted(Comparator.comparing(MapUsage::name))
+                .toList();
+    }
+
+    @Override
+    public ClusterManagerStatus summary() {
         List<Problem> problems = new ArrayList<>(MapHealthCheck.findProblems(maps, statusRecorder.rejectedGrowth()));
         checks.forEach(check -> check.get().ifPresent(problems::add));
 
@@ -63,14 +85,10 @@ record ClusterManagerStatusCollector(
                             + " then that they have not reached max-state-bytes"));
         }
 
-        LocalMapEntryStore store = maps.store();
         return new ClusterManagerStatus(
                 problems,
-                store.usage().stream()
-                        .map(map -> new MapUsage(map.name(), map.entries(), map.bytes()))
-                        .sorted(Comparator.comparing(MapUsage::name))
-                        .toList(),
-                store.bytes(),
+                List.of(),
+                maps.store().bytes(),
                 maps.replica().limitBytes(),
                 nodeIds(lagging),
                 nodeIds(maps.fallback().readers()),

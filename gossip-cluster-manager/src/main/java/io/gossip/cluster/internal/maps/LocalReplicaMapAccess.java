@@ -21,6 +21,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -72,6 +73,7 @@ public final class LocalReplicaMapAccess {
     }
 
     public Future<byte @Nullable []> get(QualifiedMapKey key) {
+        maps.recordRead();
         if (queuedWrites.get(key.bucket()) > 0 || !maps.isUpToDate()) {
             return onNode(key.key().length(), () -> valueOf(key));
         }
@@ -99,23 +101,25 @@ public final class LocalReplicaMapAccess {
     Future<Map<String, byte[]>> entries(String map) {
         Promise<Map<String, byte[]>> result = callbacks.promise();
         submit(
-                access -> ClusterManagerVertxInternals.executeOnInternalPool(context, () -> collect(map))
-                        .onComplete(result),
+                access -> {
+                    List<QualifiedMapKey> keys = maps.store().keys(map);
+                    ClusterManagerVertxInternals.executeOnInternalPool(context, () -> collect(keys))
+                            .onComplete(result);
+                },
                 result,
                 0,
                 () -> {});
         return result.future();
     }
 
-    private Map<String, byte[]> collect(String map) {
+    private Map<String, byte[]> collect(List<QualifiedMapKey> keys) {
         long now = maps.nowMillis();
         Map<String, byte[]> values = new HashMap<>();
-        for (int bucket = 0; bucket < LocalMapEntryStore.BUCKETS; bucket++) {
-            for (VersionedMapEntry entry : maps.store().bucket(bucket)) {
-                byte[] value = entry.valueAt(now);
-                if (value != null && entry.key().map().equals(map)) {
-                    values.put(entry.key().key(), value);
-                }
+        for (QualifiedMapKey key : keys) {
+            VersionedMapEntry entry = maps.store().get(key);
+            byte[] value = entry == null ? null : entry.valueAt(now);
+            if (value != null) {
+                values.put(key.key(), value);
             }
         }
         return values;
@@ -247,6 +251,7 @@ public final class LocalReplicaMapAccess {
     private void submit(Consumer<@Nullable ClusterAccess> task, Promise<?> result, long bytes, Runnable onDropped) {
         try {
             context.runOnContext(later -> {
+                maps.wake();
                 if (held.isEmpty() && maps.isUpToDate()) {
                     start(task, result);
                 } else {

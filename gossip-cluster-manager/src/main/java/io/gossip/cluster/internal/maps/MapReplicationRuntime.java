@@ -39,7 +39,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the replica and the gossip fallback on a node: it gives them their clocks, timers, connections and gossip keys.
  *
- * <p><b>Threads:</b> confined to the context of the node, except for {@link #nowMillis}, {@link #isUpToDate} and the accessors.
+ * <p>While nothing happens, the maps rest: the ticks are rare, and review neither the members nor the status. Every event
+ * {@linkplain #wake ends the rest}.
+ *
+ * <p><b>Threads:</b> confined to the context of the node, except for {@link #nowMillis}, {@link #recordRead}, {@link #isUpToDate} and the accessors.
  */
 public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     /** The pause between two steps of the fallback, in which gossip sends what the step wrote. */
@@ -68,6 +71,9 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private boolean isStepScheduled;
     private boolean isReady;
     private boolean isClosed;
+    private boolean isResting;
+    private boolean hadEvent;
+    private volatile boolean wasRead;
     private volatile long upToDateUntilMillis = Long.MIN_VALUE;
     private volatile long upToDateUntilWallMillis = Long.MIN_VALUE;
 
@@ -113,6 +119,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         if (isClosed) {
             return;
         }
+        wake();
         boolean havePeersChanged = false;
         for (MemberEvent event : events) {
             if (!event.member().equals(members.self())) {
@@ -156,13 +163,66 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         fallback.review();
     }
 
+    /** Records an event whose consequences the next tick must review. */
+    void wake() {
+        hadEvent = true;
+        if (isResting && !isClosed) {
+            isResting = false;
+            ticker.cancel();
+            ticker = TimerHandleFactory.setTimer(context, replica.wake(), this::tick);
+        }
+    }
+
+    /** Keeps the ticks frequent while the application reads, so that a short GC pause does not hold the reads back. */
+    void recordRead() {
+        if (!wasRead) {
+            wasRead = true;
+        }
+    }
+
     private void tick() {
-        ticker = TimerHandleFactory.setTimer(context, MapReplicator.TICK_MILLIS, this::tick);
+        isResting = false;
+        boolean isQuiet = false;
+        try {
+            isQuiet = advance();
+        } finally {
+            scheduleTick(isQuiet && !hadEvent && !wasRead);
+        }
+    }
+
+    private void scheduleTick(boolean mayRest) {
+        if (isClosed) {
+            return;
+        }
+        wasRead = false;
+        isResting = mayRest;
+        if (mayRest) {
+            replica.rest();
+        }
+        ticker = TimerHandleFactory.setTimer(
+                context, mayRest ? MapReplicator.REST_TICK_MILLIS : MapReplicator.TICK_MILLIS, this::tick);
+    }
+
+    /** {@return whether nothing has happened since the previous tick, and nothing is under way} */
+    private boolean advance() {
+        boolean wasQuiet = !hadEvent && replica.isIdle() && fallback.isIdle();
+        hadEvent = false;
         if (!isUpToDate()) { // after a long pause, the tick would end tombstones before any absence has been noticed
             store.setMemberAbsent(true, nowMillis());
         }
         replica.tick();
         publishUpToDate();
+        boolean isQuiet = wasQuiet && replica.isIdle();
+        boolean isReviewDue = !isQuiet || store.isMemberAbsent(); // time alone can end an absence
+        if (isReviewDue) {
+            review();
+        }
+        onTick.run();
+        statusRecorder.tick(isReviewDue);
+        return isQuiet;
+    }
+
+    private void review() {
         fallback.review();
         reviewAbsentMembers();
         if (fallback.isActive()) { // max-state-bytes can change live
@@ -170,8 +230,6 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         }
         scheduleStep();
         announce();
-        onTick.run();
-        statusRecorder.refresh();
     }
 
     /** {@link #isUpToDate} reads in the opposite order, so it never pairs a new wall time with an old monotonic one. */
@@ -364,7 +422,10 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
 
     @Override
     public void scheduleFlush() {
-        context.runOnContext(later -> replica.flush());
+        context.runOnContext(later -> {
+            wake();
+            replica.flush();
+        });
     }
 
     @Override

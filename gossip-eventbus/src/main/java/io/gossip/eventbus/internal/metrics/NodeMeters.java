@@ -106,7 +106,7 @@ public final class NodeMeters {
         this.registry = registry;
         this.node = node;
         this.tags = Tags.of("cluster", node.clusterId());
-        this.managerMeters = new ClusterManagerMeters(registry, node.clusterId(), () -> Health.managerStatus(node));
+        this.managerMeters = new ClusterManagerMeters(registry, node.clusterId(), () -> Health.managerSummary(node));
         this.singletonMeters = new SingletonMeters(registry, tags, node.self());
         this.sample = first;
     }

@@ -173,6 +173,11 @@ public final class MapToGossipFallbackCoordinator {
         return !readers.isEmpty();
     }
 
+    /** {@return whether {@link #review} has nothing to do until a member, a key or a connection changes} */
+    public boolean isIdle() {
+        return !isActive() && !hasWork() && !entries.isPublishing() && !entries.hasRejectedImport();
+    }
+
     /** {@return the members that need the fallback; not to be modified} */
     public Set<NodeIdentity> readers() {
         return readers;

@@ -25,6 +25,10 @@ final class AntiEntropyScheduler {
         this.nextBackgroundMillis = nowMillis + BACKGROUND_INTERVAL_MILLIS;
     }
 
+    boolean isBackgroundDue(long nowMillis) {
+        return nowMillis >= nextBackgroundMillis;
+    }
+
     void startDue(List<ReplicationProtocolHandler> links, long nowMillis) {
         List<ReplicationProtocolHandler> running = links.stream()
                 .filter(link -> link.isSyncingSince(nowMillis - STALL_MILLIS))
@@ -40,7 +44,7 @@ final class AntiEntropyScheduler {
                 .max(Comparator.comparing(ReplicationProtocolHandler::lacksPeerWrites)
                         .thenComparing(ReplicationProtocolHandler::isPeerReady))
                 .orElse(null);
-        if (next == null && nowMillis >= nextBackgroundMillis && !idle.isEmpty()) {
+        if (next == null && isBackgroundDue(nowMillis) && !idle.isEmpty()) {
             nextBackgroundMillis = nowMillis + BACKGROUND_INTERVAL_MILLIS;
             List<ReplicationProtocolHandler> incomplete = idle.stream()
                     .filter(ReplicationProtocolHandler::isOverCapacity)

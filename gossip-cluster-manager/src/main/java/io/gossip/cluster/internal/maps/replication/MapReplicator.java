@@ -32,6 +32,9 @@ public final class MapReplicator {
     /** The interval at which the owner calls {@link #tick}. */
     public static final long TICK_MILLIS = 100;
 
+    /** The interval of the ticks while the replica {@linkplain #rest rests}. They then only detect pauses and send heartbeats. */
+    public static final long REST_TICK_MILLIS = 500;
+
     /** After this time without a tick, peers may have stopped waiting for this member. */
     public static final long PAUSE_MILLIS = WriteCompletionTracker.STALL_MILLIS - 2 * TICK_MILLIS;
 
@@ -42,7 +45,12 @@ public final class MapReplicator {
     private static final long READY_NOTICE_MILLIS = 1_000;
 
     private static final long HEARTBEAT_MILLIS = 1_000;
-    private static final long MAX_TICK_GAP_MILLIS = 250;
+
+    /** A tick that is later than this shows a pause, which does not count as running time. */
+    private static final long MAX_TICK_DELAY_MILLIS = 150;
+
+    /** A heartbeat that shows a smaller difference between the wall clocks is no news. */
+    private static final long NOTABLE_SKEW_MILLIS = 1_000;
 
     /** Two connections that open within this time were opened by both ends at once. */
     private static final long SIMULTANEOUS_MILLIS = 2_000;
@@ -77,6 +85,7 @@ public final class MapReplicator {
     private long lastTickMillis;
     private long lastTickWallMillis;
     private long runningAtTickMillis;
+    private long tickIntervalMillis = TICK_MILLIS;
     private long nextHeartbeatMillis;
 
     public MapReplicator(
@@ -98,7 +107,8 @@ public final class MapReplicator {
     }
 
     private long runningAt(long monotonicMillis) {
-        return runningAtTickMillis + Math.min(monotonicMillis - lastTickMillis, MAX_TICK_GAP_MILLIS);
+        return runningAtTickMillis
+                + Math.min(monotonicMillis - lastTickMillis, tickIntervalMillis + MAX_TICK_DELAY_MILLIS);
     }
 
     /**
@@ -289,15 +299,23 @@ public final class MapReplicator {
         }
         long monotonicMillis = environment.nowMillis();
         long wallMillis = environment.wallMillis();
-        if (hasPaused(monotonicMillis, wallMillis)) {
+        boolean hasPaused = hasPaused(monotonicMillis, wallMillis);
+        if (hasPaused) {
             advanceClocks(monotonicMillis, wallMillis); // a message may come before the tick
         }
         long now = runningAt(monotonicMillis);
+        boolean wasPeerReady = link.isPeerReady();
         link.received(message, lastWriteSequence, now, wallMillis);
         if (link.isPeerReady()) {
             peer.markReady();
         }
-        if (message instanceof ReplicationMessage.Ack ack) {
+        if (message instanceof ReplicationMessage.Heartbeat) {
+            if (!hasPaused
+                    && link.isPeerReady() == wasPeerReady
+                    && Math.abs(link.clockSkewMillis()) < NOTABLE_SKEW_MILLIS) {
+                return; // a flush would end the rest
+            }
+        } else if (message instanceof ReplicationMessage.Ack ack) {
             peer.madeProgress(link, false, now);
             if (ack.rejected() && peer.isReady()) {
                 pending.rejectUpTo(link.queue().ackedSequence());
@@ -357,9 +375,25 @@ public final class MapReplicator {
     public void tick() {
         advanceClocks(environment.nowMillis(), environment.wallMillis());
         long now = runningAtTickMillis;
-        checkResync(now);
+        if (isResyncing) {
+            checkResync(now);
+        }
         clearCheckedSuspects();
         store.sweep(lastTickMillis, SWEPT_ENTRIES_PER_TICK);
+        boolean isIdle = isIdle();
+        if (!isIdle) {
+            maintainPeers(now);
+        }
+        if (now >= nextHeartbeatMillis) {
+            sendHeartbeats();
+        }
+        if (!isIdle || scheduler.isBackgroundDue(now)) {
+            scheduler.startDue(status.links(), now);
+        }
+        flush();
+    }
+
+    private void maintainPeers(long now) {
         pending.enforceDeadlines(now, peer -> environment.peerTimedOut(peer.identity()));
         for (PeerAckAndBackoffState peer : List.copyOf(peers.values())) {
             ReplicationProtocolHandler link = peer.link();
@@ -368,11 +402,35 @@ public final class MapReplicator {
             }
             maintainConnection(peer, now);
         }
-        if (now >= nextHeartbeatMillis) {
-            sendHeartbeats();
+    }
+
+    /** {@return whether this member is in sync with all peers, and nothing waits for a message or a timeout} */
+    public boolean isIdle() {
+        for (PeerAckAndBackoffState peer : peers.values()) {
+            ReplicationProtocolHandler link = peer.link();
+            if (link == null || !link.isIdle() || !peer.isAwaited()) {
+                return false;
+            }
         }
-        scheduler.startDue(status.links(), now);
-        flush();
+        return isReady && !isResyncing && pending.isEmpty() && !store.isSweepDue(lastTickMillis);
+    }
+
+    /**
+     * Records that the next tick follows the last one after {@link #REST_TICK_MILLIS}. The owner may choose that while the
+     * replica is {@linkplain #isIdle idle}, and must call {@link #wake} when the replica schedules a flush.
+     *
+     * <p>The time for which reads are safe counts from the last tick, so it does not depend on the interval. A rest only
+     * means that a shorter pause can lead to a synchronization.
+     */
+    public void rest() {
+        tickIntervalMillis = REST_TICK_MILLIS;
+    }
+
+    /** Ends a rest. {@return the time until the next tick, which is 0 if it is due} */
+    public long wake() {
+        long elapsedMillis = environment.nowMillis() - lastTickMillis;
+        tickIntervalMillis = Math.min(tickIntervalMillis, Math.max(TICK_MILLIS, elapsedMillis));
+        return Math.max(0, TICK_MILLIS - elapsedMillis);
     }
 
     /** In a suspend, only the wall clock advances. A step of that clock looks the same, and costs one synchronization. */
@@ -393,6 +451,7 @@ public final class MapReplicator {
                 status.links().forEach(ReplicationProtocolHandler::suspended);
             }
         }
+        tickIntervalMillis = TICK_MILLIS;
         lastTickMillis = monotonicMillis;
         lastTickWallMillis = wallMillis;
     }
@@ -413,8 +472,7 @@ public final class MapReplicator {
     }
 
     private void checkResync(long now) {
-        List<NodeIdentity> remaining =
-                isResyncing ? status.peersToCatchUpWith(now - resumedAtMillis < READY_NOTICE_MILLIS) : List.of();
+        List<NodeIdentity> remaining = status.peersToCatchUpWith(now - resumedAtMillis < READY_NOTICE_MILLIS);
         resyncProgressMillis = Math.max(resyncProgressMillis, status.lastCatchUpMillis());
         if (remaining.isEmpty() || status.isOverCapacity()) {
             isResyncing = false;
@@ -444,7 +502,9 @@ public final class MapReplicator {
 
     private void sendHeartbeats() {
         nextHeartbeatMillis = runningMillis() + HEARTBEAT_MILLIS;
-        status.links().forEach(link -> link.sendHeartbeat(isReady, environment.wallMillis()));
+        for (ReplicationProtocolHandler link : status.links()) {
+            link.sendHeartbeat(isReady, environment.wallMillis());
+        }
     }
 
     /** Announces that this member has completed its join. */

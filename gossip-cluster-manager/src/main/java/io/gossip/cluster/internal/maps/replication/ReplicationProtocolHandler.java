@@ -310,6 +310,11 @@ final class ReplicationProtocolHandler {
         return isPeerSynced && isCaughtUp();
     }
 
+    /** {@return whether the link is complete, and no pull runs in either direction} */
+    boolean isIdle() {
+        return isComplete() && sync == null && queue.pendingResponses() == 0;
+    }
+
     /** {@return whether this member has the peer's data, whether or not the peer has this member's} */
     boolean isCaughtUp() {
         return isInSync && isContiguous && !isSyncRequested && !isRequestedSyncRunning;

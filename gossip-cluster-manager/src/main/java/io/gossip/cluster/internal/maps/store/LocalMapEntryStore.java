@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * one. A tombstone that has to go for another reason leaves a {@linkplain RemovalRecords record}. When a value meets its
  * record, the key is known again, and the removal is {@linkplain #takeRemovalsToRepeat repeated} for the other members.
  *
- * <p><b>Threads:</b> one thread modifies the store. {@link #get} and {@link #bucket} may be called from any thread.
+ * <p><b>Threads:</b> one thread modifies the store. {@link #get}, {@link #bucket} and {@link #usage} may be called from any thread.
  */
 public final class LocalMapEntryStore {
     /** The number of buckets; part of the protocol. */
@@ -60,7 +59,7 @@ public final class LocalMapEntryStore {
     private final List<Map<QualifiedMapKey, VersionedMapEntry>> buckets = new ArrayList<>(BUCKETS);
     private final long[] hashes = new long[BUCKETS];
     private final long[] nextSweepMillis = new long[BUCKETS];
-    private final Map<String, Usage> usageByMap = new HashMap<>();
+    private final Map<String, MapIndex> maps = new ConcurrentHashMap<>();
     private final VersionVector seen = new VersionVector();
     private final SuspectLifetimes suspects = new SuspectLifetimes();
     private final RemovalRecords removals;
@@ -71,6 +70,11 @@ public final class LocalMapEntryStore {
 
     private final long limitBytes;
     private long absenceSinceMillis = VersionedMapEntry.NEVER;
+
+    /** No bucket is due for a sweep before this time. */
+    private long firstSweepMillis = VersionedMapEntry.NEVER;
+
+    private long usageVersion;
     private long valueBytes;
     private long tombstoneBytes;
     private int sweepCursor;
@@ -123,16 +127,39 @@ public final class LocalMapEntryStore {
         return valueBytes;
     }
 
-    /** {@return the usage of all maps that have values, as of the last sweep} */
+    /** {@return the usage of all maps that have values, as of the last sweep} It may include a part of a concurrent change. */
     public List<Usage> usage() {
-        return List.copyOf(usageByMap.values());
+        return maps.values().stream()
+                .map(MapIndex::usage)
+                .filter(usage -> usage.entries() > 0)
+                .toList();
+    }
+
+    /** {@return a number that grows whenever {@link #usage} changes} */
+    public long usageVersion() {
+        return usageVersion;
+    }
+
+    /** {@return a copy of the keys that have a value in a map, as of the last sweep} */
+    public List<QualifiedMapKey> keys(String map) {
+        MapIndex index = maps.get(map);
+        return index == null ? List.of() : index.keys();
     }
 
     /** {@return the number of values in a map} */
     public long size(String map, long nowMillis) {
+        MapIndex index = maps.get(map);
+        if (index == null) {
+            return 0;
+        }
+        if (isSweepDue(nowMillis) && index.size() <= BUCKETS) { // cheaper than a sweep, which serves all maps
+            return index.keys().stream()
+                    .map(this::get)
+                    .filter(entry -> entry != null && entry.valueAt(nowMillis) != null)
+                    .count();
+        }
         sweep(nowMillis, Integer.MAX_VALUE);
-        Usage usage = usageByMap.get(map);
-        return usage == null ? 0 : usage.entries();
+        return index.size();
     }
 
     /** {@return by how much storing an entry would change {@link #bytes}} */
@@ -164,7 +191,7 @@ public final class LocalMapEntryStore {
         if (growth > 0 && valueBytes + growth > limitBytes + limitBytes / 2) {
             return Merge.REJECTED;
         }
-        replace(current, entry.withKey(current == null ? sharingMapName(entry.key()) : current.key()));
+        replace(current, entry.withKey(current == null ? ownCopy(entry.key()) : current.key()));
         evictTombstones();
         return Merge.APPLIED;
     }
@@ -195,7 +222,7 @@ public final class LocalMapEntryStore {
             absenceSinceMillis = Math.min(absenceSinceMillis, nowMillis);
         } else {
             absenceSinceMillis = VersionedMapEntry.NEVER;
-            overdueBuckets.stream().forEach(index -> nextSweepMillis[index] = Long.MIN_VALUE);
+            overdueBuckets.stream().forEach(index -> sweepAt(index, Long.MIN_VALUE));
             overdueBuckets.clear();
         }
     }
@@ -220,12 +247,21 @@ public final class LocalMapEntryStore {
     private void delete(VersionedMapEntry current) {
         buckets.get(current.key().bucket()).remove(current.key());
         account(current, -1);
+        index(current.key(), valueBytesOf(current), 0);
+    }
+
+    /** {@return whether {@link #sweep} may have entries to expire or to purge} */
+    public boolean isSweepDue(long nowMillis) {
+        return firstSweepMillis <= nowMillis;
     }
 
     /** Expires values and purges old tombstones, in as many buckets as it takes to visit about that many entries. */
     public void sweep(long nowMillis, int maxEntries) {
         if (!isMemberAbsent()) {
             removals.dropBefore(nowMillis - TOMBSTONE_MILLIS);
+        }
+        if (!isSweepDue(nowMillis)) {
+            return;
         }
         long visited = 0;
         for (int i = 0; i < BUCKETS && visited < maxEntries; i++) {
@@ -235,13 +271,22 @@ public final class LocalMapEntryStore {
                 sweepBucket(sweepCursor, nowMillis);
             }
         }
+        firstSweepMillis = VersionedMapEntry.NEVER;
+        for (long millis : nextSweepMillis) {
+            firstSweepMillis = Math.min(firstSweepMillis, millis);
+        }
+    }
+
+    private void sweepAt(int bucket, long millis) {
+        nextSweepMillis[bucket] = Math.min(nextSweepMillis[bucket], millis);
+        firstSweepMillis = Math.min(firstSweepMillis, millis);
     }
 
     private void sweepBucket(int index, long nowMillis) {
         nextSweepMillis[index] = VersionedMapEntry.NEVER;
         for (VersionedMapEntry entry : buckets.get(index).values()) {
             if (sweepTime(entry) > nowMillis) {
-                nextSweepMillis[index] = Math.min(nextSweepMillis[index], sweepTime(entry));
+                sweepAt(index, sweepTime(entry));
             } else if (entry.value() != null) {
                 replace(entry, entry.expired());
             } else if (isMemberAbsent()) {
@@ -273,11 +318,12 @@ public final class LocalMapEntryStore {
     private void replace(@Nullable VersionedMapEntry current, VersionedMapEntry entry) {
         int index = entry.key().bucket();
         buckets.get(index).put(entry.key(), entry);
-        nextSweepMillis[index] = Math.min(nextSweepMillis[index], sweepTime(entry));
+        sweepAt(index, sweepTime(entry));
         account(entry, 1);
         if (current != null) {
             account(current, -1);
         }
+        index(entry.key(), valueBytesOf(current), valueBytesOf(entry));
     }
 
     private void account(VersionedMapEntry entry, int sign) {
@@ -285,21 +331,26 @@ public final class LocalMapEntryStore {
         long bytes = sign * entry.bytes();
         if (entry.value() == null) {
             tombstoneBytes += bytes;
-            return;
+        } else {
+            valueBytes += bytes;
         }
-        valueBytes += bytes;
-        usageByMap.merge(
-                entry.key().map(),
-                new Usage(entry.key().map(), sign, bytes),
-                (sum, change) -> sum.entries() + sign == 0
-                        ? null
-                        : new Usage(sum.name(), sum.entries() + sign, sum.bytes() + change.bytes()));
     }
 
-    /** Each decoded entry brings its own copy of the map name, which would cost more heap than its key. */
-    private QualifiedMapKey sharingMapName(QualifiedMapKey key) {
-        Usage usage = usageByMap.get(key.map());
-        return usage == null ? key : new QualifiedMapKey(usage.name(), key.key());
+    private void index(QualifiedMapKey key, long bytesBefore, long bytesAfter) {
+        if (bytesBefore != bytesAfter) {
+            MapIndex index = maps.computeIfAbsent(key.map(), MapIndex::new);
+            index.update(key, bytesBefore, bytesAfter);
+            if (index.size() == 0) {
+                maps.remove(key.map());
+            }
+            usageVersion++;
+        }
+    }
+
+    /** The index needs an instance of its own. It shares the map name, a copy of which would cost more heap than the key. */
+    private QualifiedMapKey ownCopy(QualifiedMapKey key) {
+        MapIndex index = maps.get(key.map());
+        return new QualifiedMapKey(index == null ? key.map() : index.name(), key.key());
     }
 
     private static long valueBytesOf(@Nullable VersionedMapEntry entry) {

@@ -1,13 +1,31 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.store;
 
-/**
- * The key of an entry. It is comparable so that hash tables stay fast when users choose colliding keys.
- *
- * @param map the name of the map
- * @param key the serialized key within that map
- */
-public record QualifiedMapKey(String map, String key) implements Comparable<QualifiedMapKey> {
+/** The key of an entry. It is comparable so that hash tables stay fast when users choose colliding keys. */
+public final class QualifiedMapKey implements Comparable<QualifiedMapKey> {
+    private final String map;
+    private final String key;
+
+    /**
+     * The position in the {@link MapIndex}, if this is a store's own instance. It is no part of the key's value, and it takes
+     * no heap, because it fills the padding of the object.
+     */
+    int position;
+
+    /** Creates a key from the name of the map and the serialized key within that map. */
+    public QualifiedMapKey(String map, String key) {
+        this.map = map;
+        this.key = key;
+    }
+
+    public String map() {
+        return map;
+    }
+
+    public String key() {
+        return key;
+    }
+
     /** {@return the anti-entropy bucket of this key, which is the same at every member} */
     public int bucket() {
         return (int) ReplicationHashFunctions.mix(hashCode()) & (LocalMapEntryStore.BUCKETS - 1);

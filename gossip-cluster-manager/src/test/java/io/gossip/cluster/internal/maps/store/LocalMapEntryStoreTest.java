@@ -4,7 +4,10 @@ package io.gossip.cluster.internal.maps.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore.Merge;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -113,6 +116,59 @@ class LocalMapEntryStoreTest {
         assertThat(store.size("m", 4_999)).isOne();
         assertThat(store.size("m", 5_000)).isZero();
         assertThat(store.hashes()).isEqualTo(hashes);
+    }
+
+    @Test
+    void theIndexOfEachMapAgreesWithAScanOfAllBuckets() {
+        SplittableRandom random = new SplittableRandom(1);
+        for (int now = 1; now <= 20_000; now++) {
+            QualifiedMapKey key = new QualifiedMapKey("map " + random.nextInt(3), "key " + random.nextInt(100));
+            boolean isShrinking = now / 2_000 % 2 == 1;
+            VersionedMapEntry current = store.get(key);
+            if (current != null && random.nextInt(10) == 0) {
+                store.purge(current);
+            } else {
+                byte[] value = isShrinking || random.nextInt(4) == 0 ? null : new byte[random.nextInt(3)];
+                store.merge(entry(key, value, now, now + random.nextInt(1_000)));
+            }
+            if (now % 250 == 0) {
+                assertIndexAgreesWithBuckets(key.map(), now);
+            }
+        }
+    }
+
+    private void assertIndexAgreesWithBuckets(String map, long nowMillis) {
+        List<VersionedMapEntry> values = IntStream.range(0, LocalMapEntryStore.BUCKETS)
+                .mapToObj(store::bucket)
+                .flatMap(Collection::stream)
+                .filter(entry -> entry.key().map().equals(map) && entry.valueAt(nowMillis) != null)
+                .toList();
+        assertThat(store.size(map, nowMillis)).isEqualTo(values.size());
+        store.sweep(nowMillis, Integer.MAX_VALUE);
+        assertThat(store.keys(map))
+                .containsExactlyInAnyOrderElementsOf(
+                        values.stream().map(VersionedMapEntry::key).toList());
+        long bytes = values.stream().mapToLong(VersionedMapEntry::bytes).sum();
+        assertThat(store.usage())
+                .filteredOn(usage -> usage.name().equals(map))
+                .isEqualTo(
+                        values.isEmpty()
+                                ? List.of()
+                                : List.of(new LocalMapEntryStore.Usage(map, values.size(), bytes)));
+    }
+
+    @Test
+    void noSweepIsDueBeforeTheFirstExpiryAndTheSizeOfASmallMapCausesNone() {
+        store.merge(entry(KEY, VALUE, 1, 5_000));
+        store.merge(entry(new QualifiedMapKey("other", "key"), VALUE, 1, 3_000));
+        assertThat(store.isSweepDue(2_999)).isFalse();
+
+        assertThat(store.size("m", 3_000)).isOne();
+        assertThat(store.isSweepDue(3_000)).isTrue();
+
+        store.sweep(3_000, Integer.MAX_VALUE);
+        assertThat(store.isSweepDue(4_999)).isFalse();
+        assertThat(store.isSweepDue(5_000)).isTrue();
     }
 
     @Test
