@@ -21,7 +21,10 @@ record RunSettings(
         long heapBytes,
         List<String> extraJvmFlags,
         int warmUpSeconds,
+        int maxWarmUpSeconds,
         int measuredSeconds,
+        int idleSeconds,
+        int idleMaps,
         int turns,
         int joins,
         int timeLimitSeconds,
@@ -61,16 +64,22 @@ record RunSettings(
                         .filter(flag -> !flag.isEmpty())
                         .toList(),
                 takeNumber(options, "--warm-up", 40, 0, MAX_SECONDS),
+                takeNumber(options, "--max-warm-up", 120, 0, MAX_SECONDS),
                 takeNumber(options, "--seconds", 15, 0, MAX_SECONDS),
+                takeNumber(options, "--idle", 10, 0, MAX_SECONDS),
+                takeNumber(options, "--idle-maps", 0, 0, Integer.MAX_VALUE),
                 takeNumber(options, "--turns", 0, 0, MAX_SECONDS),
                 takeNumber(options, "--joins", 3, 0, MAX_JOINS),
-                takeNumber(options, "--time-limit", 240, 1, MAX_SECONDS),
+                takeNumber(options, "--time-limit", 420, 1, MAX_SECONDS),
                 Path.of(take(options, "--raw", BenchmarkPaths.DEFAULT_RAW.toString())));
         if (!options.isEmpty()) {
             throw new IllegalArgumentException("unknown options " + options.keySet());
         }
         if (settings.turns() > 0 && settings.measuredSeconds() == 0) {
             throw new IllegalArgumentException("--turns needs --seconds of at least 1");
+        }
+        if (settings.idleMaps() > 0 && settings.idleSeconds() == 0) {
+            throw new IllegalArgumentException("--idle-maps needs --idle of at least 1");
         }
         return settings;
     }
@@ -107,6 +116,8 @@ record RunSettings(
                 .put("entries", entries)
                 .put("connections", connections())
                 .put("warmUpSeconds", warmUpSeconds)
+                .put("maxWarmUpSeconds", maxWarmUpSeconds)
+                .put("idleSeconds", idleSeconds)
                 .put("measuredSeconds", measuredSeconds)
                 .put("timeLimitSeconds", timeLimitSeconds)
                 .put("jvmFlags", new JsonArray(jvmFlags()));

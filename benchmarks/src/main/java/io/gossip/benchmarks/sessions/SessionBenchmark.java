@@ -48,6 +48,10 @@ public final class SessionBenchmark {
             SideRun.takeTurns(settings, out);
             return;
         }
+        if (settings.idleMaps() > 0) {
+            out.print(IdleComparison.run(settings));
+            return;
+        }
         List<SideResult> results = measureAll(settings);
         out.println(new SessionReport(settings, results).toMarkdown());
         System.exit(results.stream().allMatch(result -> result.failures().isEmpty()) ? 0 : EXIT_SIDE_FAILED);

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
 
 /** The member processes of one side. Closing it kills them. */
@@ -15,11 +17,14 @@ final class SessionCluster implements AutoCloseable {
     private static final double IDLE_CORES = 0.2;
 
     private final Side side;
+    private final int firstIndex;
     private final RunSettings settings;
     private final Deadline deadline;
     private final List<SessionServerProcess> started = new ArrayList<>();
 
-    SessionCluster(Side side, RunSettings settings, Deadline deadline) {
+    /** Two clusters of one side can run at the same time if the indexes of their members differ. */
+    SessionCluster(Side side, int firstIndex, RunSettings settings, Deadline deadline) {
+        this.firstIndex = firstIndex;
         this.side = side;
         this.settings = settings;
         this.deadline = deadline;
@@ -44,7 +49,8 @@ final class SessionCluster implements AutoCloseable {
 
     /** Starts one more process, at ports that no member has used. */
     SessionServerProcess startMember() throws IOException {
-        SessionServerProcess member = new SessionServerProcess(side, started.size(), settings, deadline);
+        SessionServerProcess member =
+                new SessionServerProcess(side, firstIndex + started.size(), firstIndex, settings, deadline);
         started.add(member);
         return member;
     }
@@ -52,6 +58,15 @@ final class SessionCluster implements AutoCloseable {
     /** Returns the initial members, without those that join later. */
     List<SessionServerProcess> members() {
         return List.copyOf(started.subList(0, settings.members()));
+    }
+
+    /** Lets all members work at once, each on an equal share of the total, and waits for them. */
+    void share(int total, BiFunction<SessionServerProcess, Integer, CompletableFuture<String>> work) {
+        List<CompletableFuture<String>> shares = new ArrayList<>();
+        for (int i = 0; i < settings.members(); i++) {
+            shares.add(work.apply(started.get(i), (total + i) / settings.members()));
+        }
+        shares.forEach(deadline::await);
     }
 
     long sum(ToLongFunction<SessionServerProcess> figure) {

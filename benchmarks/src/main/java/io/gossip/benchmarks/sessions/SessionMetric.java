@@ -7,6 +7,7 @@ import java.util.Locale;
 enum SessionMetric {
     REQUEST_RATE("requestsPerSecond", "session requests per second", "%,.0f", Better.HIGHER),
     WARM_UP_RATE("warmUpRequestsPerSecond", "requests per second at the end of the warm-up", "%,.0f", Better.UNRANKED),
+    WARM_UP_TIME("warmUpSeconds", "duration of the warm-up", "%,.0f s", Better.UNRANKED),
     CPU_PER_REQUEST("cpuMicrosPerRequest", "CPU time per request, all members", "%,.0f µs", Better.LOWER),
     MEDIAN_LATENCY("p50Millis", "latency, median", "%,.1f ms", Better.LOWER),
     P99_LATENCY("p99Millis", "latency, 99th percentile", "%,.1f ms", Better.LOWER),
@@ -15,10 +16,14 @@ enum SessionMetric {
     UPDATES_LOST("updatesLost", "confirmed updates that another member lacks", "%,.0f", Better.UNRANKED),
     FILL_TIME("fillSeconds", "time to write the entries", "%,.1f s", Better.LOWER),
     ENTRIES("entries", "entries, at the member that sees the fewest", "%,.0f", Better.UNRANKED),
+    IDLE_CPU("idlePercent", "CPU time of an idle member, share of one core", "%.2f %%", Better.LOWER),
     HEAP("heapMib", "heap per member after GC, mean", "%,.0f MiB", Better.LOWER),
     RESIDENT("residentMib", "resident memory per member, mean", "%,.0f MiB", Better.LOWER),
     JOIN_TIME("joinSeconds", "a new member is ready, JVM start included, median", "%,.1f s", Better.LOWER),
+    COPY_TIME("copySeconds", "a plain socket copy of the values, JVM start included", "%,.1f s", Better.UNRANKED),
     FIRST_READ_TIME("firstReadSeconds", "a new member has read a session, median", "%,.1f s", Better.LOWER),
+    JOIN_WRITE_TIME("joinWriteMillis", "longest write of another member during a join", "%,.0f ms", Better.LOWER),
+    JOIN_LAGGING("joinLagging", "members that reported a lagging member during a join", "%,.0f", Better.UNRANKED),
     JOIN_ENTRIES("joinEntries", "entries that a new member sees, minimum", "%,.0f", Better.UNRANKED),
     JOINS("joins", "joins measured", "%,.0f", Better.UNRANKED);
 

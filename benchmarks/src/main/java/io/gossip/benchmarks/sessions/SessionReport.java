@@ -69,6 +69,9 @@ final class SessionReport {
         if (metric == SessionMetric.JOIN_TIME) {
             return "ratio of at most 1" + verdict(ratio(metric).map(ratio -> ratio <= 1));
         }
+        if (metric == SessionMetric.IDLE_CPU) {
+            return "ratio of at most 0.5" + verdict(ratio(metric).map(ratio -> ratio <= 0.5));
+        }
         if (metric == SessionMetric.HEAP) {
             return "at most " + GOAL_HEAP_MIB + " MiB" + verdict(ours(metric).map(heap -> heap <= GOAL_HEAP_MIB));
         }

@@ -20,23 +20,26 @@ import io.vertx.ext.web.sstore.SessionStore;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
  * A member: a web application with clustered sessions, on the cluster manager that is on the class path. {@code /visit} is the
- * measured route, and the others serve the benchmark. It uses only Vert.x, so that it runs on the class path of every side.
+ * measured route, and the others serve the benchmark. It needs only Vert.x, so that it runs on the class path of every side.
  */
 public final class SessionServer extends VerticleBase {
     static final String HOST = "127.0.0.1";
 
-    private static final int VALUE_BYTES = 1_000;
+    static final int VALUE_BYTES = 1_000;
     private static final int CONCURRENT_OPERATIONS = 64;
     private static final String VISITS = "visits";
 
     private final int port;
     private final Random random;
 
+    private Supplier<Future<JsonObject>> endProbe = () -> Future.failedFuture("no probe is running");
     private long pending;
     private long created;
     private long updated;
@@ -79,15 +82,21 @@ public final class SessionServer extends VerticleBase {
                         .body()
                         .compose(ids ->
                                 storedVisits(store, ids.toString().lines().toList())));
-        router.post("/fill")
-                .respond(
-                        request -> request.request().body().compose(count -> fill(Integer.parseInt(count.toString()))));
+        post(router, "/fill", count -> fill(Integer.parseInt(count)));
+        post(router, "/maps", count -> createMaps(Integer.parseInt(count)));
+        post(router, "/consumers", count -> registerConsumers(Integer.parseInt(count)));
+        post(router, "/start-probe", readsStatus -> startProbe(Boolean.parseBoolean(readsStatus)));
+        post(router, "/end-probe", empty -> endProbe.get());
         router.get("/size").respond(request -> sessionMap().compose(AsyncMap::size));
         router.get("/members")
                 .respond(request -> Future.succeededFuture(
                         ((VertxInternal) vertx).clusterManager().getNodes().size()));
         router.get("/heap").respond(request -> vertx.executeBlocking(SessionServer::heapBytesAfterGc));
         return vertx.createHttpServer().requestHandler(router).listen(port, HOST);
+    }
+
+    private static <T> void post(Router router, String path, Function<String, Future<T>> action) {
+        router.post(path).respond(request -> request.request().body().compose(body -> action.apply(body.toString())));
     }
 
     private void begin(RoutingContext request) {
@@ -144,6 +153,31 @@ public final class SessionServer extends VerticleBase {
                 .compose(map -> repeat(
                         count, i -> map.put(port + "-" + i, randomValue(), SessionHandler.DEFAULT_SESSION_TIMEOUT)))
                 .map(count);
+    }
+
+    private Future<Integer> createMaps(int count) {
+        return repeat(count, i -> vertx.sharedData().getAsyncMap(port + "-" + i).compose(map -> map.put("key", i)))
+                .map(count);
+    }
+
+    private Future<Integer> registerConsumers(int count) {
+        return repeat(
+                        count,
+                        i -> vertx.eventBus()
+                                .consumer(port + "-" + i, message -> {})
+                                .completion())
+                .map(count);
+    }
+
+    private Future<Boolean> startProbe(boolean readsStatus) {
+        return sessionMap().map(map -> {
+            endProbe = new WriteProbe(
+                            vertx,
+                            () -> map.put(port + "-0", randomValue(), SessionHandler.DEFAULT_SESSION_TIMEOUT),
+                            readsStatus)
+                    .start()::end;
+            return true;
+        });
     }
 
     private Future<AsyncMap<String, Object>> sessionMap() {

@@ -28,20 +28,27 @@ final class SessionServerProcess {
     private final Process process;
 
     /** Starts the process and does not wait for it. */
-    SessionServerProcess(Side side, int index, RunSettings settings, Deadline deadline) throws IOException {
+    SessionServerProcess(Side side, int index, int seedIndex, RunSettings settings, Deadline deadline)
+            throws IOException {
         this.side = side;
         this.index = index;
         this.deadline = deadline;
         this.log = BenchmarkPaths.LOGS.resolve(side.id() + "-" + index + ".log");
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(settings.jvmFlags());
-        command.addAll(side.properties(index, settings));
+        List<String> command = javaCommand(settings);
+        command.addAll(side.properties(index, seedIndex, settings));
         command.addAll(List.of("-cp", side.classPath(), SessionServer.class.getName(), Integer.toString(port())));
         this.process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
+    }
+
+    /** Returns the start of a command that runs a JVM like those of the members. */
+    static List<String> javaCommand(RunSettings settings) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(settings.jvmFlags());
+        return command;
     }
 
     /** Waits until the member has joined and has answered its first HTTP request. */
@@ -78,6 +85,28 @@ final class SessionServerProcess {
 
     CompletableFuture<String> fill(int count) {
         return post("/fill", Integer.toString(count));
+    }
+
+    CompletableFuture<String> createMaps(int count) {
+        return post("/maps", Integer.toString(count));
+    }
+
+    CompletableFuture<String> registerConsumers(int count) {
+        return post("/consumers", Integer.toString(count));
+    }
+
+    /** Starts a {@link WriteProbe}. */
+    void startProbe() {
+        deadline.await(post("/start-probe", Boolean.toString(side == Side.GOSSIP)));
+    }
+
+    /** Ends the {@link WriteProbe}, and returns its result. */
+    JsonObject endProbe() {
+        return new JsonObject(deadline.await(post("/end-probe", "")));
+    }
+
+    long pid() {
+        return process.pid();
     }
 
     /** Returns the CPU time of all threads so far, in user and kernel mode. */

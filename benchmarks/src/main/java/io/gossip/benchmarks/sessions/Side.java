@@ -80,9 +80,9 @@ enum Side {
     }
 
     /** Returns the system properties of the member with this index, as arguments of the JVM. */
-    List<String> properties(int index, RunSettings settings) {
+    List<String> properties(int index, int seedIndex, RunSettings settings) {
         return switch (this) {
-            case GOSSIP, RELEASE -> gossipProperties(index, settings);
+            case GOSSIP, RELEASE -> gossipProperties(index, seedIndex, settings);
             // JGroups tries only a few ports after its first one.
             case INFINISPAN ->
                 List.of(
@@ -92,11 +92,11 @@ enum Side {
         };
     }
 
-    private List<String> gossipProperties(int index, RunSettings settings) {
+    private List<String> gossipProperties(int index, int seedIndex, RunSettings settings) {
         List<String> properties = new ArrayList<>();
         properties.add("-Dgossip.gossip-addr=" + SessionServer.HOST + ":" + (FIRST_GOSSIP_PORT + portOffset + index));
-        if (index > 0) {
-            properties.add("-Dgossip.seed=" + SessionServer.HOST + ":" + (FIRST_GOSSIP_PORT + portOffset));
+        if (index != seedIndex) {
+            properties.add("-Dgossip.seed=" + SessionServer.HOST + ":" + (FIRST_GOSSIP_PORT + portOffset + seedIndex));
         }
         // The default limit, a quarter of the heap, stays wherever the entries fit into it.
         long mapBytes = settings.entries() * MAP_BYTES_PER_ENTRY;

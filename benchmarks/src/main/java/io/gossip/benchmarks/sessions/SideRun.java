@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.benchmarks.sessions;
 
+import io.gossip.benchmarks.SteadyRate;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -19,6 +21,10 @@ final class SideRun {
     private static final double JOIN_BUDGET_SECONDS = 30;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /** Longer than it takes to report a member as lagging. */
+    private static final Duration PROBE_AFTER_JOIN = Duration.ofMillis(1_500);
+
     private static final double BYTES_PER_MIB = 1 << 20;
 
     private interface Step {
@@ -38,7 +44,7 @@ final class SideRun {
     private SideRun(Side side, RunSettings settings) throws IOException {
         this.settings = settings;
         this.deadline = new Deadline(settings.timeLimitSeconds());
-        this.cluster = new SessionCluster(side, settings, deadline);
+        this.cluster = new SessionCluster(side, 0, settings, deadline);
         this.result = new SideResult(side, side.title());
     }
 
@@ -110,8 +116,15 @@ final class SideRun {
                 step("check", this::checkSessions);
             }
             step("fill", this::fill);
+            if (settings.idleSeconds() > 0) {
+                step("idle", this::measureIdle);
+            }
             step("memory", this::measureMemory);
             step("joins", this::measureJoins);
+            if (result.side() == Side.GOSSIP && settings.joins() > 0) {
+                cluster.close();
+                step("copy", () -> result.put(SessionMetric.COPY_TIME, SocketCopy.measure(settings, deadline)));
+            }
         } catch (IOException | RuntimeException e) {
             result.addFailure("step \"" + currentStep + "\": " + e.getMessage());
         }
@@ -171,20 +184,25 @@ final class SideRun {
         }
     }
 
-    /** Warms up in several periods, whose rates show whether the side was still speeding up. Returns the number of errors. */
+    /** Warms up in periods, and adds more while the side is still getting faster. Returns the number of errors. */
     private long warmUp(Wrk wrk) throws IOException {
         List<Long> rates = new ArrayList<>();
+        SteadyRate steady = new SteadyRate(1);
         long errors = 0;
-        int remainingSeconds = settings.warmUpSeconds();
-        for (int periods = Math.min(WARM_UP_PERIODS, remainingSeconds); periods > 0; periods--) {
-            int seconds = remainingSeconds / periods;
-            remainingSeconds -= seconds;
+        int seconds = Math.max(1, settings.warmUpSeconds() / WARM_UP_PERIODS);
+        int elapsed = 0;
+        while (elapsed < settings.warmUpSeconds()
+                || (elapsed > 0 && elapsed < settings.maxWarmUpSeconds() && !steady.isSteady())) {
+            elapsed += seconds;
             Wrk.Load load = wrk.run(seconds);
             awaitNoPendingVisits();
             errors += load.errors();
             rates.add(Math.round(load.perSecond()));
+            steady.add(load.perSecond());
+            result.put(SessionMetric.WARM_UP_TIME, elapsed);
             result.put(SessionMetric.WARM_UP_RATE, load.perSecond());
         }
+        result.putDetail("wasSteady", steady.isSteady());
         result.putDetail("warmUpRates", rates);
         return errors;
     }
@@ -218,17 +236,19 @@ final class SideRun {
         List<SessionServerProcess> members = cluster.members();
         int missing = Math.max(0, settings.entries() - members.get(0).entries());
         long fillStart = System.nanoTime();
-        List<CompletableFuture<String>> shares = new ArrayList<>();
-        for (int i = 0; i < members.size(); i++) {
-            shares.add(members.get(i).fill((missing + i) / members.size()));
-        }
-        shares.forEach(deadline::await);
+        cluster.share(missing, SessionServerProcess::fill);
         result.put(SessionMetric.FILL_TIME, secondsSince(fillStart));
         cluster.awaitStable();
         putEntries(
                 SessionMetric.ENTRIES,
                 "a member",
                 members.stream().map(SessionServerProcess::entries).toList());
+    }
+
+    private void measureIdle() throws IOException {
+        result.put(
+                SessionMetric.IDLE_CPU,
+                IdleCpu.measure(List.of(cluster), settings, deadline).get(0));
     }
 
     private void measureMemory() throws IOException {
@@ -254,6 +274,7 @@ final class SideRun {
         boolean another = settings.joins() > 0;
         while (another) {
             cluster.awaitStable();
+            cluster.members().forEach(SessionServerProcess::startProbe);
             long joinStart = System.nanoTime();
             SessionServerProcess member = cluster.startMember();
             member.awaitReady();
@@ -266,12 +287,29 @@ final class SideRun {
             }
             firstRead.add(secondsSince(joinStart));
             result.put(SessionMetric.FIRST_READ_TIME, median(firstRead));
+            endProbes();
             entries.add(member.entries());
             putEntries(SessionMetric.JOIN_ENTRIES, "a new member", entries);
 
             another = ready.size() < settings.joins() && mean(ready) * ready.size() < JOIN_BUDGET_SECONDS;
             if (another) {
                 member.leave();
+            }
+        }
+    }
+
+    private void endProbes() {
+        deadline.sleep(PROBE_AFTER_JOIN);
+        for (SessionServerProcess member : cluster.members()) {
+            JsonObject probe = member.endProbe();
+            double longest = result.get(SessionMetric.JOIN_WRITE_TIME).orElse(0.0);
+            result.put(SessionMetric.JOIN_WRITE_TIME, Math.max(longest, probe.getLong("longestMillis")));
+            if (result.side() == Side.GOSSIP) {
+                double lagging = result.get(SessionMetric.JOIN_LAGGING).orElse(0.0);
+                result.put(SessionMetric.JOIN_LAGGING, lagging + (probe.getBoolean("sawLagging") ? 1 : 0));
+            }
+            if (probe.getLong("failures") > 0) {
+                result.addFailure("writes failed during a join");
             }
         }
     }
