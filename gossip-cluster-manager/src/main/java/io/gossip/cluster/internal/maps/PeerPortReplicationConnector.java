@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class PeerPortReplicationConnector implements PeerStreamEndpoint.Acceptor {
     private static final long AUTHENTICATION_TIMEOUT_MILLIS = 10_000;
 
+    /** Twice the size of a batch. Larger messages have a single large value. */
+    private static final int MAX_KEPT_BUFFER_BYTES = 256 << 10;
+
     private final Context context;
     private final MapReplicator replicator;
     private final Function<NodeIdentity, @Nullable GossipedReplicationPeerInfo> members;
@@ -36,6 +39,7 @@ final class PeerPortReplicationConnector implements PeerStreamEndpoint.Acceptor 
     private final LongSupplier nowMillis;
     private final RateLimitedLog log;
     private @Nullable PeerStreamEndpoint streams;
+    private ByteBuffer batchBuffer = ByteBuffer.allocate(0);
 
     /** {@code keys} is null unless this member signs or verifies state. */
     PeerPortReplicationConnector(
@@ -86,6 +90,17 @@ final class PeerPortReplicationConnector implements PeerStreamEndpoint.Acceptor 
         if (isOutgoing) {
             connectFailed(peer);
         }
+    }
+
+    /** With a new array for each batch, a member that sends all its entries would cause as much garbage, and pause to collect it. */
+    private ByteBuffer batchBuffer(int bytes) {
+        if (bytes > MAX_KEPT_BUFFER_BYTES) {
+            return ByteBuffer.allocate(bytes);
+        }
+        if (bytes > batchBuffer.capacity()) {
+            batchBuffer = ByteBuffer.allocate(Math.min(2 * bytes, MAX_KEPT_BUFFER_BYTES));
+        }
+        return batchBuffer.clear();
     }
 
     private final class StreamConnection implements ReplicationConnection, PeerPortMessageStream.Listener {
@@ -173,7 +188,8 @@ final class PeerPortReplicationConnector implements PeerStreamEndpoint.Acceptor 
 
         @Override
         public void send(ReplicationMessage message) {
-            send(ReplicationCodec.encode(message, nowMillis.getAsLong()));
+            send(ReplicationCodec.encode(
+                    message, nowMillis.getAsLong(), PeerPortReplicationConnector.this::batchBuffer));
         }
 
         private void send(ByteBuffer message) {

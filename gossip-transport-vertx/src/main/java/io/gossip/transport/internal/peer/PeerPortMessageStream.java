@@ -7,6 +7,8 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.MaxMessagesRecvByteBufAllocator;
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.flush.FlushConsolidationHandler;
@@ -34,6 +36,12 @@ public final class PeerPortMessageStream {
 
     private static final int MAX_MESSAGES_PER_FLUSH = 256;
 
+    /**
+     * Of up to 64 KiB each. Responses leave only after the last of these reads, so with Netty's default of 16, the receiver
+     * would consume a whole window before it acknowledges anything, and the two ends would work in turns.
+     */
+    private static final int MAX_READS_PER_TURN = 4;
+
     /** Receives the events of one stream. */
     public interface Listener {
         /** Handles a message. The buffer is valid only during the call. */
@@ -56,6 +64,10 @@ public final class PeerPortMessageStream {
 
     /** Starts reading. The acceptor of a stream calls either this method or {@link #close} at once. */
     public void listen(Listener listener) {
+        RecvByteBufAllocator buffers = channel.config().getRecvByteBufAllocator();
+        if (buffers instanceof MaxMessagesRecvByteBufAllocator limited) {
+            limited.maxMessagesPerRead(MAX_READS_PER_TURN);
+        }
         channel.pipeline()
                 .addLast(new FlushConsolidationHandler(MAX_MESSAGES_PER_FLUSH, true))
                 .addLast(new ReadTimeoutHandler(READ_TIMEOUT_SECONDS))
@@ -86,7 +98,7 @@ public final class PeerPortMessageStream {
                 });
     }
 
-    /** Sends the concatenation of the buffers as one message. The caller must not use them afterwards. */
+    /** Sends the concatenation of the buffers as one message. It copies them before it returns. */
     public void send(ByteBuffer... parts) {
         ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
         if (unsent == null || unsent.totalPendingWriteBytes() > MAX_UNSENT_BYTES) {

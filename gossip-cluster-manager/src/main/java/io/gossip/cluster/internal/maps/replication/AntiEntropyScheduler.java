@@ -44,12 +44,17 @@ final class AntiEntropyScheduler {
                 .max(Comparator.comparing(ReplicationProtocolHandler::lacksPeerWrites)
                         .thenComparing(ReplicationProtocolHandler::isPeerReady))
                 .orElse(null);
-        if (next == null && isBackgroundDue(nowMillis) && !idle.isEmpty()) {
+        // A joining peer that is still pulling differs in every bucket, so both ends would list all their entries in
+        // vain.
+        List<ReplicationProtocolHandler> settled = idle.stream()
+                .filter(link -> link.isPeerReady() || link.isPeerSynced())
+                .toList();
+        if (next == null && isBackgroundDue(nowMillis) && !settled.isEmpty()) {
             nextBackgroundMillis = nowMillis + BACKGROUND_INTERVAL_MILLIS;
-            List<ReplicationProtocolHandler> incomplete = idle.stream()
+            List<ReplicationProtocolHandler> incomplete = settled.stream()
                     .filter(ReplicationProtocolHandler::isOverCapacity)
                     .toList();
-            List<ReplicationProtocolHandler> candidates = incomplete.isEmpty() ? idle : incomplete;
+            List<ReplicationProtocolHandler> candidates = incomplete.isEmpty() ? settled : incomplete;
             next = candidates.get(random.nextInt(candidates.size()));
         }
         if (next != null) {

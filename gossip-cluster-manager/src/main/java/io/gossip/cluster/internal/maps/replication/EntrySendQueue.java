@@ -14,7 +14,9 @@ import java.util.Queue;
  * buffers. Repairs may fill only half of the window, which leaves the other half to writes during a bulk transfer.
  */
 final class EntrySendQueue {
-    private static final long WINDOW_BYTES = 2 << 20;
+    /** Part of the protocol, because it tells a receiver how much can have waited during its pause. */
+    static final long WINDOW_BYTES = 2 << 20;
+
     private static final long BATCH_BYTES = 128 << 10;
 
     private record Batch(long bytes, long lastSequence) {}

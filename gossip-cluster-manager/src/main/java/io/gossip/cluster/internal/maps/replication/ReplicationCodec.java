@@ -14,6 +14,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.LongStream;
 
 /**
@@ -44,16 +45,21 @@ public final class ReplicationCodec {
 
     /** {@return the bytes of a message, between the position and the limit of a new array-backed buffer} */
     public static ByteBuffer encode(ReplicationMessage message, long nowMillis) {
-        return write(message, nowMillis).flip();
+        return encode(message, nowMillis, ByteBuffer::allocate);
     }
 
-    private static ByteBuffer write(ReplicationMessage message, long nowMillis) {
+    /** Encodes a message. A batch of entries goes into an empty buffer of at least the size that is passed to {@code buffers}. */
+    public static ByteBuffer encode(ReplicationMessage message, long nowMillis, IntFunction<ByteBuffer> buffers) {
+        return write(message, nowMillis, buffers).flip();
+    }
+
+    private static ByteBuffer write(ReplicationMessage message, long nowMillis, IntFunction<ByteBuffer> buffers) {
         if (message instanceof ReplicationMessage.Writes writes) {
-            return entries(WRITES, writes.entries(), nowMillis);
+            return entries(WRITES, writes.entries(), nowMillis, buffers);
         } else if (message instanceof ReplicationMessage.Ack ack) {
             return start(ACK, 5).putInt(ack.batches()).put(flag(ack.rejected()));
         } else if (message instanceof ReplicationMessage.Repairs repairs) {
-            return entries(REPAIRS, repairs.entries(), nowMillis);
+            return entries(REPAIRS, repairs.entries(), nowMillis, buffers);
         } else if (message instanceof ReplicationMessage.Heartbeat heartbeat) {
             return start(HEARTBEAT, 17)
                     .put(flag(heartbeat.isReady()))
@@ -126,7 +132,8 @@ public final class ReplicationCodec {
         return out;
     }
 
-    private static ByteBuffer entries(byte type, List<VersionedMapEntry> entries, long nowMillis) {
+    private static ByteBuffer entries(
+            byte type, List<VersionedMapEntry> entries, long nowMillis, IntFunction<ByteBuffer> buffers) {
         int bytes = Integer.BYTES;
         for (VersionedMapEntry entry : entries) {
             byte[] value = entry.value();
@@ -134,9 +141,15 @@ public final class ReplicationCodec {
                     3 * (entry.key().map().length() + entry.key().key().length());
             bytes += ENTRY_HEADER_BYTES + maxTextBytes + (value == null ? 0 : value.length);
         }
-        ByteBuffer out = start(type, bytes).putInt(entries.size());
+        ByteBuffer out = buffers.apply(1 + bytes).put(type).putInt(entries.size());
+        String map = "";
+        byte[] mapBytes = {};
         for (VersionedMapEntry entry : entries) {
-            putBytes(out, entry.key().map().getBytes(StandardCharsets.UTF_8));
+            if (!entry.key().map().equals(map)) {
+                map = entry.key().map();
+                mapBytes = map.getBytes(StandardCharsets.UTF_8);
+            }
+            putBytes(out, mapBytes);
             putBytes(out, entry.key().key().getBytes(StandardCharsets.UTF_8));
             byte[] value = entry.value();
             if (value == null) {
@@ -195,8 +208,10 @@ public final class ReplicationCodec {
     private static List<VersionedMapEntry> readEntries(ByteBuffer in, long nowMillis) {
         int count = checkedLength(in, in.getInt(), ENTRY_HEADER_BYTES);
         List<VersionedMapEntry> entries = new ArrayList<>(count);
+        TextReader maps = new TextReader();
+        TextReader keys = new TextReader();
         for (int i = 0; i < count; i++) {
-            QualifiedMapKey key = new QualifiedMapKey(readText(in), readText(in));
+            QualifiedMapKey key = new QualifiedMapKey(maps.read(in), keys.read(in));
             int length = in.getInt();
             entries.add(new VersionedMapEntry(
                     key,
@@ -210,8 +225,23 @@ public final class ReplicationCodec {
         return entries;
     }
 
-    private static String readText(ByteBuffer in) {
-        return new String(readBytes(in, in.getInt()), StandardCharsets.UTF_8);
+    /** Reads texts through reused arrays. It returns the previous text again if the bytes are the same, as most map names are. */
+    private static final class TextReader {
+        private byte[] previous = {};
+        private byte[] current = {};
+        private String text = "";
+
+        String read(ByteBuffer in) {
+            int length = checkedLength(in, in.getInt(), 1);
+            byte[] bytes = current.length == length ? current : new byte[length];
+            in.get(bytes);
+            if (!Arrays.equals(bytes, previous)) {
+                text = new String(bytes, StandardCharsets.UTF_8);
+            }
+            current = previous;
+            previous = bytes;
+            return text;
+        }
     }
 
     private static byte[] readBytes(ByteBuffer in, int length) {

@@ -53,6 +53,9 @@ final class ReplicationProtocolHandler {
     /** Whether what arrives may have waited during a pause. The response to a later request ends that. */
     private boolean isDelayed;
 
+    /** The size of the entries that have arrived since the last pause, as far as they may have waited. */
+    private long delayedBytes;
+
     /** Whether a pull has compared the lifetimes since the last suspected suspend. The suspicion can last for hours. */
     private boolean hasCheckedSuspend;
 
@@ -167,9 +170,13 @@ final class ReplicationProtocolHandler {
         }
     }
 
+    /** The peer can send more than a window only after an acknowledgement, so what follows that much is newer than the pause. */
     private void suspectIfDelayed(List<VersionedMapEntry> entries) {
-        if (isDelayed) {
-            entries.forEach(store.suspects()::addDelayed);
+        if (isDelayed && delayedBytes < EntrySendQueue.WINDOW_BYTES) {
+            for (VersionedMapEntry entry : entries) {
+                store.suspects().addDelayed(entry);
+                delayedBytes += entry.bytes() - entry.key().map().length(); // release 0.3 does not count the name
+            }
         }
     }
 
@@ -270,6 +277,7 @@ final class ReplicationProtocolHandler {
     /** Records that this member has been paused, and requires another synchronization. */
     void resumed() {
         isDelayed = true;
+        delayedBytes = 0;
         requestSync();
     }
 

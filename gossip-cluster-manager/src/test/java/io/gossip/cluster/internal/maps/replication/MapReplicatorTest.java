@@ -42,6 +42,23 @@ class MapReplicatorTest {
     }
 
     @Test
+    void aPauseDuringAJoinFetchesOnlyOneWindowAgainAndProlongsNoLifetime() {
+        long expiresAt = cluster.now() + 60_000;
+        IntStream.range(0, 20_000).forEach(i -> a.put("key " + i, KILOBYTE, 60_000));
+        cluster.run(5_000);
+        Member c = cluster.start();
+        cluster.runUntil(() -> c.size() > 0);
+
+        c.freeze(1_500);
+        cluster.runUntil(() -> c.isReady() && c.store.suspects().isEmpty());
+
+        assertThat(c.size()).isEqualTo(20_000);
+        assertThat(c.receivedBytes).isLessThan(a.store.bytes() + 2 * EntrySendQueue.WINDOW_BYTES);
+        cluster.run(expiresAt + 100 - cluster.now());
+        assertThat(c.size()).isZero();
+    }
+
+    @Test
     void aJoiningMemberReceivesTheEntriesOfAReadyPeerWhoseFirstTransferWasCutShort() {
         cluster.isolate(b);
         cluster.run(20_000);

@@ -34,6 +34,9 @@ class ReplicationCodecTest {
                         List.of(VALUE, new VersionedMapEntry(new QualifiedMapKey("", ""), null, 1, -1, 0, 2, 3))),
                 new ReplicationMessage.Repairs(List.of(new VersionedMapEntry(
                         new QualifiedMapKey("m", "😀"), new byte[0], 1, 0, VersionedMapEntry.NEVER, 2, 3))),
+                new ReplicationMessage.Repairs(Stream.of("a", "a", "b", "a", "cc", "", "a")
+                        .map(name -> new VersionedMapEntry(new QualifiedMapKey(name, name), null, 1, -1, 0, 2, 3))
+                        .toList()),
                 new ReplicationMessage.Ack(2, true),
                 new ReplicationMessage.SyncRequest(hashes),
                 new ReplicationMessage.SyncPlan(buckets, Map.of(-1L, 2L, 3L, 4L)),
