@@ -50,16 +50,6 @@
       <artifactId>gossip-consistent</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.gossip</groupId>
-      <artifactId>gossip-junit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -113,17 +103,6 @@
               <outputFile>${project.build.directory}/class-path</outputFile>
             </configuration>
           </execution>
-          <!-- For benchmarks/failover-test. -->
-          <execution>
-            <id>test-class-path</id>
-            <phase>package</phase>
-            <goals>
-              <goal>build-classpath</goal>
-            </goals>
-            <configuration>
-              <outputFile>${project.build.directory}/test-class-path</outputFile>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -153,7 +132,6 @@
                     <include>io.gossip:gossip-web</include>
                     <include>io.gossip:gossip-messaging</include>
                     <include>io.gossip:gossip-consistent</include>
-                    <include>io.gossip:gossip-junit:*:*:test</include>
                     <include>io.gossip:gossip-cli</include>
                   </includes>
                 </bannedDependencies>

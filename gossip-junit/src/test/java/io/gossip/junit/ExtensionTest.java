@@ -39,6 +39,7 @@ class ExtensionTest {
 
     @Test
     void aFailureNamesTheSeedAndShowsFaultsAndLogsAndLeavesNoThread() {
+        failureOf(Throwing.class); // the first member in a JVM starts the one cleaner of all zstd contexts
         Set<Thread> before = Thread.getAllStackTraces().keySet();
 
         Throwable failure = failureOf(Throwing.class);

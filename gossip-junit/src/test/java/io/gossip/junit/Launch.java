@@ -9,10 +9,10 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Runs a test class as a build tool does. */
-final class Launch {
+public final class Launch {
     private Launch() {}
 
-    static TestExecutionSummary run(Class<?> tests, Map<String, String> parameters) {
+    public static TestExecutionSummary run(Class<?> tests, Map<String, String> parameters) {
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         LauncherFactory.create()
                 .execute(

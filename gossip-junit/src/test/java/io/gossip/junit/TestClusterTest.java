@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
 
-/** Uses the API as an application's tests do. The tests in the module of the examples cover consistent data. */
+/** Uses the API as an application's tests do. The tests in the package {@code manual} cover consistent data. */
 class TestClusterTest {
     private final List<String> events = new ArrayList<>();
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.examples;
+package io.gossip.junit.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

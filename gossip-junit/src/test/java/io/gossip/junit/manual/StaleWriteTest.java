@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.examples;
+package io.gossip.junit.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.junit.Launch;
 import io.gossip.junit.RandomFaultTest;
 import io.gossip.junit.TestCluster;
 import java.util.Map;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.examples;
+package io.gossip.junit.manual;
 
+import io.gossip.junit.Launch;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;
