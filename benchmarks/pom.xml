@@ -49,6 +49,10 @@
       <artifactId>gossip-messaging</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-test-kit</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-hazelcast</artifactId>
     </dependency>
@@ -150,6 +154,7 @@
                     <exclude>io.gossip:*</exclude>
                   </excludes>
                   <includes>
+                    <include>io.gossip:gossip-test-kit</include>
                     <include>io.gossip:gossip-core</include>
                     <include>io.gossip:gossip-config</include>
                     <include>io.gossip:gossip-transport-vertx</include>

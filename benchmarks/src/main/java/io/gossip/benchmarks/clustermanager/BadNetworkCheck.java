@@ -2,6 +2,7 @@
 package io.gossip.benchmarks.clustermanager;
 
 import io.gossip.benchmarks.clustermanager.MemberDriver.Request;
+import io.gossip.testkit.Network;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +18,7 @@ public final class BadNetworkCheck {
     private static final int LOST_PERCENT = 10;
     private static final long TIMEOUT_MILLIS = 60_000;
 
-    private final BridgedNetwork network = BridgedNetwork.of(HOSTS);
+    private final Network network = Network.switched();
     private final List<MemberDriver> members = new ArrayList<>();
 
     private BadNetworkCheck() {}
@@ -29,12 +30,11 @@ public final class BadNetworkCheck {
      */
     public static void main(String[] args) {
         int cuts = args.length == 0 ? 1 : HOSTS * Integer.parseInt(args[0]);
-        BadNetworkCheck run = new BadNetworkCheck();
-        if (!run.network.isAvailable()) {
+        if (!Network.isAvailable()) {
             System.out.println("--- SKIPPED, network namespaces are not available: the event bus in a bad network");
             return;
         }
-        System.exit(run.passes(cuts) ? 0 : 1);
+        System.exit(new BadNetworkCheck().passes(cuts) ? 0 : 1);
     }
 
     private boolean passes(int cuts) {
@@ -44,17 +44,20 @@ public final class BadNetworkCheck {
         }
         Set<Integer> all = IntStream.range(0, HOSTS).boxed().collect(Collectors.toSet());
         boolean passed = reach("without packet loss: all members", all);
-        boolean loses = network.lose(LOST_PERCENT);
+        boolean loses = Network.hasFirewall();
+        if (loses) {
+            network.losePackets(LOST_PERCENT);
+        }
         String loss = loses ? "at " + LOST_PERCENT + " % packet loss" : "packet loss is not available on this system";
         passed = passed && reach(loss + ": all members", all);
         for (int cut = 0; cut < cuts && passed; cut++) {
             int alone = cut % HOSTS;
             Set<Integer> others = all.stream().filter(host -> host != alone).collect(Collectors.toSet());
-            passed = network.partition(alone)
-                    && reach("host " + alone + " is partitioned: the other members", others)
-                    && reach("the members on the isolated side", Set.of(alone))
-                    && network.heal(alone)
-                    && reach("after healing: all members", all);
+            network.disconnect(alone);
+            passed = reach("host " + alone + " is partitioned: the other members", others)
+                    && reach("the members on the isolated side", Set.of(alone));
+            network.reconnect(alone);
+            passed = passed && reach("after healing: all members", all);
         }
         return passed;
     }
@@ -62,7 +65,7 @@ public final class BadNetworkCheck {
     /** Waits until the requests of each given host reach exactly the given hosts. */
     private boolean reach(String what, Set<Integer> hosts) {
         long begin = System.currentTimeMillis();
-        Set<String> servers = hosts.stream().map(network::host).collect(Collectors.toSet());
+        Set<String> servers = hosts.stream().map(network::address).collect(Collectors.toSet());
         boolean passed = ClientServerCluster.await(
                 () -> hosts.stream().allMatch(host -> reaches(members.get(host), begin, servers)), TIMEOUT_MILLIS);
         System.out.printf(

@@ -3,6 +3,7 @@ package io.gossip.benchmarks.clustermanager;
 
 import io.gossip.benchmarks.SteadyRate;
 import io.gossip.benchmarks.clustermanager.ClientServerCluster.Loss;
+import io.gossip.testkit.Network;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.jar.JarFile;
 /**
  * Compares the Vert.x event bus on gossip and on Hazelcast under faults. A client sends a request every 20 ms to a
  * service on two other members, and each fault is injected into a new cluster. It has the requirements of
- * {@link LoopbackNetwork}.
+ * {@link Network}.
  *
  * <p>{@code benchmarks/record event-bus} runs it.
  */
@@ -30,10 +31,10 @@ public final class BusSideBySide {
     private static final int ROUNDS = 9;
 
     private final ComparisonTable table = new ComparisonTable();
-    private final HostNetwork network;
+    private final Network network;
     private long closeMillis;
 
-    private BusSideBySide(HostNetwork network) {
+    private BusSideBySide(Network network) {
         this.network = network;
     }
 
@@ -44,7 +45,7 @@ public final class BusSideBySide {
      * @throws IOException if the jar cannot be read
      */
     public static void main(String[] args) throws IOException {
-        BusSideBySide run = new BusSideBySide(new LoopbackNetwork());
+        BusSideBySide run = new BusSideBySide(Network.loopback());
         for (ManagerUnderTest kind : args.length == 0
                 ? ManagerUnderTest.values()
                 : new ManagerUnderTest[] {ManagerUnderTest.valueOf(args[0])}) {
@@ -141,13 +142,13 @@ public final class BusSideBySide {
     }
 
     private void partition(ClientServerCluster trio, ManagerUnderTest kind) {
-        put("requests lost: a server is partitioned", kind, trio.lossBy(() -> network.partition(2), TIMEOUT_MILLIS));
+        put("requests lost: a server is partitioned", kind, trio.lossBy(() -> network.disconnect(2), TIMEOUT_MILLIS));
         long begin = System.currentTimeMillis();
-        Loss loss = trio.lossBy(() -> network.heal(2), TIMEOUT_MILLIS);
+        Loss loss = trio.lossBy(() -> network.reconnect(2), TIMEOUT_MILLIS);
         boolean isBack = trio.awaitResponsesFrom(
-                Set.of(network.host(1), network.host(2)), begin + TIMEOUT_MILLIS - System.currentTimeMillis());
+                Set.of(network.address(1), network.address(2)), begin + TIMEOUT_MILLIS - System.currentTimeMillis());
         long back = trio.member(0).requestsSince(begin).stream()
-                .filter(request -> request.outcome().equals(network.host(2)))
+                .filter(request -> request.outcome().equals(network.address(2)))
                 .mapToLong(request -> request.sentMillis() - begin)
                 .min()
                 .orElse(TIMEOUT_MILLIS);

@@ -2,6 +2,7 @@
 package io.gossip.benchmarks.clustermanager;
 
 import io.gossip.benchmarks.clustermanager.MemberDriver.Request;
+import io.gossip.testkit.Network;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,18 +24,18 @@ final class ClientServerCluster implements AutoCloseable {
     /** The time for Hazelcast to migrate its partitions, and for gossip to learn the heartbeat intervals. */
     private static final long SETTLE_MILLIS = 10_000;
 
-    private final HostNetwork network;
+    private final Network network;
     private final ManagerUnderTest kind;
     private final List<MemberDriver> members = new ArrayList<>();
     private final List<Long> startMillis = new ArrayList<>();
 
-    ClientServerCluster(HostNetwork network, ManagerUnderTest kind) {
+    ClientServerCluster(Network network, ManagerUnderTest kind) {
         this.network = network;
         this.kind = kind;
         for (int host = 0; host < 3; host++) {
             members.add(start(host));
         }
-        if (!awaitResponsesFrom(Set.of(network.host(1), network.host(2)), START_MILLIS)) {
+        if (!awaitResponsesFrom(Set.of(network.address(1), network.address(2)), START_MILLIS)) {
             close();
             throw new IllegalStateException("The members on " + kind + " did not form a cluster");
         }

@@ -2,6 +2,7 @@
 package io.gossip.benchmarks.clustermanager;
 
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.testkit.Network;
 import io.gossip.transport.GossipNode;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -90,10 +91,10 @@ public final class DataMember {
     }
 
     /** Starts a member that joins through the member at {@code seedHost}, and does not wait for it. */
-    static MemberDriver start(HostNetwork hosts, ManagerUnderTest kind, String classPath, int host, int seedHost) {
+    static MemberDriver start(Network hosts, ManagerUnderTest kind, String classPath, int host, int seedHost) {
         List<String> jvmOptions = List.of(COMMON_POOL, "-cp", classPath);
         return MemberDriver.start(
-                hosts, host, jvmOptions, DataMember.class, kind.name(), hosts.host(host), hosts.host(seedHost));
+                hosts, host, jvmOptions, DataMember.class, kind.name(), hosts.address(host), hosts.address(seedHost));
     }
 
     /** {@return whether a member sees all three members and can write} */

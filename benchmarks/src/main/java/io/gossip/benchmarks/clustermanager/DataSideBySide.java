@@ -2,6 +2,7 @@
 package io.gossip.benchmarks.clustermanager;
 
 import io.gossip.benchmarks.clustermanager.MemberDriver.Request;
+import io.gossip.testkit.Network;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Compares Vert.x's locks, counters and maps on gossip and on Hazelcast under faults, with three new processes for each
- * trial. It has the requirements of {@link LoopbackNetwork}. {@link SharedDataSpeed} measures throughput and latency.
+ * trial. It has the requirements of {@link Network}. {@link SharedDataSpeed} measures throughput and latency.
  *
  * <p>{@code benchmarks/record consistent-faults} runs it.
  */
@@ -29,10 +30,10 @@ public final class DataSideBySide {
 
     private final ComparisonTable table;
     private final ManagerUnderTest kind;
-    private final HostNetwork hosts;
+    private final Network hosts;
     private final List<MemberDriver> members = new ArrayList<>();
 
-    private DataSideBySide(ComparisonTable table, ManagerUnderTest kind, HostNetwork hosts) {
+    private DataSideBySide(ComparisonTable table, ManagerUnderTest kind, Network hosts) {
         this.table = table;
         this.kind = kind;
         this.hosts = hosts;
@@ -54,12 +55,11 @@ public final class DataSideBySide {
                     + List.of(ManagerUnderTest.values()) + " and " + List.of(Trial.values()));
         }
         ComparisonTable table = new ComparisonTable();
-        HostNetwork loopback = new LoopbackNetwork();
+        Network loopback = Network.loopback();
         for (Trial trial : trials) {
             for (ManagerUnderTest kind : kinds) {
                 // gossip does not bind its outgoing connections, so only disconnecting a link partitions them.
-                HostNetwork hosts =
-                        trial == Trial.CUT && kind == ManagerUnderTest.GOSSIP ? BridgedNetwork.of(3) : loopback;
+                Network hosts = trial == Trial.CUT && kind == ManagerUnderTest.GOSSIP ? Network.switched() : loopback;
                 new DataSideBySide(table, kind, hosts).run(trial);
             }
         }
@@ -192,9 +192,7 @@ public final class DataSideBySide {
         MemberDriver isolated = leader();
         int host = members.indexOf(isolated);
         MemberDriver other = members.get((host + 1) % 3);
-        if (!hosts.partition(host)) {
-            throw new IllegalStateException("Cannot partition the network. This needs root, Linux and iproute2.");
-        }
+        hosts.disconnect(host);
         List<MemberDriver> sides = List.of(other, isolated);
         await(
                 "both sides to detect the partition",
@@ -210,7 +208,7 @@ public final class DataSideBySide {
         int confirmed = 100
                 + (other.execute("add 10") == DataMember.FAILED ? 0 : 10)
                 + (isolated.execute("add 20") == DataMember.FAILED ? 0 : 20);
-        hosts.heal(host);
+        hosts.reconnect(host);
         awaitCluster();
         ClientServerCluster.await(() -> false, 10_000); // Hazelcast merges the data later than the membership.
         table.put(

@@ -2,6 +2,7 @@
 package io.gossip.benchmarks.clustermanager;
 
 import io.gossip.benchmarks.clustermanager.MemberDriver.Request;
+import io.gossip.testkit.Network;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Processes like {@link DetectionMember} on a {@link BridgedNetwork}, and their verdicts about each other. Members are
+ * Processes like {@link DetectionMember} on a {@link Network#switched switch}, and their verdicts about each other. Members are
  * named by their host, and host 0 is the seed node. All times are the epoch milliseconds that the members printed, so
  * they do not depend on how often this class looks.
  */
@@ -26,7 +27,7 @@ final class DetectionCluster {
     /** The totals of all interfaces. Bytes include the Ethernet header. */
     record Traffic(long sentBytes, long sentPackets, long receivedPackets) {}
 
-    private final BridgedNetwork network;
+    private final Network network = Network.switched();
     private final List<String> program;
     private final Path logs;
     private final MemberDriver[] members;
@@ -37,12 +38,11 @@ final class DetectionCluster {
     private long countedUntilMillis;
 
     DetectionCluster(int size, List<String> program, Path logs) {
-        this.network = BridgedNetwork.of(size);
         this.program = program;
         this.logs = logs;
         members = new MemberDriver[size];
         starts = new int[size];
-        drop();
+        network.heal();
         IntStream.range(0, size).forEach(this::start);
         awaitWhole();
         countedUntilMillis = System.currentTimeMillis();
@@ -71,21 +71,21 @@ final class DetectionCluster {
     }
 
     void cut(int host) {
-        drop("ip saddr " + network.host(host), "ip daddr " + network.host(host));
+        network.drop("ip saddr " + network.address(host), "ip daddr " + network.address(host));
     }
 
     /** Blocks the peer port of this and all later processes of a host. */
     void blockPeerPort(int host) {
         int first = FIRST_PORT + PEER_PORT_OFFSET;
-        drop("ip daddr " + network.host(host) + " tcp dport " + first + "-" + (first + PEER_PORT_OFFSET));
+        network.drop("ip daddr " + network.address(host) + " tcp dport " + first + "-" + (first + PEER_PORT_OFFSET));
     }
 
     void lose(int percent) {
-        drop("numgen random mod 100 < " + percent);
+        network.losePackets(percent);
     }
 
     void heal() {
-        drop();
+        network.heal();
     }
 
     /** Waits until all others regard a member as live or dead, and returns when the last one began to. */
@@ -136,7 +136,7 @@ final class DetectionCluster {
         for (MemberDriver member : members) {
             try {
                 Files.readAllLines(Path.of("/proc/" + member.pid() + "/net/dev")).stream()
-                        .filter(line -> line.contains("cable:"))
+                        .filter(line -> line.contains(Network.INTERFACE + ":"))
                         .forEach(line -> rows.add(line.strip().split("[: ]+", -1)));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -190,13 +190,6 @@ final class DetectionCluster {
         }
     }
 
-    private void drop(String... matches) {
-        if (!network.isAvailable() || !network.drop(matches)) {
-            throw new IllegalStateException(
-                    "Cannot set up the network. This needs root, Linux, iproute2 and nftables.");
-        }
-    }
-
     private IntStream others(int host) {
         return IntStream.range(0, size()).filter(other -> other != host);
     }
@@ -206,6 +199,6 @@ final class DetectionCluster {
     }
 
     private String address(int host) {
-        return network.host(host) + ":" + port(host);
+        return network.address(host) + ":" + port(host);
     }
 }

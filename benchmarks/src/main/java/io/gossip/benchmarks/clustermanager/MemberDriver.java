@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.benchmarks.clustermanager;
 
+import io.gossip.testkit.Network;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -40,15 +41,22 @@ final class MemberDriver {
     }
 
     /** Starts a member on a host. See {@link BusMember#main} for the role. */
-    static MemberDriver start(HostNetwork network, ManagerUnderTest kind, int host, String role) {
+    static MemberDriver start(Network network, ManagerUnderTest kind, int host, String role) {
         List<String> jvmOptions = List.of("-cp", System.getProperty("java.class.path"));
         return start(
-                network, host, jvmOptions, BusMember.class, kind.name(), network.host(host), network.host(0), role);
+                network,
+                host,
+                jvmOptions,
+                BusMember.class,
+                kind.name(),
+                network.address(host),
+                network.address(0),
+                role);
     }
 
     /** Starts a program whose output has the format of {@link BusMember}. */
     static MemberDriver start(
-            HostNetwork network, int host, List<String> jvmOptions, Class<?> program, String... arguments) {
+            Network network, int host, List<String> jvmOptions, Class<?> program, String... arguments) {
         List<String> command = new ArrayList<>(
                 List.of(ProcessHandle.current().info().command().orElse("java"), "-XX:+UseSerialGC", "-Xmx512m"));
         command.addAll(jvmOptions);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.benchmarks.clustermanager;
 
+import io.gossip.testkit.Network;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class SharedDataSpeed {
         private final Map<String, List<Long>> samples = new HashMap<>();
         private String warmUp = "";
 
-        Side(String name, ManagerUnderTest kind, String classPath, HostNetwork hosts, int firstHost) {
+        Side(String name, ManagerUnderTest kind, String classPath, Network hosts, int firstHost) {
             this.name = name;
             for (int host = firstHost; host < firstHost + MEMBERS; host++) {
                 MemberDriver member = DataMember.start(hosts, kind, classPath, host, firstHost);
@@ -118,7 +119,7 @@ public final class SharedDataSpeed {
     public static void main(String[] args) {
         int rounds = Integer.parseInt(args[2]);
         long millis = Long.parseLong(args[3]);
-        HostNetwork hosts = new LoopbackNetwork();
+        Network hosts = Network.loopback();
         String classPath = System.getProperty("java.class.path");
         // Hazelcast needs addresses that an interface has, which are the first three.
         Side hazelcast = new Side("Hazelcast", ManagerUnderTest.HAZELCAST, classPath, hosts, 0);

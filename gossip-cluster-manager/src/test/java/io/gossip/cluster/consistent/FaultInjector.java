@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.consistent;
 
+import io.gossip.testkit.Partition;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

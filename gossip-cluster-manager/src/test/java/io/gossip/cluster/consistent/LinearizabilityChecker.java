@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.consistent;
 
+import io.gossip.testkit.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,7 +23,6 @@ final class LinearizabilityChecker {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Subprocess.runSuccessfully(
-                List.of(PROGRAM.toString(), "-timeout", timeoutPerKey.toMillis() + "ms", file.toString()));
+        Programs.run(List.of(PROGRAM.toString(), "-timeout", timeoutPerKey.toMillis() + "ms", file.toString()));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.sessions.Await;
 import io.gossip.testkit.JsonLineProcess;
+import io.gossip.testkit.Programs;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -289,7 +290,7 @@ final class MemberHandle {
     }
 
     private void signal(String signal) {
-        Subprocess.runSuccessfully(
+        Programs.run(
                 List.of("sh", "-c", "kill -" + signal + " " + process.handle().pid()));
     }
 

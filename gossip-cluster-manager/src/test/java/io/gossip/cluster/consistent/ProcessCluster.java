@@ -4,6 +4,7 @@ package io.gossip.cluster.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.sessions.Await;
+import io.gossip.testkit.Network;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +44,7 @@ final class ProcessCluster implements AutoCloseable {
     private final int expectedMembers;
     private final IntFunction<List<String>> jvmOptionsByHost;
     private final Path directory;
-    private final RoutedNamespaces network = new RoutedNamespaces();
+    private final Network network = Network.routed();
     private final List<MemberHandle> members = new CopyOnWriteArrayList<>();
     private final long startNanos = System.nanoTime();
 
@@ -75,7 +76,7 @@ final class ProcessCluster implements AutoCloseable {
     /** Starts members at the same time, and does not wait for them. */
     List<MemberHandle> start(List<Integer> hosts) {
         String seeds = Stream.concat(running().stream().map(MemberHandle::host), hosts.stream())
-                .map(ProcessCluster::gossipAddress)
+                .map(this::gossipAddress)
                 .collect(Collectors.joining(","));
         return hosts.stream().map(host -> start(host, seeds)).toList();
     }
@@ -84,7 +85,7 @@ final class ProcessCluster implements AutoCloseable {
         return start(List.of(host)).get(0);
     }
 
-    RoutedNamespaces network() {
+    Network network() {
         return network;
     }
 
@@ -184,7 +185,7 @@ final class ProcessCluster implements AutoCloseable {
     private MemberHandle start(int host, String seeds) {
         String member = "host" + host + "-run"
                 + (members.stream().filter(other -> other.host() == host).count() + 1);
-        List<String> command = new ArrayList<>(network.commandPrefix(host));
+        List<String> command = new ArrayList<>();
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
@@ -198,12 +199,13 @@ final class ProcessCluster implements AutoCloseable {
                 "-Dgossip.expected-members=" + expectedMembers));
         command.addAll(jvmOptionsByHost.apply(host));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), MemberProcess.class.getName()));
-        MemberHandle started = new MemberHandle(member, host, command, directory.resolve(member + ".log"));
+        MemberHandle started =
+                new MemberHandle(member, host, network.at(host, command), directory.resolve(member + ".log"));
         members.add(started);
         return started;
     }
 
-    private static String gossipAddress(int host) {
-        return RoutedNamespaces.address(host) + ":" + GOSSIP_PORT;
+    private String gossipAddress(int host) {
+        return network.address(host) + ":" + GOSSIP_PORT;
     }
 }

@@ -4,6 +4,7 @@ package io.gossip.cluster.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.sessions.Await;
+import io.gossip.testkit.Partition;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -78,7 +79,7 @@ class SingletonFailoverIT {
         long startNanos = history.awaitRunAfter(token).startNanos();
 
         holder.resume();
-        cluster.network().setPartitions(List.of());
+        cluster.network().heal();
         if (fault != Fault.KILL) {
             Await.until(() -> assertThat(history.run(token).stoppedNanos())
                     .as("the end of stop() at %s", holder)

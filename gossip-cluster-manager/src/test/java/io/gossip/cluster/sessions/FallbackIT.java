@@ -3,6 +3,7 @@ package io.gossip.cluster.sessions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Network;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ class FallbackIT {
 
     @Test
     void keepsSessionsDuringAnUpgradeAndARollback() {
-        try (ProcessCluster cluster = new ProcessCluster("upgrade", MemberNetwork.LOOPBACK, 256)) {
+        try (ProcessCluster cluster = new ProcessCluster("upgrade", 256)) {
             Users users = startWithSessions(cluster, Release.V0_2_0);
 
             for (int i = 0; i < MEMBERS; i++) {
@@ -40,9 +41,9 @@ class FallbackIT {
 
     @Test
     void keepsSessionsWhileThePeerPortIsBlocked() {
-        try (NetworkNamespace network = NetworkNamespace.create();
+        try (Network network = ProcessCluster.createNetwork();
                 ProcessCluster cluster = new ProcessCluster("blocked-port", network, 256)) {
-            network.blockPeerPort();
+            network.drop("tcp dport " + ProcessCluster.PEER_PORT);
             Users users = startWithSessions(cluster, Release.CURRENT);
 
             for (int i = 0; i < MEMBERS; i++) {
@@ -50,7 +51,7 @@ class FallbackIT {
             }
             assertThat(network.droppedPackets()).as("packets to the peer port").isPositive();
 
-            network.removeRules();
+            network.heal();
             assertLargeValueIsReplicated(cluster, users);
         }
     }

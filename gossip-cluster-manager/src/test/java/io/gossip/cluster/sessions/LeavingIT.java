@@ -28,7 +28,7 @@ class LeavingIT {
     void keepsSessionsInRollingRestartsWithOneSeed() {
         String seedAddress = "127.0.0.1:" + FreePorts.next();
         String otherAddress = "127.0.0.1:" + FreePorts.next();
-        try (ProcessCluster cluster = new ProcessCluster("restart", MemberNetwork.LOOPBACK, 256)) {
+        try (ProcessCluster cluster = new ProcessCluster("restart", 256)) {
             MemberHandle seed = cluster.startAt(seedAddress, seedAddress);
             MemberHandle other = cluster.startAt(otherAddress, seedAddress);
             Users users = new Users(sessions, cluster.members(), 2_000, 5);
@@ -55,7 +55,7 @@ class LeavingIT {
 
     @Test
     void keepsSessionsWhenAllMembersLeaveButOneThatIsPaused() {
-        try (ProcessCluster cluster = new ProcessCluster("scale-down", MemberNetwork.LOOPBACK, 256)) {
+        try (ProcessCluster cluster = new ProcessCluster("scale-down", 256)) {
             MemberHandle survivor = cluster.start(Release.CURRENT);
             List<Integer> all = SessionClient.range(0, SESSIONS);
             for (int round = 1; round <= SCALE_DOWNS; round++) {

@@ -4,6 +4,8 @@ package io.gossip.cluster.sessions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.sessions.MemberHandle.PutResult;
+import io.gossip.testkit.Network;
+import io.gossip.testkit.Programs;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -16,7 +18,7 @@ class LossyNetworkIT {
     private static final int LARGE_BYTES = 70_000;
 
     @AutoClose
-    private final NetworkNamespace network = NetworkNamespace.create();
+    private final Network network = ProcessCluster.createNetwork();
 
     private final SessionClient sessions = new SessionClient();
 
@@ -34,7 +36,8 @@ class LossyNetworkIT {
     void worksWhenIpFragmentsAreDropped() {
         run("no-fragments", Scale.of("count", 10_000, 10_000), () -> {
             network.dropFragments();
-            network.sendFragmentedDatagram(); // Shows that the rule works, even if the members need no fragments.
+            // A datagram to an unused port shows that the rule works, even if the members need no fragments.
+            Programs.run(network.at(0, List.of("bash", "-c", "dd if=/dev/zero bs=3000 count=1 >/dev/udp/127.0.0.1/9")));
         });
     }
 

@@ -22,7 +22,7 @@ class MapLimitIT {
     private static final int BATCH = 600;
 
     @AutoClose
-    private final ProcessCluster cluster = new ProcessCluster("limit", MemberNetwork.LOOPBACK, HEAP_MIB);
+    private final ProcessCluster cluster = new ProcessCluster("limit", HEAP_MIB);
 
     private final SessionClient sessions = new SessionClient();
     private int nextSession;

@@ -3,6 +3,7 @@ package io.gossip.cluster.sessions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Network;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -25,7 +26,7 @@ class MixedReleasesIT {
     private static final Duration OBSERVATION = Duration.ofSeconds(Scale.of("observationSeconds", 1, 120));
 
     @AutoClose
-    private final NetworkNamespace network = NetworkNamespace.create();
+    private final Network network = ProcessCluster.createNetwork();
 
     private final SessionClient sessions = new SessionClient();
 
@@ -64,7 +65,7 @@ class MixedReleasesIT {
             List<Integer> logoutsAtOlder = users.unchanged();
             List<Integer> logoutsAtNewer = users.unchanged();
 
-            network.partition();
+            network.drop("meta l4proto { tcp, udp }");
             Await.throughout(
                     FAULT,
                     () -> sessions.assertSuccessfulWritesAt(
@@ -77,7 +78,7 @@ class MixedReleasesIT {
             List<Integer> login = users.unused(1);
             sessions.store(List.of(newer), login);
             assertThat(network.droppedPackets()).as("dropped packets").isPositive();
-            network.removeRules();
+            network.heal();
 
             // The login shows that the members are in contact again. The handover must do the rest.
             Await.until(() -> {

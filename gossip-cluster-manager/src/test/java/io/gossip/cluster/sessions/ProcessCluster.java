@@ -2,7 +2,9 @@
 package io.gossip.cluster.sessions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.testkit.Network;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -17,14 +19,20 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts and stops members as a Kubernetes Deployment does: each has a new name and a new address, and the ready members are its
  * seed nodes. The logs are in {@code target/sessions}. Only {@link #members()} may be called from other threads than the test's.
  */
 final class ProcessCluster implements AutoCloseable {
+    /** The peer port of every member in a {@link Network}. */
+    static final int PEER_PORT = 7281;
+
+    private static final int GOSSIP_PORT = 7280;
+
     private final String name;
-    private final MemberNetwork network;
+    private final @Nullable Network network;
     private final int heapMiB;
     private final Path logs;
     private final long randomSeed =
@@ -34,7 +42,12 @@ final class ProcessCluster implements AutoCloseable {
     private final Map<MemberHandle, Release> started = new LinkedHashMap<>();
     private final List<MemberHandle> ready = new CopyOnWriteArrayList<>();
 
-    ProcessCluster(String name, MemberNetwork network, int heapMiB) {
+    /** Runs the members on free ports of the machine's own loopback. */
+    ProcessCluster(String name, int heapMiB) {
+        this(name, null, heapMiB);
+    }
+
+    ProcessCluster(String name, @Nullable Network network, int heapMiB) {
         this.name = name;
         this.network = network;
         this.heapMiB = heapMiB;
@@ -44,6 +57,12 @@ final class ProcessCluster implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         report("-Dgossip.randomSeed=" + randomSeed + ", logs in " + logs);
+    }
+
+    /** Creates a network in which each member has its own address, or skips the test if this user or this system cannot. */
+    static Network createNetwork() {
+        assumeTrue(Network.hasFirewall(), "Network namespaces need Linux, root and nftables");
+        return Network.loopbackWithEthernetMtu();
     }
 
     /** Returns the members that are ready and have not been told to stop, oldest first. */
@@ -81,7 +100,7 @@ final class ProcessCluster implements AutoCloseable {
     MemberHandle launch(Release release) {
         return launch(
                 release,
-                network.listenAddress(started.size() + 1),
+                network == null ? "127.0.0.1:0" : network.address(started.size()) + ":" + GOSSIP_PORT,
                 ready.stream().map(MemberHandle::address).toList());
     }
 
@@ -98,11 +117,11 @@ final class ProcessCluster implements AutoCloseable {
                 .put("cluster", clusterId)
                 .put("name", memberName)
                 .put("address", address)
-                .put("peerPort", network.peerPort())
+                .put("peerPort", network == null ? 0 : PEER_PORT)
                 .put("seeds", new JsonArray(seeds))
                 .put("randomSeed", randomSeed)
                 .put("monitored", release == Release.CURRENT);
-        List<String> command = new ArrayList<>(network.commandPrefix());
+        List<String> command = new ArrayList<>();
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + heapMiB + "m",
@@ -115,7 +134,10 @@ final class ProcessCluster implements AutoCloseable {
                 release.classPath(),
                 SessionProcess.class.getName(),
                 settings.encode()));
-        MemberHandle member = new MemberHandle(memberName, command, logs.resolve(memberName + ".log"));
+        MemberHandle member = new MemberHandle(
+                memberName,
+                network == null ? command : network.at(started.size(), command),
+                logs.resolve(memberName + ".log"));
         started.put(member, release);
         return member;
     }

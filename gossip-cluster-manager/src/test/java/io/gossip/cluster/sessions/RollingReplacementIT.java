@@ -26,7 +26,7 @@ class RollingReplacementIT {
 
     @Test
     void keepsSessionsHandlersAndHeapWhilePodsAreReplaced() {
-        try (ProcessCluster cluster = new ProcessCluster("replacement", MemberNetwork.LOOPBACK, HEAP_MIB)) {
+        try (ProcessCluster cluster = new ProcessCluster("replacement", HEAP_MIB)) {
             cluster.start(3, Release.CURRENT);
             MemberHandle permanent = cluster.oldest();
             sessions.store(cluster.members(), SessionClient.range(0, SESSIONS));

@@ -3,6 +3,7 @@ package io.gossip.cluster.sessions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Network;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,14 +22,14 @@ class SlowJoinIT {
 
     @Test
     void servesAfterAPauseWhileAnotherMemberJoins() {
-        try (NetworkNamespace network = NetworkNamespace.create();
+        try (Network network = ProcessCluster.createNetwork();
                 ProcessCluster cluster = new ProcessCluster("slow-join", network, 768)) {
             MemberHandle serving = cluster.start(Release.CURRENT);
             Users users = new Users(sessions, cluster.members(), SESSIONS, 1);
             cluster.report("without a joining member, operations ended " + millisAfterPause(serving, users)
                     + " ms after a pause of 1 s");
 
-            network.throttlePeerPort(MEGABITS_PER_SECOND);
+            network.throttle(ProcessCluster.PEER_PORT, MEGABITS_PER_SECOND);
             MemberHandle joining = cluster.launch(Release.CURRENT);
             List<Long> delays = new ArrayList<>();
             for (int pause = 1; pause <= PAUSES; pause++) {

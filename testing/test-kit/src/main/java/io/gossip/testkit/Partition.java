@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.cluster.consistent;
+package io.gossip.testkit;
 
 import java.util.List;
 
@@ -9,4 +9,4 @@ import java.util.List;
  * @param oneWay whether packets from {@code to} still reach {@code from}
  * @param rejects whether the sender gets a TCP reset or an ICMP error, as opposed to silence
  */
-record Partition(List<Integer> from, List<Integer> to, boolean oneWay, boolean rejects) {}
+public record Partition(List<Integer> from, List<Integer> to, boolean oneWay, boolean rejects) {}
