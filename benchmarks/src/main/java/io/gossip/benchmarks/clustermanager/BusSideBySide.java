@@ -118,7 +118,7 @@ public final class BusSideBySide {
     }
 
     private void freeze(ClientServerCluster trio, ManagerUnderTest kind) {
-        Loss loss = trio.lossBy(() -> trio.member(2).signal("STOP"), TIMEOUT_MILLIS);
+        Loss loss = trio.lossBy(trio.member(2)::freeze, TIMEOUT_MILLIS);
         put("requests lost: a server is frozen", kind, loss);
     }
 

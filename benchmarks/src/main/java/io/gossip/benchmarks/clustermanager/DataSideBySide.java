@@ -89,7 +89,7 @@ public final class DataSideBySide {
             awaitCluster();
             switch (trial) {
                 case KILL -> loseLeader("leader killed", MemberDriver::kill);
-                case FREEZE -> loseLeader("leader frozen", leader -> leader.signal("STOP"));
+                case FREEZE -> loseLeader("leader frozen", MemberDriver::freeze);
                 case ROLLING -> rollingRestart();
                 case CUT -> cut();
             }

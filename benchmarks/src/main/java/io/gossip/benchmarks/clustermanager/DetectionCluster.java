@@ -56,18 +56,16 @@ final class DetectionCluster {
         starts[host]++;
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of(address(host), address(0), Integer.toString(port(host) + PEER_PORT_OFFSET)));
-        members[host] = MemberDriver.start(
-                network.at(host, command),
+        members[host] = new MemberDriver(
+                network,
+                host,
+                command,
                 ProcessBuilder.Redirect.to(logs.resolve(address(host) + ".log").toFile()));
         members[host].awaitDone();
     }
 
-    void kill(int host) {
-        members[host].kill();
-    }
-
-    void signal(int host, String signal) {
-        members[host].signal(signal);
+    MemberDriver member(int host) {
+        return members[host];
     }
 
     void cut(int host) {
@@ -135,7 +133,7 @@ final class DetectionCluster {
         List<String[]> rows = new ArrayList<>();
         for (MemberDriver member : members) {
             try {
-                Files.readAllLines(Path.of("/proc/" + member.pid() + "/net/dev")).stream()
+                Files.readAllLines(Path.of("/proc/" + member.handle().pid() + "/net/dev")).stream()
                         .filter(line -> line.contains(Network.INTERFACE + ":"))
                         .forEach(line -> rows.add(line.strip().split("[: ]+", -1)));
             } catch (IOException e) {

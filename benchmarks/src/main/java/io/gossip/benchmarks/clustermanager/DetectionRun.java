@@ -109,9 +109,9 @@ public final class DetectionRun {
 
     private void pause(int host, int seconds, String condition) {
         long begin = currentTimeMillis();
-        cluster.signal(host, "STOP");
+        cluster.member(host).freeze();
         sleepUntil(begin + 1_000L * seconds);
-        cluster.signal(host, "CONT");
+        cluster.member(host).resume();
         recover();
         countAll("a pause of " + seconds + " s" + condition);
     }
@@ -179,7 +179,7 @@ public final class DetectionRun {
     /** {@return when all others regarded the new member as live} */
     private long replaceLast() {
         countBystanders(-1);
-        cluster.kill(last);
+        cluster.member(last).kill();
         cluster.awaitVerdict(last, false).orElseThrow();
         cluster.start(last);
         return cluster.awaitVerdict(last, true).orElseThrow();

@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.benchmarks.clustermanager;
 
+import io.gossip.testkit.ChildProcess;
 import io.gossip.testkit.Network;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -13,7 +11,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Starts and controls the process of a member, such as a {@link BusMember}, and collects its output. */
-final class MemberDriver {
+final class MemberDriver extends ChildProcess {
     private static final long TIMEOUT_SECONDS = 120;
 
     /**
@@ -26,18 +24,13 @@ final class MemberDriver {
         }
     }
 
-    private final Process process;
-    private final PrintStream commands;
     private final BlockingQueue<Long> done = new LinkedBlockingQueue<>();
     private final List<Request> requests = new ArrayList<>();
 
-    private MemberDriver(Process process) {
-        this.process = process;
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly)); // also ends a frozen process
-        commands = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
-        Thread reader = new Thread(() -> read(process.inputReader(StandardCharsets.UTF_8)), "member");
-        reader.setDaemon(true);
-        reader.start();
+    /** Starts a command whose output has the format of {@link BusMember}. */
+    MemberDriver(Network network, int host, List<String> command, ProcessBuilder.Redirect log) {
+        super(network.address(host), network.at(host, command), log, Duration.ofSeconds(TIMEOUT_SECONDS));
+        readLines(this::receive, () -> {});
     }
 
     /** Starts a member on a host. See {@link BusMember#main} for the role. */
@@ -57,39 +50,21 @@ final class MemberDriver {
     /** Starts a program whose output has the format of {@link BusMember}. */
     static MemberDriver start(
             Network network, int host, List<String> jvmOptions, Class<?> program, String... arguments) {
-        List<String> command = new ArrayList<>(
-                List.of(ProcessHandle.current().info().command().orElse("java"), "-XX:+UseSerialGC", "-Xmx512m"));
-        command.addAll(jvmOptions);
-        command.add(program.getName());
-        command.addAll(List.of(arguments));
-        return start(network.at(host, command), ProcessBuilder.Redirect.DISCARD);
+        List<String> options = new ArrayList<>(List.of("-Xmx512m"));
+        options.addAll(jvmOptions);
+        return new MemberDriver(
+                network, host, java(options, program, List.of(arguments)), ProcessBuilder.Redirect.DISCARD);
     }
 
-    /** Starts a command whose output has the format of {@link BusMember}. */
-    static MemberDriver start(List<String> command, ProcessBuilder.Redirect log) {
-        try {
-            return new MemberDriver(
-                    new ProcessBuilder(command).redirectError(log).start());
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private void read(BufferedReader from) {
-        try (from) {
-            for (String line = from.readLine(); line != null; line = from.readLine()) {
-                if (line.startsWith(BusMember.DONE)) {
-                    done.add(Long.parseLong(line.substring(BusMember.DONE.length())));
-                } else {
-                    int blank = line.indexOf(' ');
-                    Request request = new Request(Long.parseLong(line.substring(0, blank)), line.substring(blank + 1));
-                    synchronized (requests) {
-                        requests.add(request);
-                    }
-                }
+    private void receive(String line) {
+        if (line.startsWith(BusMember.DONE)) {
+            done.add(Long.parseLong(line.substring(BusMember.DONE.length())));
+        } else {
+            int blank = line.indexOf(' ');
+            Request request = new Request(Long.parseLong(line.substring(0, blank)), line.substring(blank + 1));
+            synchronized (requests) {
+                requests.add(request);
             }
-        } catch (IOException killed) {
-            // The process has ended, so there is no more output.
         }
     }
 
@@ -107,7 +82,7 @@ final class MemberDriver {
     }
 
     long execute(String command) {
-        commands.println(command);
+        writeLine(command);
         return awaitDone();
     }
 
@@ -118,33 +93,5 @@ final class MemberDriver {
                     .filter(request -> request.sentMillis() >= millis)
                     .toList();
         }
-    }
-
-    long pid() {
-        return process.pid();
-    }
-
-    void signal(String signal) {
-        try {
-            new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid()))
-                    .start()
-                    .waitFor();
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    /** Waits until a member that is leaving or was killed has exited. */
-    void awaitEnd() {
-        try {
-            process.waitFor();
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    void kill() {
-        process.destroyForcibly();
-        awaitEnd();
     }
 }

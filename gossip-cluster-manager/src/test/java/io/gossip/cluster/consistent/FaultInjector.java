@@ -170,7 +170,7 @@ final class FaultInjector {
     }
 
     private void start(int host) {
-        cluster.all().stream().filter(member -> member.host() == host).forEach(MemberHandle::awaitEnd);
+        cluster.all().stream().filter(member -> member.host() == host).forEach(MemberHandle::awaitEndNanos);
         MemberHandle member = cluster.start(host);
         cluster.report("start " + member);
         workload.add(member);
@@ -245,7 +245,8 @@ final class FaultInjector {
     private List<MemberHandle> expendable() {
         boolean settled = cluster.all().stream()
                 .filter(MemberHandle::isStopped)
-                .allMatch(member -> member.hasEnded() && Timing.secondsSince(member.awaitEnd()) > PROMOTION_SECONDS);
+                .allMatch(
+                        member -> member.hasEnded() && Timing.secondsSince(member.awaitEndNanos()) > PROMOTION_SECONDS);
         MemberHandle leader = settled ? leader().orElse(null) : null;
         if (leader == null || leader.perform(Operation.Kind.ADD, "probe", 1, 0).failure() != null) {
             return List.of();

@@ -25,7 +25,7 @@ class HandoverIT {
                 MemberHandle oldest = cluster.running().get(0);
                 long leaveNanos = System.nanoTime();
                 oldest.leave();
-                oldest.awaitEnd();
+                oldest.awaitEndNanos();
                 cluster.reportTime(oldest + " has left", leaveNanos);
             }
 

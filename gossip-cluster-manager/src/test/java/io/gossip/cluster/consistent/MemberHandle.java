@@ -4,26 +4,19 @@ package io.gossip.cluster.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.sessions.Await;
-import io.gossip.testkit.JsonLineProcess;
-import io.gossip.testkit.Programs;
+import io.gossip.testkit.MemberJvm;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The test's handle for a {@link MemberProcess}. It is thread-safe. */
-final class MemberHandle {
-    private static final RemoteFailure ENDED = new RemoteFailure("ended", "the process has ended");
-
+final class MemberHandle extends MemberJvm {
     /** The response to a command. If it has a failure, its result is empty. */
     record Response(JsonObject result, @Nullable RemoteFailure failure) {}
 
@@ -52,15 +45,7 @@ final class MemberHandle {
         }
     }
 
-    private record Pending(CompletableFuture<Response> response, Consumer<JsonObject> progress) {}
-
-    private final String name;
     private final int host;
-    private final Path log;
-    private final JsonLineProcess process;
-    private final AtomicInteger lastId = new AtomicInteger(MemberProcess.PROCESS);
-    private final Map<Integer, Pending> pending = new ConcurrentHashMap<>();
-    private final CompletableFuture<Response> ready = new CompletableFuture<>();
     private final CompletableFuture<Long> endNanos = new CompletableFuture<>();
     private final List<Pause> pauses = new CopyOnWriteArrayList<>();
     private final List<Long> elections = new CopyOnWriteArrayList<>();
@@ -72,33 +57,18 @@ final class MemberHandle {
 
     /** Starts the process, and does not wait for it. */
     MemberHandle(String name, int host, List<String> commandLine, Path log) {
-        this.name = name;
+        super(name, commandLine, log, Await.TIMEOUT);
         this.host = host;
-        this.log = log;
-        process = new JsonLineProcess(name, commandLine, log);
-        pending.put(MemberProcess.PROCESS, new Pending(ready, progress -> {}));
-        process.listen(this::dispatch, this::outputEnded);
-    }
-
-    String name() {
-        return name;
+        listen(this::note, () -> endNanos.complete(System.nanoTime()));
     }
 
     int host() {
         return host;
     }
 
-    Path log() {
-        return log;
-    }
-
     /** Waits until the member is ready, and returns its node id. */
     String nodeId() {
-        return resultOf("the start", ready).getString("nodeId");
-    }
-
-    boolean isReady() {
-        return ready.isDone() && ready.join().failure() == null;
+        return readiness().getString("nodeId");
     }
 
     /** Returns whether the test has killed the member, or told it to leave. */
@@ -115,8 +85,8 @@ final class MemberHandle {
     }
 
     /** Waits until the process has ended, and returns when it did. */
-    long awaitEnd() {
-        return Await.result(name + " ends", endNanos);
+    long awaitEndNanos() {
+        return Await.result(name() + " ends", endNanos);
     }
 
     /** Returns the times at which the member began to lead. */
@@ -130,16 +100,16 @@ final class MemberHandle {
 
     /** Returns the CPU time of the process, or the last known value if it has ended. */
     Duration cpuTime() {
-        process.handle().info().totalCpuDuration().ifPresent(reading -> cpuTime = reading);
+        handle().info().totalCpuDuration().ifPresent(reading -> cpuTime = reading);
         return cpuTime;
     }
 
     Response perform(Operation.Kind kind, String key, long argument, long expected) {
-        return Await.result(kind + " at " + name, submit(kind, key, argument, expected));
+        return Await.result(kind + " at " + name(), submit(kind, key, argument, expected));
     }
 
     CompletableFuture<Response> submit(Operation.Kind kind, String key, long argument, long expected) {
-        return send(
+        return request(
                 "operation",
                 JsonObject.of("kind", kind.name(), "key", key, "argument", argument, "expected", expected));
     }
@@ -151,7 +121,7 @@ final class MemberHandle {
 
     LockAttempt lock(String lock, Duration timeout) {
         CompletableFuture<Optional<Grant>> grant = new CompletableFuture<>();
-        CompletableFuture<Response> end = send(
+        CompletableFuture<Response> end = request(
                 "lock",
                 JsonObject.of("name", lock, "timeoutMillis", timeout.toMillis()),
                 granted -> grant.complete(Optional.of(new Grant(granted.getLong("token"), granted.getLong("nanos")))));
@@ -161,29 +131,29 @@ final class MemberHandle {
     /** Acquires a lock that must become free, and returns its fencing token. */
     long acquire(String lock) {
         LockAttempt attempt = lock(lock, Duration.ofMinutes(1));
-        return Await.result("a lock at " + name, attempt.grant())
-                .orElseThrow(() -> new AssertionError(
-                        name + " did not get the lock: " + attempt.end().join().failure()))
+        return Await.result("a lock at " + name(), attempt.grant())
+                .orElseThrow(() -> new AssertionError(name() + " did not get the lock: "
+                        + attempt.end().join().failure()))
                 .token();
     }
 
     void release(String lock, long token) {
-        Await.result("a release at " + name, send("release", JsonObject.of("name", lock, "token", token)));
+        Await.result("a release at " + name(), request("release", JsonObject.of("name", lock, "token", token)));
     }
 
     /** Deploys a singleton as soon as the member is ready, and passes on the events of its instances. */
     @SuppressWarnings("FutureReturnValueIgnored") // it completes when the process ends
     void deploySingleton(String singleton, Consumer<JsonObject> events) {
-        send("deploySingleton", JsonObject.of("name", singleton), events);
+        request("deploySingleton", JsonObject.of("name", singleton), events);
     }
 
     void undeploySingleton(String singleton) {
-        resultOf("an undeployment", send("undeploySingleton", JsonObject.of("name", singleton)));
+        call("undeploySingleton", JsonObject.of("name", singleton));
     }
 
     /** Starts concurrent attempts to acquire one lock. Each releases the lock as soon as it is granted. */
     CompletableFuture<Response> lockBatch(String lock, int count) {
-        return send(
+        return request(
                 "lockBatch",
                 JsonObject.of(
                         "name",
@@ -198,7 +168,7 @@ final class MemberHandle {
 
     /** Starts {@code count} writes, which cycle through the keys. */
     CompletableFuture<Response> putBatch(Keys keys, int count, int concurrency, int bytes, int version) {
-        return send(
+        return request(
                 "putBatch",
                 keys.encode()
                         .put("count", count)
@@ -208,32 +178,32 @@ final class MemberHandle {
     }
 
     CompletableFuture<Response> removeBatch(Keys keys) {
-        return send("removeBatch", keys.encode().put("count", keys.count()).put("concurrency", 1));
+        return request("removeBatch", keys.encode().put("count", keys.count()).put("concurrency", 1));
     }
 
     /** Waits for as long as the batch makes progress. */
     OperationBatch.Result awaitBatch(CompletableFuture<Response> batch) {
         while (!batch.isDone()) {
             nextProgress = new CompletableFuture<>();
-            Await.result("progress of a batch at " + name, CompletableFuture.anyOf(batch, nextProgress));
+            Await.result("progress of a batch at " + name(), CompletableFuture.anyOf(batch, nextProgress));
         }
         return OperationBatch.Result.decode(resultOf("a batch", batch));
     }
 
     /** Returns the version of each key, with 0 for a missing one, or nothing if a read failed. */
     Optional<List<Integer>> readVersions(Keys keys) {
-        Response response = Await.result("reads at " + name, send("readVersions", keys.encode()));
+        Response response = Await.result("reads at " + name(), request("readVersions", keys.encode()));
         return Optional.ofNullable(response.result().getJsonArray("versions"))
                 .map(versions -> versions.stream().map(Integer.class::cast).toList());
     }
 
     /** Returns the size of the map that batches use. */
     int size() {
-        return query("size").getInteger("size");
+        return call("size", new JsonObject()).getInteger("size");
     }
 
     Status status() {
-        JsonObject status = query("status");
+        JsonObject status = call("status", new JsonObject());
         return new Status(
                 status.getString("group"),
                 status.getString("leader"),
@@ -243,18 +213,20 @@ final class MemberHandle {
     }
 
     long heapMibAfterGc() {
-        return query("heap").getLong("bytes") >> 20;
+        return call("heap", new JsonObject()).getLong("bytes") >> 20;
     }
 
-    synchronized void freeze() {
+    @Override
+    public synchronized void freeze() {
         frozenSinceNanos = System.nanoTime();
-        signal("STOP");
+        super.freeze();
     }
 
     /** Resumes the process if it is frozen. */
-    synchronized void resume() {
+    @Override
+    public synchronized void resume() {
         if (isFrozen()) {
-            signal("CONT");
+            super.resume();
             endFreeze();
         }
     }
@@ -263,89 +235,56 @@ final class MemberHandle {
     void leave() {
         stopped = true;
         cpuTime();
-        process.terminate();
+        terminate();
     }
 
     /** Sends SIGKILL, and waits until the process has ended. */
-    synchronized void kill() {
+    @Override
+    public synchronized void kill() {
         stopped = true;
         cpuTime();
         endNanos.complete(System.nanoTime());
-        process.kill();
+        handle().destroyForcibly();
         endFreeze();
-        Await.result(name + " ends after SIGKILL", process.onExit());
-    }
-
-    @Override
-    public String toString() {
-        return name;
+        awaitEnd();
     }
 
     private void endFreeze() {
         Long beginNanos = frozenSinceNanos;
         if (beginNanos != null) {
-            pauses.add(new Pause(name, beginNanos, System.nanoTime(), true));
+            pauses.add(new Pause(name(), beginNanos, System.nanoTime(), true));
             frozenSinceNanos = null;
         }
     }
 
-    private void signal(String signal) {
-        Programs.run(
-                List.of("sh", "-c", "kill -" + signal + " " + process.handle().pid()));
-    }
-
-    private JsonObject query(String command) {
-        return resultOf(command, send(command, new JsonObject()));
-    }
-
     private JsonObject resultOf(String what, CompletableFuture<Response> response) {
-        return resultOf(what, Await.result(what + " at " + name, response));
+        return resultOf(what, Await.result(what + " at " + name(), response));
     }
 
     private JsonObject resultOf(String what, Response response) {
         assertThat(response.failure())
-                .as("failure of %s at %s, see %s", what, name, log)
+                .as("failure of %s at %s, see %s", what, name(), log())
                 .isNull();
         return response.result();
     }
 
-    private CompletableFuture<Response> send(String command, JsonObject arguments) {
-        return send(command, arguments, progress -> nextProgress.complete(true));
+    private CompletableFuture<Response> request(String command, JsonObject arguments) {
+        return request(command, arguments, progress -> nextProgress.complete(true));
     }
 
-    private CompletableFuture<Response> send(String command, JsonObject arguments, Consumer<JsonObject> progress) {
-        int id = lastId.incrementAndGet();
-        CompletableFuture<Response> response = new CompletableFuture<>();
-        pending.put(id, new Pending(response, progress));
-        if (!process.send(arguments.put("id", id).put("command", command))) {
-            failPending();
-        }
-        return response;
+    private CompletableFuture<Response> request(String command, JsonObject arguments, Consumer<JsonObject> progress) {
+        return send(command, arguments, progress)
+                .handle((result, failure) -> failure == null
+                        ? new Response(result, null)
+                        : new Response(new JsonObject(), RemoteFailure.of((Failure) failure)));
     }
 
-    private void outputEnded() {
-        endNanos.complete(System.nanoTime());
-        failPending();
-    }
-
-    private void dispatch(JsonObject message) {
-        int id = message.getInteger("id");
-        if (message.containsKey("pause")) {
-            JsonObject pause = message.getJsonObject("pause");
-            pauses.add(new Pause(name, pause.getLong("beginNanos"), pause.getLong("endNanos"), false));
-        } else if (message.containsKey("elected")) {
-            elections.add(message.getJsonObject("elected").getLong("nanos"));
-        } else if (message.containsKey("progress")) {
-            Objects.requireNonNull(pending.get(id)).progress().accept(message.getJsonObject("progress"));
+    private void note(JsonObject event) {
+        JsonObject pause = event.getJsonObject("pause");
+        if (pause == null) {
+            elections.add(event.getLong("electedNanos"));
         } else {
-            Response response = message.containsKey("failure")
-                    ? new Response(new JsonObject(), RemoteFailure.decode(message.getJsonObject("failure")))
-                    : new Response(message.getJsonObject("result"), null);
-            Objects.requireNonNull(pending.remove(id)).response().complete(response);
+            pauses.add(new Pause(name(), pause.getLong("beginNanos"), pause.getLong("endNanos"), false));
         }
-    }
-
-    private void failPending() {
-        pending.values().forEach(waiting -> waiting.response().complete(new Response(new JsonObject(), ENDED)));
     }
 }

@@ -5,6 +5,7 @@ import io.gossip.cluster.GossipClusterManager;
 import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.GossipLock;
+import io.gossip.testkit.MemberProgram;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.group.GroupStatus;
 import io.vertx.core.Context;
@@ -17,11 +18,8 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,14 +29,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/**
- * The application in a member's process. It executes one JSON command per line of its standard input, and responds on its standard
- * output. It takes its settings from system properties, leaves gracefully on SIGTERM, and halts when the test's process ends.
- */
+/** The commands of a {@link MemberProgram} with consistent data. It takes its settings from system properties. */
 public final class MemberProcess {
-    /** The id of the messages that belong to no command: the response that reports readiness, and pauses. */
-    static final int PROCESS = 0;
-
     private static final String REGISTERS = "registers";
     private static final String BULK = "bulk";
 
@@ -62,22 +54,18 @@ public final class MemberProcess {
      * @throws IOException if the standard input cannot be read
      */
     public static void main(String[] args) throws IOException {
-        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
-            failure.printStackTrace();
-            Runtime.getRuntime().halt(1);
-        });
         GossipClusterManager manager = new GossipClusterManager();
-        Vertx vertx =
-                Vertx.builder().withClusterManager(manager).buildClustered().await();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
+        Vertx vertx = MemberProgram.join(manager);
         GossipNode node = Objects.requireNonNull(manager.node());
         MemberProcess process =
                 new MemberProcess(vertx, ConsistentData.join(node).await());
-        process.context.runOnContext(now -> PauseDetector.start(vertx, pause -> print(PROCESS, "pause", pause)));
+        process.context.runOnContext(
+                now -> PauseDetector.start(vertx, pause -> MemberProgram.reportEvent(JsonObject.of("pause", pause))));
         process.reportLeadership(node.self().nodeId());
-        print(PROCESS, "result", JsonObject.of("nodeId", node.self().nodeId()));
-        process.serve(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
-        Runtime.getRuntime().halt(1);
+        MemberProgram.serve(
+                JsonObject.of("nodeId", node.self().nodeId()),
+                task -> process.context.runOnContext(now -> task.run()),
+                process::execute);
     }
 
     /** Reports each time that this member begins to lead, because a new leader restarts all leases. */
@@ -88,20 +76,9 @@ public final class MemberProcess {
                 timer -> data.status().onSuccess(status -> {
                     boolean leads = nodeId.equals(status.leader());
                     if (!led.getAndSet(leads) && leads) {
-                        print(PROCESS, "elected", JsonObject.of("nanos", System.nanoTime()));
+                        MemberProgram.reportEvent(JsonObject.of("electedNanos", System.nanoTime()));
                     }
                 }));
-    }
-
-    private void serve(BufferedReader commands) throws IOException {
-        for (String line = commands.readLine(); line != null; line = commands.readLine()) {
-            JsonObject command = new JsonObject(line);
-            int id = command.getInteger("id");
-            context.runOnContext(now -> Future.succeededFuture(command)
-                    .compose(this::execute)
-                    .onSuccess(result -> print(id, "result", result))
-                    .onFailure(failure -> print(id, "failure", RemoteFailure.encode(failure))));
-        }
     }
 
     private Future<JsonObject> execute(JsonObject command) {
@@ -151,7 +128,7 @@ public final class MemberProcess {
     private Future<JsonObject> hold(JsonObject command, GossipLock lock) {
         String name = command.getString("name");
         Promise<JsonObject> end = Promise.promise();
-        print(command.getInteger("id"), "progress", JsonObject.of("token", lock.token(), "nanos", System.nanoTime()));
+        MemberProgram.reportProgress(command, JsonObject.of("token", lock.token(), "nanos", System.nanoTime()));
         lock.lost().onSuccess(lost -> end.tryComplete(JsonObject.of("lost", true, "nanos", System.nanoTime())));
         releases.put(name + lock.token(), () -> {
             end.tryComplete(JsonObject.of("lost", false, "nanos", System.nanoTime()));
@@ -172,7 +149,7 @@ public final class MemberProcess {
         Future<String> deployment = vertx.deployVerticle(new ClusterSingleton(
                 data,
                 name,
-                token -> new ReportingVerticle(token, event -> print(command.getInteger("id"), "progress", event))));
+                token -> new ReportingVerticle(token, event -> MemberProgram.reportProgress(command, event))));
         singletons.put(name, deployment);
         return deployment.compose(id -> Promise.<JsonObject>promise().future());
     }
@@ -200,7 +177,7 @@ public final class MemberProcess {
     }
 
     private Future<JsonObject> batch(JsonObject command, IntFunction<Future<?>> operation) {
-        Runnable progress = () -> print(command.getInteger("id"), "progress", new JsonObject());
+        Runnable progress = () -> MemberProgram.reportProgress(command, new JsonObject());
         return OperationBatch.run(
                 context, command.getInteger("count"), command.getInteger("concurrency"), operation, progress);
     }
@@ -229,9 +206,5 @@ public final class MemberProcess {
     private static long heapBytesAfterGc() {
         ManagementFactory.getMemoryMXBean().gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-    }
-
-    private static void print(int id, String type, JsonObject body) {
-        System.out.println(JsonObject.of("id", id, type, body).encode());
     }
 }

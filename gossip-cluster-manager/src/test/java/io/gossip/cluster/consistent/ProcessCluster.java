@@ -4,18 +4,15 @@ package io.gossip.cluster.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.sessions.Await;
+import io.gossip.testkit.Cluster;
+import io.gossip.testkit.MemberJvm;
 import io.gossip.testkit.Network;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -26,7 +23,7 @@ import java.util.stream.Stream;
  * The members of one test, each at a host of its own. As behind a headless Service, a member's seed nodes are the hosts that have a
  * member when it starts. Closing the cluster kills all members, and fails if one ended by itself or ran out of memory.
  */
-final class ProcessCluster implements AutoCloseable {
+final class ProcessCluster extends Cluster<MemberHandle> {
     /** A JVM option for tests under heavy load. Otherwise members use only the quick compiler, which saves CPU time at each start. */
     static final String OPTIMIZING_COMPILER = "-XX:TieredStopAtLevel=4";
 
@@ -40,31 +37,19 @@ final class ProcessCluster implements AutoCloseable {
         }
     }
 
-    private final String name;
     private final int expectedMembers;
     private final IntFunction<List<String>> jvmOptionsByHost;
-    private final Path directory;
     private final Network network = Network.routed();
-    private final List<MemberHandle> members = new CopyOnWriteArrayList<>();
     private final long startNanos = System.nanoTime();
-
-    /** A frozen member would not notice that this JVM has ended. */
-    private final Thread cleanup = new Thread(() -> members.forEach(MemberHandle::kill));
 
     ProcessCluster(String name, int expectedMembers, String... jvmOptions) {
         this(name, expectedMembers, host -> List.of(jvmOptions));
     }
 
     ProcessCluster(String name, int expectedMembers, IntFunction<List<String>> jvmOptionsByHost) {
-        this.name = name;
+        super("consistent", name);
         this.expectedMembers = expectedMembers;
         this.jvmOptionsByHost = jvmOptionsByHost;
-        try {
-            directory = Files.createDirectories(Path.of("target", "consistent", name));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        Runtime.getRuntime().addShutdownHook(cleanup);
     }
 
     /** Starts the expected members at the hosts from 1 on, and waits for their group. */
@@ -89,18 +74,9 @@ final class ProcessCluster implements AutoCloseable {
         return network;
     }
 
-    Path directory() {
-        return directory;
-    }
-
-    /** Returns every member that was ever started. */
-    List<MemberHandle> all() {
-        return List.copyOf(members);
-    }
-
     /** Returns the members that the test has not stopped, including those that are starting or frozen. */
     List<MemberHandle> running() {
-        return members.stream().filter(member -> !member.isStopped()).toList();
+        return all().stream().filter(member -> !member.isStopped()).toList();
     }
 
     /** Waits until all running members agree on a leader and a full set of running voters, and can all write. */
@@ -121,11 +97,6 @@ final class ProcessCluster implements AutoCloseable {
         return found.get(0);
     }
 
-    /** Prints a line with the time of day, by which it can be matched with the members' logs. */
-    void report(String line) {
-        System.out.printf(Locale.ROOT, "%tT.%<tL %s: %s%n", System.currentTimeMillis(), name, line);
-    }
-
     void reportTime(String what, long sinceNanos) {
         report(String.format(Locale.ROOT, "%s after %.2f s", what, Timing.secondsSince(sinceNanos)));
     }
@@ -134,18 +105,17 @@ final class ProcessCluster implements AutoCloseable {
     public void close() {
         List<MemberHandle> crashed =
                 running().stream().filter(MemberHandle::hasEnded).toList();
-        members.forEach(MemberHandle::kill);
+        super.close();
         network.close();
-        Runtime.getRuntime().removeShutdownHook(cleanup);
-        long cpuSeconds = members.stream()
+        long cpuSeconds = all().stream()
                 .map(MemberHandle::cpuTime)
                 .reduce(Duration.ZERO, Duration::plus)
                 .toSeconds();
-        reportTime(members.size() + " processes used " + cpuSeconds + " s of CPU time, and ended", startNanos);
+        reportTime(all().size() + " processes used " + cpuSeconds + " s of CPU time, and ended", startNanos);
         assertThat(crashed)
-                .as("members that ended by themselves, see %s", directory)
+                .as("members that ended by themselves, see %s", directory())
                 .isEmpty();
-        members.forEach(member ->
+        all().forEach(member ->
                 assertThat(member.log()).content(StandardCharsets.ISO_8859_1).doesNotContain("OutOfMemoryError"));
     }
 
@@ -184,25 +154,17 @@ final class ProcessCluster implements AutoCloseable {
 
     private MemberHandle start(int host, String seeds) {
         String member = "host" + host + "-run"
-                + (members.stream().filter(other -> other.host() == host).count() + 1);
-        List<String> command = new ArrayList<>();
-        command.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                + (all().stream().filter(other -> other.host() == host).count() + 1);
+        List<String> options = new ArrayList<>(List.of(
                 "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+ExitOnOutOfMemoryError",
                 "-XX:-UsePerfData",
-                "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %5$s%6$s%n",
                 "-Dgossip.gossip-addr=" + gossipAddress(host),
                 "-Dgossip.seed=" + seeds,
                 "-Dgossip.expected-members=" + expectedMembers));
-        command.addAll(jvmOptionsByHost.apply(host));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), MemberProcess.class.getName()));
-        MemberHandle started =
-                new MemberHandle(member, host, network.at(host, command), directory.resolve(member + ".log"));
-        members.add(started);
-        return started;
+        options.addAll(jvmOptionsByHost.apply(host));
+        List<String> command =
+                MemberJvm.command(options, System.getProperty("java.class.path"), MemberProcess.class, List.of());
+        return add(member, log -> new MemberHandle(member, host, network.at(host, command), log));
     }
 
     private String gossipAddress(int host) {

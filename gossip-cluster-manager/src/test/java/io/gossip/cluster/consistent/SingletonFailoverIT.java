@@ -75,7 +75,7 @@ class SingletonFailoverIT {
                                 false,
                                 false)));
         }
-        long faultNanos = fault == Fault.KILL ? holder.awaitEnd() : System.nanoTime();
+        long faultNanos = fault == Fault.KILL ? holder.awaitEndNanos() : System.nanoTime();
         long startNanos = history.awaitRunAfter(token).startNanos();
 
         holder.resume();
@@ -88,7 +88,7 @@ class SingletonFailoverIT {
         history.checkExclusion();
         cluster.running().forEach(member -> member.undeploySingleton(name));
         if (holder.isStopped()) {
-            holder.awaitEnd();
+            holder.awaitEndNanos();
             cluster.start(holder.host());
         }
         return (startNanos - (fault == Fault.GRACEFUL_STOP ? history.run(token).endNanos() : faultNanos)) / 1e9;

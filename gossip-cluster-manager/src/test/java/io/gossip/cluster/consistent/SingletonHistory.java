@@ -38,7 +38,7 @@ final class SingletonHistory {
             if (stoppedNanos != null) {
                 return stoppedNanos;
             }
-            return member.hasEnded() ? member.awaitEnd() : System.nanoTime();
+            return member.hasEnded() ? member.awaitEndNanos() : System.nanoTime();
         }
     }
 
@@ -88,8 +88,9 @@ final class SingletonHistory {
         long nowNanos = System.nanoTime();
         long endNanos = nowNanos + (nowNanos - beginNanos) + FIRST_RETRANSMISSION_NANOS;
         cluster.all().stream()
-                .filter(member ->
-                        member.hasEnded() ? member.awaitEnd() > beginNanos : member.isStopped() || member.isFrozen())
+                .filter(member -> member.hasEnded()
+                        ? member.awaitEndNanos() > beginNanos
+                        : member.isStopped() || member.isFrozen())
                 .forEach(member -> retransmissions.add(new Pause("kernel of " + member, nowNanos, endNanos, false)));
     }
 

@@ -161,7 +161,7 @@ final class Workload {
         if (end.result().getBoolean("lost", false)) {
             lostLocks.incrementAndGet();
         }
-        long endNanos = end.failure() == null ? end.result().getLong("nanos") : member.awaitEnd();
+        long endNanos = end.failure() == null ? end.result().getLong("nanos") : member.awaitEndNanos();
         holds.add(new LockHold(lock, member.name(), grant.token(), callNanos, grant.nanos(), endNanos));
         return true;
     }

@@ -4,6 +4,7 @@ package io.gossip.cluster.process;
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.event.MemberState;
+import io.gossip.testkit.MemberProgram;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
@@ -12,13 +13,11 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.handler.SessionHandler;
 import io.vertx.ext.web.sstore.ClusteredSessionStore;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
@@ -26,12 +25,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The application in a member's process. It replies to requests at {@value #WORK}, continuously sends requests to
- * {@value #LOAD}, and serves a page that stores a value in the web session. It halts when the test's process ends.
- *
- * <p>It executes one command per line of its standard input. {@code ask N} sends N requests and prints how many each
- * member replied to. {@code detection-timeout} prints the longest detection timeout for another member in milliseconds.
- * {@code leave} leaves the cluster gracefully and exits.
+ * The commands of a {@link MemberProgram} that replies to requests at {@value #WORK}, continuously sends requests to {@value #LOAD}, and
+ * serves a page that stores a value in the web session. They run in the main thread, and block it.
  */
 public final class BusProcess {
     private static final String WORK = "work";
@@ -53,25 +48,20 @@ public final class BusProcess {
     /**
      * Runs a member until it receives the command to leave.
      *
-     * @param args the node id, the listen address, the advertised address, and the seed nodes
+     * @param args the name in replies, the node id, the listen address, the advertised address, and the seed nodes
      * @throws IOException if the standard input cannot be read
      */
     public static void main(String[] args) throws IOException {
         GossipNodeOptions options = new GossipNodeOptions()
-                .setNodeId(args[0])
-                .setListenAddress(args[1])
-                .setAdvertiseAddress(args[2])
-                .setSeedNodes(Arrays.asList(args).subList(3, args.length))
+                .setNodeId(args[1])
+                .setListenAddress(args[2])
+                .setAdvertiseAddress(args[3])
+                .setSeedNodes(Arrays.asList(args).subList(4, args.length))
                 .setGossipIntervalMillis(200);
         GossipClusterManager manager = new GossipClusterManager(options);
-        Vertx vertx =
-                Vertx.builder().withClusterManager(manager).buildClustered().await();
-        BusProcess member = new BusProcess(
-                vertx,
-                Objects.requireNonNull(manager.node()),
-                args[0] + "/" + ProcessHandle.current().pid());
-        System.out.println("ready " + member.name + " " + member.serve().await());
-        member.executeCommands(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
+        Vertx vertx = MemberProgram.join(manager);
+        BusProcess member = new BusProcess(vertx, Objects.requireNonNull(manager.node()), args[0]);
+        MemberProgram.serve(JsonObject.of("httpPort", member.serve().await()), Runnable::run, member::execute);
     }
 
     /** Registers the consumers, starts the load and the HTTP server, and returns the HTTP port. */
@@ -98,18 +88,16 @@ public final class BusProcess {
         request.reply(name);
     }
 
-    private void executeCommands(BufferedReader commands) throws IOException {
-        for (String line = commands.readLine(); line != null; line = commands.readLine()) {
-            if (line.equals("leave")) {
-                vertx.close().await();
-                System.exit(0);
-            }
-            System.out.println(
-                    line.equals("detection-timeout")
-                            ? detectionTimeoutMillis()
-                            : ask(Integer.parseInt(line.substring("ask ".length()))));
+    private Future<JsonObject> execute(JsonObject command) {
+        if (command.getString("command").equals("leave")) {
+            vertx.close().await();
+            System.exit(0);
         }
-        Runtime.getRuntime().halt(1); // the test's process has ended
+        return Future.succeededFuture(
+                command.getString("command").equals("ask")
+                        ? JsonObject.of(
+                                "shares", ask(command.getInteger("requests")).toString())
+                        : JsonObject.of("millis", detectionTimeoutMillis()));
     }
 
     private long detectionTimeoutMillis() {

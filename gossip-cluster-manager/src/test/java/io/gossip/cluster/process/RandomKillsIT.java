@@ -3,6 +3,7 @@ package io.gossip.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Cluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ class RandomKillsIT {
     }
 
     private final Map<String, BusProcessHandle> members = new ConcurrentHashMap<>();
+    private final Cluster<BusProcessHandle> cluster = new Cluster<>("process", "random-kills");
     private final UdpRelay relay;
 
     RandomKillsIT() throws IOException {
@@ -54,7 +56,7 @@ class RandomKillsIT {
 
     @AfterEach
     void stopAll() throws IOException {
-        members.values().forEach(BusProcessHandle::kill);
+        cluster.close();
         relay.close();
     }
 
@@ -123,7 +125,7 @@ class RandomKillsIT {
     }
 
     private void start(List<String> nodeIds) {
-        nodeIds.parallelStream().forEach(nodeId -> members.put(nodeId, BusProcessHandle.start(nodeId, relay)));
+        nodeIds.parallelStream().forEach(nodeId -> members.put(nodeId, BusProcessHandle.start(cluster, nodeId, relay)));
     }
 
     /** Waits until the requests of each given member reach exactly the given members, in equal shares. */

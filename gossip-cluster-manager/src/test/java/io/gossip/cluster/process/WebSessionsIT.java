@@ -3,6 +3,7 @@ package io.gossip.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Cluster;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -29,6 +30,7 @@ class WebSessionsIT {
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient browser = vertx.createHttpClient();
     private final List<BusProcessHandle> members = new ArrayList<>();
+    private final Cluster<BusProcessHandle> cluster = new Cluster<>("process", "web-sessions");
     private final UdpRelay relay;
 
     WebSessionsIT() throws IOException {
@@ -37,7 +39,7 @@ class WebSessionsIT {
 
     @AfterEach
     void stopAll() throws IOException {
-        members.forEach(BusProcessHandle::kill);
+        cluster.close();
         relay.close();
         vertx.close().await();
     }
@@ -64,7 +66,7 @@ class WebSessionsIT {
     @Test
     void sessionsSurviveARollingRestart() throws Exception {
         for (String nodeId : NODE_IDS) {
-            members.add(BusProcessHandle.start(nodeId, relay));
+            members.add(BusProcessHandle.start(cluster, nodeId, relay));
         }
         List<String> cookies = all(i -> get(
                 i,
@@ -81,7 +83,7 @@ class WebSessionsIT {
             } else {
                 members.get(i).leave();
             }
-            members.set(i, BusProcessHandle.start(NODE_IDS.get(i), relay));
+            members.set(i, BusProcessHandle.start(cluster, NODE_IDS.get(i), relay));
         }
 
         assertThat(users(cookies, 2)).isEqualTo(users);

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
  * fast the product must be.
  */
 public final class Await {
-    private static final Duration TIMEOUT = Duration.ofSeconds(Scale.of("timeoutSeconds", 120, 600));
+    public static final Duration TIMEOUT = Duration.ofSeconds(Scale.of("timeoutSeconds", 120, 600));
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private Await() {}

@@ -4,14 +4,11 @@ package io.gossip.cluster.sessions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.testkit.Cluster;
+import io.gossip.testkit.MemberJvm;
 import io.gossip.testkit.Network;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,16 +22,14 @@ import org.jspecify.annotations.Nullable;
  * Starts and stops members as a Kubernetes Deployment does: each has a new name and a new address, and the ready members are its
  * seed nodes. The logs are in {@code target/sessions}. Only {@link #members()} may be called from other threads than the test's.
  */
-final class ProcessCluster implements AutoCloseable {
+final class ProcessCluster extends Cluster<MemberHandle> {
     /** The peer port of every member in a {@link Network}. */
     static final int PEER_PORT = 7281;
 
     private static final int GOSSIP_PORT = 7280;
 
-    private final String name;
     private final @Nullable Network network;
     private final int heapMiB;
-    private final Path logs;
     private final long randomSeed =
             Long.getLong("gossip.randomSeed", ThreadLocalRandom.current().nextLong());
     // Keeps out the members of other tests, which may get a port that a member of this test had before.
@@ -48,15 +43,10 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     ProcessCluster(String name, @Nullable Network network, int heapMiB) {
-        this.name = name;
+        super("sessions", name);
         this.network = network;
         this.heapMiB = heapMiB;
-        try {
-            logs = Files.createTempDirectory(Files.createDirectories(Path.of("target", "sessions")), name + "-");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        report("-Dgossip.randomSeed=" + randomSeed + ", logs in " + logs);
+        report("-Dgossip.randomSeed=" + randomSeed + ", logs in " + directory());
     }
 
     /** Creates a network in which each member has its own address, or skips the test if this user or this system cannot. */
@@ -121,23 +111,12 @@ final class ProcessCluster implements AutoCloseable {
                 .put("seeds", new JsonArray(seeds))
                 .put("randomSeed", randomSeed)
                 .put("monitored", release == Release.CURRENT);
-        List<String> command = new ArrayList<>();
-        command.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx" + heapMiB + "m",
-                "-XX:+UseSerialGC",
-                "-XX:MarkSweepAlwaysCompactCount=1", // Otherwise a full collection leaves some garbage in place.
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+ExitOnOutOfMemoryError",
-                "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %5$s%6$s%n",
-                "-cp",
-                release.classPath(),
-                SessionProcess.class.getName(),
-                settings.encode()));
-        MemberHandle member = new MemberHandle(
-                memberName,
-                network == null ? command : network.at(started.size(), command),
-                logs.resolve(memberName + ".log"));
+        // Without the second option, a full collection leaves some garbage in place.
+        List<String> options = List.of("-Xmx" + heapMiB + "m", "-XX:MarkSweepAlwaysCompactCount=1");
+        List<String> java =
+                MemberJvm.command(options, release.classPath(), SessionProcess.class, List.of(settings.encode()));
+        List<String> command = network == null ? java : network.at(started.size(), java);
+        MemberHandle member = add(memberName, log -> new MemberHandle(memberName, command, log));
         started.put(member, release);
         return member;
     }
@@ -168,15 +147,5 @@ final class ProcessCluster implements AutoCloseable {
 
     void assertAllReachEachOther() {
         ready.forEach(member -> assertAllReach(member.name()));
-    }
-
-    /** Prints a measurement. */
-    void report(String line) {
-        System.out.println("--- " + name + ": " + line);
-    }
-
-    @Override
-    public void close() {
-        started.keySet().forEach(MemberHandle::kill);
     }
 }

@@ -21,7 +21,7 @@ enum Release {
     V0_3_0("0.3.0", "core config transport-vertx cluster-common cluster-manager");
 
     private static final Pattern OWN_MODULE =
-            Pattern.compile(".*[/\\\\]gossip-[^/\\\\]+(\\.jar|[/\\\\]target[/\\\\]classes)");
+            Pattern.compile(".*[/\\\\]gossip-(?!test-kit)[^/\\\\]+(\\.jar|[/\\\\]target[/\\\\]classes)");
 
     private final String version;
     private final String modules;

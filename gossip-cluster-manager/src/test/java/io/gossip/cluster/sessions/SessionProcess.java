@@ -2,6 +2,7 @@
 package io.gossip.cluster.sessions;
 
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.testkit.MemberProgram;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Context;
@@ -13,12 +14,9 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.IntFunction;
@@ -26,15 +24,11 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * The application in a member's process. It executes one JSON command per line of its standard input, and responds on its standard
- * output. It leaves gracefully on SIGTERM, and halts when the test's process ends.
+ * The commands of a {@link MemberProgram} with web sessions.
  *
  * <p>It also runs with the jars of 0.2.0, so newer API is confined to {@link AcknowledgementProbe}.
  */
 public final class SessionProcess {
-    /** The id of the response that reports readiness. */
-    static final int READY = 0;
-
     private static final String MAP = "vertx-web.sessions";
     private static final long TTL_MILLIS = Duration.ofHours(2).toMillis();
     private static final DeliveryOptions DELIVERY = new DeliveryOptions().setSendTimeout(120_000);
@@ -60,31 +54,24 @@ public final class SessionProcess {
      * @throws IOException if the standard input cannot be read
      */
     public static void main(String[] args) throws IOException {
-        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
-            failure.printStackTrace();
-            Runtime.getRuntime().halt(1);
-        });
         JsonObject settings = new JsonObject(args[0]);
         GossipClusterManager manager = new GossipClusterManager(options(settings));
-        Vertx vertx =
-                Vertx.builder().withClusterManager(manager).buildClustered().await();
+        Vertx vertx = MemberProgram.join(manager);
         AsyncMap<String, Buffer> sessions =
                 vertx.sharedData().<String, Buffer>getClusterWideMap(MAP).await();
         int sessionsWhenReady = sessions.size().await();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
 
         GossipNode node = Objects.requireNonNull(manager.node());
         SessionProcess process = new SessionProcess(vertx, node, sessions, settings);
         process.consume(settings.getString("name")).await();
-        respond(
-                READY,
-                "result",
+        Context context = vertx.getOrCreateContext();
+        MemberProgram.serve(
                 new JsonObject()
                         .put("address", node.self().gossipAddress().toString())
                         .put("sessions", sessionsWhenReady)
-                        .put("version", GossipClusterManager.class.getPackage().getImplementationVersion()));
-        process.serve(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
-        Runtime.getRuntime().halt(1);
+                        .put("version", GossipClusterManager.class.getPackage().getImplementationVersion()),
+                task -> context.runOnContext(now -> task.run()),
+                process::execute);
     }
 
     private static GossipNodeOptions options(JsonObject settings) {
@@ -95,21 +82,6 @@ public final class SessionProcess {
                 .setLifeLinePort(settings.getInteger("peerPort"));
         settings.getJsonArray("seeds").forEach(seed -> options.addSeedNode(seed.toString()));
         return options;
-    }
-
-    private void serve(BufferedReader commands) throws IOException {
-        Context context = vertx.getOrCreateContext();
-        for (String line = commands.readLine(); line != null; line = commands.readLine()) {
-            JsonObject command = new JsonObject(line);
-            int id = command.getInteger("id");
-            context.runOnContext(now -> attempt(() -> execute(command))
-                    .onSuccess(result -> respond(id, "result", result))
-                    .onFailure(failure -> respond(id, "failure", failure.toString())));
-        }
-    }
-
-    private static void respond(int id, String field, Object value) {
-        System.out.println(JsonObject.of("id", id, field, value).encode());
     }
 
     private Future<JsonObject> execute(JsonObject command) {

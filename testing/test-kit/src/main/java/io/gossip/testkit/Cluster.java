@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.testkit;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+
+/**
+ * The member processes of one test, and the directory of their logs. Closing it kills them.
+ *
+ * <p><b>Threads:</b> thread-safe.
+ */
+public class Cluster<M extends ChildProcess> implements AutoCloseable {
+    private final String name;
+    private final Path directory;
+    private final List<M> members = new CopyOnWriteArrayList<>();
+
+    /** Creates a new directory in {@code target/SUITE}. */
+    public Cluster(String suite, String name) {
+        this.name = name;
+        try {
+            directory = Files.createTempDirectory(Files.createDirectories(Path.of("target", suite)), name + "-");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Adds the member that {@code start} creates from the path of its log. */
+    public final M add(String memberName, Function<Path, M> start) {
+        M member = start.apply(directory.resolve(memberName + ".log"));
+        members.add(member);
+        return member;
+    }
+
+    /** Returns every member that was ever started, oldest first. */
+    public final List<M> all() {
+        return List.copyOf(members);
+    }
+
+    /** Returns the directory of the logs. */
+    public final Path directory() {
+        return directory;
+    }
+
+    /** Prints a line with the time of day, by which it can be matched with the members' logs. */
+    public final void report(String line) {
+        System.out.printf(Locale.ROOT, "%tT.%<tL %s: %s%n", System.currentTimeMillis(), name, line);
+    }
+
+    @Override
+    public void close() {
+        members.forEach(ChildProcess::kill);
+    }
+}
