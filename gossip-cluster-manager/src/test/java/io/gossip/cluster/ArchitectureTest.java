@@ -3,6 +3,7 @@ package io.gossip.cluster;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static io.gossip.testkit.ArchitectureChecks.checkTiers;
 import static io.gossip.testkit.ArchitectureChecks.packagesOf;
 import static io.gossip.testkit.ArchitectureChecks.productionClasses;
 import static io.gossip.testkit.ArchitectureChecks.use;
@@ -14,6 +15,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import io.gossip.testkit.ConstantPool;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -22,42 +24,26 @@ class ArchitectureTest {
     private static final String ROOT = "io.gossip.cluster";
     private static final String INTERNAL = ROOT + ".internal.";
 
-    /** All packages. Each may use only those before it, which rules out cycles. */
-    private static final List<String> LAYERS = Stream.concat(
-                    Stream.of(
-                                    "logging",
-                                    "vertx",
-                                    "consistent",
-                                    "health",
-                                    "propagation",
-                                    "keyed",
-                                    "eventbus",
-                                    "maps.store",
-                                    "maps.replication",
-                                    "maps.fallback",
-                                    "maps.conflict",
-                                    "maps",
-                                    "lifecycle")
-                            .map(name -> INTERNAL + name),
-                    Stream.of(ROOT))
-            .toList();
+    /** A package may use those of its own tier and of earlier tiers, but not in a cycle. */
+    private static final List<Set<String>> TIERS = List.of(
+            // Reports, and access to Vert.x and to consistent data
+            Set.of("internal.status", "internal.vertx", "internal.consistent"),
+            // The state machines of the maps
+            Set.of("internal.maps.store", "internal.maps.replication", "internal.maps.fallback"),
+            // The features
+            Set.of("internal.keyed", "internal.eventbus", "internal.maps"),
+            // The cluster manager
+            Set.of("internal.lifecycle", ""));
 
     private static final JavaClasses CLASSES = productionClasses();
 
     @Test
-    void everyPackageIsALayer() {
-        assertThat(packagesOf(CLASSES)).containsExactlyInAnyOrderElementsOf(LAYERS);
+    void packagesFormTiersWithoutCycles() {
+        checkTiers(CLASSES, ROOT, TIERS, (user, used) -> used.equals(MapFullException.class.getName()));
     }
 
     @Test
-    void packagesUseOnlyLowerLayers() {
-        for (int i = 0; i < LAYERS.indexOf(ROOT); i++) {
-            classes()
-                    .that(use(LAYERS.get(i)))
-                    .should()
-                    .resideInAnyPackage(LAYERS.subList(i, LAYERS.size()).toArray(String[]::new))
-                    .check(CLASSES);
-        }
+    void internalPackagesDoNotDependOnTheApi() {
         // The maps throw MapFullException, which is API and has no dependencies of its own.
         classes()
                 .that(useClasses(ROOT + "\\.(?!MapFullException$)\\w+"))

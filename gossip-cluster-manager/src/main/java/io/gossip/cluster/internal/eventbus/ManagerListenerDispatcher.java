@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.eventbus;
 
-import io.gossip.cluster.internal.logging.ClusterManagerLoggerHolder;
+import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.gossip.transport.internal.environment.Environment;
 import io.vertx.core.Context;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> thread-safe.
  */
 public final class ManagerListenerDispatcher implements NodeListener, RegistrationListener {
-    private static final Logger LOG = ClusterManagerLoggerHolder.LOG;
+    private static final Logger LOG = ClusterManagerStatusRecorder.LOG;
 
     /** A listener and the context that set it, if any. */
     private record Bound<L>(L listener, @Nullable Context context) {}

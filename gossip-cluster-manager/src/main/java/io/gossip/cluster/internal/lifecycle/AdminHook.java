@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
-import io.gossip.cluster.internal.logging.ClusterManagerLoggerHolder;
+import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.gossip.common.internal.admin.AdminServer;
 import io.gossip.transport.GossipNode;
@@ -87,7 +87,7 @@ public final class AdminHook {
     private Future<Void> serve(Future<Void> busStarted, AdminServer server, GossipNode node) {
         return busStarted.compose(started -> server.serve(node)).onFailure(failure -> {
             if (!closing) {
-                ClusterManagerLoggerHolder.LOG.log(
+                ClusterManagerStatusRecorder.LOG.log(
                         Level.ERROR, "The admin server cannot read the member, and responds with status 503", failure);
             }
         });

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
-import io.gossip.cluster.internal.health.ClusterManagerStatusRecorder;
-import io.gossip.cluster.internal.logging.ClusterManagerLoggerHolder;
-import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
 import io.gossip.cluster.internal.maps.MapHealthCheck;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
+import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
+import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
 import io.gossip.common.internal.seeds.SeedSearch;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
@@ -193,7 +192,7 @@ final class LeaveMapHandoverBarrier {
 
     private static String warn(String reason) {
         String message = "This member leaves although map entries may be lost: " + reason;
-        ClusterManagerLoggerHolder.LOG.log(Level.WARNING, message);
+        ClusterManagerStatusRecorder.LOG.log(Level.WARNING, message);
         return message;
     }
 }

@@ -2,14 +2,14 @@
 package io.gossip.cluster.internal.maps;
 
 import io.gossip.cluster.MapFullException;
-import io.gossip.cluster.internal.health.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.maps.fallback.FallbackBudgetExceededException;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.WriteReplicationOutcome;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
-import io.gossip.cluster.internal.propagation.StateVersionAckTracker;
+import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
+import io.gossip.cluster.internal.status.StateVersionAckTracker;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
@@ -72,7 +72,7 @@ public final class LocalReplicaMapAccess {
         this.held = new HeldOperations(maps.replica().maxWaitingBytes(), maps.replica()::runningMillis);
     }
 
-    public Future<byte @Nullable []> get(QualifiedMapKey key) {
+    Future<byte @Nullable []> get(QualifiedMapKey key) {
         maps.recordRead();
         if (queuedWrites.get(key.bucket()) > 0 || !maps.isUpToDate()) {
             return onNode(key.key().length(), () -> valueOf(key));
@@ -93,7 +93,7 @@ public final class LocalReplicaMapAccess {
         return entry == null ? null : entry.valueAt(maps.nowMillis());
     }
 
-    public Future<Integer> size(String map) {
+    Future<Integer> size(String map) {
         return onNode(0, () -> Math.toIntExact(maps.store().size(map, maps.nowMillis())));
     }
 
@@ -132,7 +132,7 @@ public final class LocalReplicaMapAccess {
      * @param ttlMillis the time to live, or {@link VersionedMapEntry#NEVER}
      * @return the previous value, when the other members have the write
      */
-    public Future<byte @Nullable []> write(QualifiedMapKey key, byte @Nullable [] value, long ttlMillis) {
+    Future<byte @Nullable []> write(QualifiedMapKey key, byte @Nullable [] value, long ttlMillis) {
         Promise<byte @Nullable []> result = callbacks.promise();
         int keyChars = key.map().length() + key.key().length();
         if (keyChars > MAX_KEY_CHARS) {

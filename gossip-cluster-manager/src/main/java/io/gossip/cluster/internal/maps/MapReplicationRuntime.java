@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps;
 
-import io.gossip.cluster.internal.health.ClusterManagerStatusRecorder;
-import io.gossip.cluster.internal.logging.MemberNamesAbbreviator;
 import io.gossip.cluster.internal.maps.fallback.MapToGossipFallbackCoordinator;
 import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
 import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
-import io.gossip.cluster.internal.propagation.ControlKeyWriter;
+import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
+import io.gossip.cluster.internal.status.ControlKeyWriter;
+import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.identity.NodeIdentity;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.vertx;
 
-import io.gossip.cluster.internal.logging.ClusterManagerLoggerHolder;
+import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;
 import java.lang.System.Logger;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> confined to the context of the node.
  */
 public final class EventBusReconnector {
-    private static final Logger LOG = ClusterManagerLoggerHolder.LOG;
+    private static final Logger LOG = ClusterManagerStatusRecorder.LOG;
 
     /** The delay before the old connection is closed, because another thread may still be writing to it. */
     private static final long CLOSE_AFTER_MILLIS = 1_000;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.vertx;
 
-import io.gossip.cluster.internal.logging.ClusterManagerLoggerHolder;
+import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.PlainDatagrams;
@@ -36,7 +36,7 @@ import javax.net.ssl.SSLException;
  * mistaken for a protected one.
  */
 public final class EventBusSharedSecretTls {
-    private static final Logger LOG = ClusterManagerLoggerHolder.LOG;
+    private static final Logger LOG = ClusterManagerStatusRecorder.LOG;
 
     private final RateLimitedLog warnings;
     private final Vertx vertx;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.cluster.internal.maps.conflict;
+package io.gossip.cluster.internal.maps;
 
-import static io.gossip.cluster.internal.maps.conflict.MapKindConflictDetector.CONSISTENT_KEY;
-import static io.gossip.cluster.internal.maps.conflict.MapKindConflictDetector.EVENTUAL_KEY_PREFIX;
-import static io.gossip.cluster.internal.maps.conflict.MapKindConflictDetector.WEB_SESSIONS;
+import static io.gossip.cluster.internal.maps.MapKindConflictDetector.CONSISTENT_KEY;
+import static io.gossip.cluster.internal.maps.MapKindConflictDetector.EVENTUAL_KEY_PREFIX;
+import static io.gossip.cluster.internal.maps.MapKindConflictDetector.WEB_SESSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.common.internal.keys.EventBusReservedKeys;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.cluster.internal.propagation;
+package io.gossip.cluster.internal.status;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.vertx.core.Future;

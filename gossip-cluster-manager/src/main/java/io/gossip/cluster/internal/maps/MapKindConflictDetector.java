@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.cluster.internal.maps.conflict;
+package io.gossip.cluster.internal.maps;
 
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.engine.ReservedKeys;

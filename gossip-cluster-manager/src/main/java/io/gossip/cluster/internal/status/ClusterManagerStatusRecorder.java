@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.cluster.internal.health;
+package io.gossip.cluster.internal.status;
 
-import io.gossip.cluster.internal.logging.ClusterManagerLoggerHolder;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
@@ -9,6 +8,7 @@ import io.gossip.common.status.ClusterManagerStatus.MapUsage;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.transport.internal.logging.RateLimitedLog;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.EnumMap;
@@ -29,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> confined to the context of the node, except for {@link #status} and {@link #summary}.
  */
 public final class ClusterManagerStatusRecorder implements ClusterManagerStatusSupplier {
-    private static final Logger LOG = ClusterManagerLoggerHolder.LOG;
+    /** The logger that the parts of the cluster manager share. It has the name of the public class, which users configure. */
+    public static final Logger LOG = VertxAwareLoggerFactory.named("io.gossip.cluster.GossipClusterManager");
+
     private static final long LOG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** The time for which a rejected write keeps the maps marked as full, unless it would fit by now. */
