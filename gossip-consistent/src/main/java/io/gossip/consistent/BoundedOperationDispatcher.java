@@ -2,7 +2,7 @@
 package io.gossip.consistent;
 
 import io.gossip.consistent.internal.group.RejectedOperationException;
-import io.gossip.consistent.internal.vertx.AfterIoTaskScheduler;
+import io.gossip.consistent.internal.vertx.EventLoops;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -143,6 +143,6 @@ final class BoundedOperationDispatcher {
             }
             task.action.run();
         }
-        onLoop(() -> AfterIoTaskScheduler.runAfterIo(context, this::runBatch));
+        onLoop(() -> EventLoops.runAfterIo(context, this::runBatch));
     }
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.consistent.internal.locks.HeldLock;
+import io.gossip.consistent.internal.client.HeldLock;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -131,12 +131,12 @@ public final class ClientSessionLease {
     }
 
     /** {@return how long a lost lock stays unreleased} A step of the wall clock does not shorten the time that its user has to stop. */
-    public long releaseDelayMillis() {
+    long releaseDelayMillis() {
         return Math.max(0, monotonicMillis(environment.nanoTime())) + marginMillis();
     }
 
     /** {@return whether more than half of the lease is left, so that a lock is worth handing to the application} */
-    public boolean isFresh() {
+    boolean isFresh() {
         long nowNanos = readClocks();
         return endNanos - nowNanos - TimeUnit.MILLISECONDS.toNanos(suspendedMillis) > validNanos() / 2;
     }

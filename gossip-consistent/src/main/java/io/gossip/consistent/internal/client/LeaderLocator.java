@@ -2,7 +2,7 @@
 package io.gossip.consistent.internal.client;
 
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
-import io.gossip.consistent.internal.routing.RaftMessageRoute;
+import io.gossip.consistent.internal.group.RaftMessageRoute;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -4,10 +4,10 @@ package io.gossip.consistent.internal.client;
 import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.group.RaftMessageRoute;
 import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Outcome;
-import io.gossip.consistent.internal.routing.RaftMessageRoute;
 import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineOperation.Acquire;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the outcome is handled in the callback
 public final class RaftGroupClient {
-    public static final long NO_TIMEOUT = Long.MAX_VALUE;
+    static final long NO_TIMEOUT = Long.MAX_VALUE;
     public static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
     public static final int WINDOW_CALLS = 512;
     private static final long WINDOW_CHARACTERS = 2_000_000;
@@ -97,16 +97,16 @@ public final class RaftGroupClient {
         }
 
         /** {@return the session in which it was sent, or 0 before that} */
-        public long session() {
+        long session() {
             return session;
         }
 
-        public boolean isQueued() {
+        boolean isQueued() {
             return number == 0 && !response.isDone();
         }
 
         /** Replaces the command, which is only allowed while the call is queued. */
-        public void replace(StateMachineOperation replacement) {
+        void replace(StateMachineOperation replacement) {
             command = replacement;
         }
 
@@ -469,7 +469,7 @@ public final class RaftGroupClient {
     }
 
     /** {@return the failure of an operation that has timed out} {@code isCertain} says that it had no effect. */
-    public IllegalStateException timeoutFailure(boolean isCertain) {
+    IllegalStateException timeoutFailure(boolean isCertain) {
         if (isResponsive()) {
             return isCertain
                     ? RaftFailureMessages.overloaded(

@@ -20,7 +20,7 @@ public record PeerRaftRoleTable(Map<String, String> live, Set<String> gone) {
     }
 
     /** {@return the groups that the live members belong to} */
-    public List<String> groups() {
+    List<String> groups() {
         return live.values().stream()
                 .map(RaftGroupMembershipAnnouncement::groupOf)
                 .filter(name -> !name.isEmpty())

@@ -37,7 +37,7 @@ public final class RaftGroupNameFormat {
     }
 
     /** {@return whether the name says which earlier group this one descends from} */
-    public static boolean namesAncestor(String name) {
+    static boolean namesAncestor(String name) {
         return name.indexOf('-') != name.lastIndexOf('-');
     }
 }

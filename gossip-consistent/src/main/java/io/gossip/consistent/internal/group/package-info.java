@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The settings, environment interface, gossip announcements and errors that all parts of a Raft group member share. */
+/**
+ * What all parts of a Raft group member share: settings, the environment interface, gossip announcements, errors, and the
+ * route of a message, which is direct or through a relay when a link is down.
+ */
 @NullMarked
 package io.gossip.consistent.internal.group;
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.message;
 
-import static io.gossip.consistent.internal.microraft.RaftModelFactoryProvider.FACTORY;
+import static io.gossip.consistent.internal.microraft.PatchedMicroRaftNode.FACTORY;
 
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;

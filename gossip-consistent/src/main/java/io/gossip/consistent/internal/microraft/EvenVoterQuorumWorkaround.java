@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.microraft;
 
-import static io.gossip.consistent.internal.microraft.RaftModelFactoryProvider.FACTORY;
+import static io.gossip.consistent.internal.microraft.PatchedMicroRaftNode.FACTORY;
 
 import io.microraft.RaftEndpoint;
 import io.microraft.model.message.AppendEntriesFailureResponse;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> not thread-safe.
  */
-public final class EvenVoterQuorumWorkaround {
+final class EvenVoterQuorumWorkaround {
 
     /** Matches no request, so the leader keeps its back-off instead of repeating the request at once. */
     private static final long NO_FLOW_CONTROL = 0;
@@ -52,7 +52,7 @@ public final class EvenVoterQuorumWorkaround {
      * @param currentTerm the node's term
      * @param voters the voters of the node's effective configuration, which may not be committed yet
      */
-    public List<RaftMessage> filter(RaftMessage message, int currentTerm, Collection<RaftEndpoint> voters) {
+    List<RaftMessage> filter(RaftMessage message, int currentTerm, Collection<RaftEndpoint> voters) {
         if (term != currentTerm) {
             term = currentTerm;
             withheld.clear();

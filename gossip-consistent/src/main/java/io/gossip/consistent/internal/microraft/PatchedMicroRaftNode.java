@@ -15,7 +15,9 @@ import io.microraft.impl.state.FollowerState;
 import io.microraft.impl.state.LeaderState;
 import io.microraft.impl.state.RaftState;
 import io.microraft.impl.statemachine.InternalCommitAware;
+import io.microraft.model.RaftModelFactory;
 import io.microraft.model.groupop.RaftGroupOp;
+import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
@@ -46,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // start and terminate complete at once
 public final class PatchedMicroRaftNode {
+    /** The factory of MicroRaft's messages and log entries. It has no state, and its class is not part of MicroRaft's API. */
+    public static final RaftModelFactory FACTORY = new DefaultRaftModelFactory();
+
     /** The number of uncommitted entries, and separately of unconfirmed reads, at which MicroRaft rejects further ones. */
     public static final int MAX_PENDING = 5_000;
 

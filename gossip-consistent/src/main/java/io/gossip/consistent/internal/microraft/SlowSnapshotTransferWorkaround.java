@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.microraft;
 
-import static io.gossip.consistent.internal.microraft.RaftModelFactoryProvider.FACTORY;
+import static io.gossip.consistent.internal.microraft.PatchedMicroRaftNode.FACTORY;
 
 import io.microraft.RaftEndpoint;
 import io.microraft.model.message.InstallSnapshotRequest;

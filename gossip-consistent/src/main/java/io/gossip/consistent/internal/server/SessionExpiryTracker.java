@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
 
 /** The leader's record of when it last heard from each session. Not thread-safe. */
-public final class SessionExpiryTracker {
+final class SessionExpiryTracker {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A session that is silent for longer has missed a keep-alive. The shortest lease is three times as long. */

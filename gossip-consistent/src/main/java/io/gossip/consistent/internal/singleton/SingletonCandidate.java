@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.singleton;
 
+import io.gossip.consistent.internal.client.HeldLock;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
-import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;

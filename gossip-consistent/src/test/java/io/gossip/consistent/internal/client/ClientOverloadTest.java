@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.consistent.internal.group.RejectedOperationException;
-import io.gossip.consistent.internal.locks.HeldLock;
-import io.gossip.consistent.internal.locks.LockAcquireReleaseTracker;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;

@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.consistent.internal.locks.HeldLock;
+import io.gossip.consistent.internal.client.HeldLock;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;

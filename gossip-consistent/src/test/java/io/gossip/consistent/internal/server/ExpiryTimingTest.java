@@ -3,8 +3,8 @@ package io.gossip.consistent.internal.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.consistent.internal.client.HeldLock;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
-import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.simulation.TestSettings;

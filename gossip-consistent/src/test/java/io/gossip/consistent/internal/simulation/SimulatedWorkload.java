@@ -4,10 +4,10 @@ package io.gossip.consistent.internal.simulation;
 import static io.gossip.consistent.internal.simulation.InvariantViolations.Invariant.NO_WAITER_FORGOTTEN;
 import static io.gossip.consistent.internal.simulation.InvariantViolations.Invariant.WORKS_AT_THE_END;
 
+import io.gossip.consistent.internal.client.HeldLock;
 import io.gossip.consistent.internal.client.RaftGroupClient;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RejectedOperationException;
-import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.simulation.LockChecker.Holder;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.state.StateMachineOperation.Add;

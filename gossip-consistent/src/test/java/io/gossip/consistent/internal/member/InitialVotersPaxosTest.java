@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.consistent.internal.bootstrap;
+package io.gossip.consistent.internal.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,7 @@ import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.PaxosBallot;
-import io.gossip.consistent.internal.voters.VoterSpreadScorer;
+import io.gossip.consistent.internal.server.VoterSpreadScorer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

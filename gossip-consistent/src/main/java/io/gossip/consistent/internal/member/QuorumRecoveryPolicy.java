@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.consistent.internal.recovery;
+package io.gossip.consistent.internal.member;
 
 import io.gossip.consistent.internal.client.RaftGroupClient;
 import io.gossip.consistent.internal.group.GroupSuccession;
@@ -9,7 +9,7 @@ import io.gossip.consistent.internal.group.RaftGroupNameFormat;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.server.RaftReplicaServer;
-import io.gossip.consistent.internal.voters.VoterChangePlanner;
+import io.gossip.consistent.internal.server.VoterChangePlanner;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * group would replace theirs when a partition heals. The setting also allows a choice between rivals: a group without a
  * quorum yields to one that works, and of two that work, the one with more restarts stays.
  */
-public final class QuorumRecoveryPolicy {
+final class QuorumRecoveryPolicy {
     /** The time for one member's recovery to become known, before the next member's turn. */
     private static final long TURN_MILLIS = 2_000;
 
@@ -39,7 +39,7 @@ public final class QuorumRecoveryPolicy {
     private static final long MAJORITY_MILLIS = 3_000;
 
     /** The kinds of recovery. */
-    public enum Kind {
+    enum Kind {
         NONE,
         LOSSLESS,
         LOSSY,
@@ -63,13 +63,13 @@ public final class QuorumRecoveryPolicy {
     /** How long this member has led beside a working rival. A leader that has just lost its quorum must not win. */
     private int contestedTicks;
 
-    public QuorumRecoveryPolicy(String self, RaftMemberSettings settings, RaftMemberEnvironment environment) {
+    QuorumRecoveryPolicy(String self, RaftMemberSettings settings, RaftMemberEnvironment environment) {
         this.self = self;
         this.settings = settings;
         this.environment = environment;
     }
 
-    public void reset() {
+    void reset() {
         leaderlessMillis = 0;
     }
 
@@ -77,7 +77,7 @@ public final class QuorumRecoveryPolicy {
      * {@return the recovery that is due now} Must be called every {@link RaftMemberSettings#TICK_MILLIS} while this member
      * belongs to a group.
      */
-    public Kind tick(
+    Kind tick(
             String group,
             @Nullable RaftReplicaServer node,
             PeerRaftRoleTable peers,
@@ -154,7 +154,7 @@ public final class QuorumRecoveryPolicy {
     }
 
     /** Logs a recovery that this member has carried out. */
-    public void log(Kind kind, String former, String group, boolean hadData) {
+    void log(Kind kind, String former, String group, boolean hadData) {
         String what = "Replaced the Raft group " + former + " with " + group;
         switch (kind) {
             case LOSSLESS ->

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.consistent.internal.recovery;
+package io.gossip.consistent.internal.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
+import io.gossip.consistent.internal.client.HeldLock;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
-import io.gossip.consistent.internal.locks.HeldLock;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.ConsistentDataMessageCodec;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.consistent.internal.locks;
+package io.gossip.consistent.internal.client;
 
 import java.util.concurrent.CompletableFuture;
 

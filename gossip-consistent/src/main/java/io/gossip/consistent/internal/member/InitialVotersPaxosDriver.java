@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.consistent.internal.bootstrap;
+package io.gossip.consistent.internal.member;
 
 import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
@@ -7,7 +7,7 @@ import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
-import io.gossip.consistent.internal.voters.VoterSpreadScorer;
+import io.gossip.consistent.internal.server.VoterSpreadScorer;
 import java.util.SortedSet;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Drives {@link InitialVotersPaxos}: decides when this member proposes or accepts the initial voters of a group. Not
  * thread-safe.
  */
-public final class InitialVotersPaxosDriver {
+final class InitialVotersPaxosDriver {
     private static final int TICKS_BETWEEN_ATTEMPTS = 4;
 
     /**
@@ -36,7 +36,7 @@ public final class InitialVotersPaxosDriver {
     private int ticks;
     private int liveMembers = 1;
 
-    public InitialVotersPaxosDriver(
+    InitialVotersPaxosDriver(
             String self,
             RaftMemberSettings settings,
             RaftMemberEnvironment environment,
@@ -54,7 +54,7 @@ public final class InitialVotersPaxosDriver {
     }
 
     /** Must be called every {@link RaftMemberSettings#TICK_MILLIS} while this member has no group. {@code members} includes it. */
-    public void tick(SortedSet<String> members) {
+    void tick(SortedSet<String> members) {
         gate.tick();
         liveMembers = members.size();
         boolean isAttemptDue = ticks++ % TICKS_BETWEEN_ATTEMPTS == 0 || paxos.isInFirstRounds();
@@ -76,7 +76,8 @@ public final class InitialVotersPaxosDriver {
      * Handles a bootstrap message. Returns the initial voters if the message completes this member's proposal,
      * otherwise null.
      */
-    public @Nullable InitialRaftGroupConfiguration received(String from, ConsistentDataMessage message) {
+    @Nullable
+    InitialRaftGroupConfiguration received(String from, ConsistentDataMessage message) {
         if (gate.obstacle() != null) {
             return null;
         }
@@ -94,7 +95,7 @@ public final class InitialVotersPaxosDriver {
     }
 
     /** {@return why the group has not been bootstrapped yet} */
-    public String describeWait() {
+    String describeWait() {
         String obstacle = gate.obstacle();
         return obstacle == null
                 ? RaftFailureMessages.awaitingMembers(liveMembers, settings.expectedMembers())

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.consistent.internal.voters;
+package io.gossip.consistent.internal.server;
 
 import io.gossip.consistent.internal.message.VoterId;
 import java.util.Comparator;
@@ -32,7 +32,7 @@ public final class VoterChangePlanner {
     static final long RESPONSE_MILLIS = 1_000;
 
     /** A voter or a learner as the leader sees it. */
-    public record ReplicaStatus(VoterId voter, boolean votes, long silentMillis, boolean hasCaughtUp) {
+    record ReplicaStatus(VoterId voter, boolean votes, long silentMillis, boolean hasCaughtUp) {
         boolean responds() {
             return silentMillis < RESPONSE_MILLIS;
         }
@@ -179,7 +179,7 @@ public final class VoterChangePlanner {
     }
 
     /** {@return whether more than half of the voters have responded recently} */
-    public static boolean hasQuorum(List<ReplicaStatus> voters) {
+    static boolean hasQuorum(List<ReplicaStatus> voters) {
         return 2 * voters.stream().filter(ReplicaStatus::responds).count() > voters.size();
     }
 }

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.consistent.internal.locks;
+package io.gossip.consistent.internal.client;
 
-import io.gossip.consistent.internal.client.ClientSessionLease;
-import io.gossip.consistent.internal.client.RaftGroupClient;
 import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
@@ -34,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes are handled in callbacks
 public final class LockAcquireReleaseTracker {
-    public static final int MAX_WAITING = 20_000;
+    static final int MAX_WAITING = 20_000;
     private static final long MAX_WAITING_CHARACTERS = 4_000_000;
 
     /**

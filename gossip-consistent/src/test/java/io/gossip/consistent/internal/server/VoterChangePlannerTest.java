@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.consistent.internal.voters;
+package io.gossip.consistent.internal.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.consistent.internal.message.VoterId;
-import io.gossip.consistent.internal.voters.VoterChangePlanner.Change;
-import io.gossip.consistent.internal.voters.VoterChangePlanner.ReplicaStatus;
-import io.gossip.consistent.internal.voters.VoterChangePlanner.Step;
+import io.gossip.consistent.internal.server.VoterChangePlanner.Change;
+import io.gossip.consistent.internal.server.VoterChangePlanner.ReplicaStatus;
+import io.gossip.consistent.internal.server.VoterChangePlanner.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.consistent.internal.voters;
+package io.gossip.consistent.internal.server;
 
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.microraft.MembershipChangeStarter;
 import io.gossip.consistent.internal.microraft.PatchedMicroRaftNode;
-import io.gossip.consistent.internal.voters.VoterChangePlanner.Change;
-import io.gossip.consistent.internal.voters.VoterChangePlanner.ReplicaStatus;
+import io.gossip.consistent.internal.server.VoterChangePlanner.Change;
+import io.gossip.consistent.internal.server.VoterChangePlanner.ReplicaStatus;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the membership changes that {@link VoterChangePlanner} decide on the leader, one at a time. Not thread-safe. */
-public final class VoterChangeExecutor {
+final class VoterChangeExecutor {
     private static final long LEARNER_POLL_MILLIS = 20;
 
     /** A member replaces a working voter only after it has been live for this long, so that a crash loop causes no churn. */
@@ -40,7 +40,7 @@ public final class VoterChangeExecutor {
      * Creates an executor. {@code review} is run when the next change may be due, and {@code afterChange} when one was
      * committed.
      */
-    public VoterChangeExecutor(
+    VoterChangeExecutor(
             PatchedMicroRaftNode raft,
             int wantedVoters,
             RaftMemberEnvironment environment,
@@ -57,14 +57,14 @@ public final class VoterChangeExecutor {
         this.review = review;
     }
 
-    public void memberIsLeaving(String member) {
+    void memberIsLeaving(String member) {
         leaving.add(member);
     }
 
     /**
      * Notes the live members. Followers do so too, so that they know which members are stable when they are elected.
      */
-    public void observe(Set<String> live) {
+    void observe(Set<String> live) {
         long nowNanos = environment.nanoTime();
         liveSinceNanos.keySet().retainAll(live);
         live.forEach(member -> liveSinceNanos.putIfAbsent(member, nowNanos));
@@ -72,7 +72,7 @@ public final class VoterChangeExecutor {
     }
 
     /** Begins the next change, unless one is under way. */
-    public void manage(List<ReplicaStatus> group, Set<String> gone) {
+    void manage(List<ReplicaStatus> group, Set<String> gone) {
         if (changes.isPending() || isConfirmingQuorum) {
             return;
         }

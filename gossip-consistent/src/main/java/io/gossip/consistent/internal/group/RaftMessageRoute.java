@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.consistent.internal.routing;
+package io.gossip.consistent.internal.group;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.consistent.internal.routing;
+package io.gossip.consistent.internal.group;
 
-import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.ConsistentDataMessageCodec;
 import java.util.function.BiConsumer;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.consistent.internal.bootstrap;
+package io.gossip.consistent.internal.member;
 
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.PaxosBallot;
-import io.gossip.consistent.internal.voters.VoterSpreadScorer;
+import io.gossip.consistent.internal.server.VoterSpreadScorer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
