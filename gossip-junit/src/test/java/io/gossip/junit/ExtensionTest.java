@@ -67,6 +67,23 @@ class ExtensionTest {
         assertThat(failureOf(AssertingInAHandler.class)).hasMessageContaining("failed in member-1#1");
     }
 
+    static class ThrowingInAHandler {
+        @ClusterTest(members = 1)
+        void test(TestCluster cluster) {
+            start(cluster).get(0).vertx().setTimer(1, timer -> brokenHandler());
+            cluster.await(() -> false, ofSeconds(1));
+        }
+
+        private static void brokenHandler() {
+            throw new IllegalStateException();
+        }
+    }
+
+    @Test
+    void theTimelineOfAFailureShowsWhereAHandlerHasThrown() {
+        assertThat(failureOf(ThrowingInAHandler.class).getSuppressed()[0]).hasMessageContaining("brokenHandler(");
+    }
+
     static class CallingAwait {
         @ClusterTest(members = 1)
         void test(TestCluster cluster) {

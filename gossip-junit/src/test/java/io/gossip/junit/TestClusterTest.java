@@ -5,6 +5,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -168,6 +170,28 @@ class TestClusterTest {
                 new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER));
 
         assertThat(cluster.timeline()).contains("member-1#1 WARNING worker: true");
+    }
+
+    @ClusterTest(members = 1)
+    void theLibrariesLogDebugMessagesOnlyIfTheyAreMoreVerboseThanTheRootLogger(TestCluster cluster) {
+        Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+        Logger library = (Logger) LoggerFactory.getLogger("io.gossip.example");
+        Level before = root.getLevel();
+        try {
+            root.setLevel(Level.DEBUG);
+            cluster.start();
+            LoggerFactory.getLogger("shop").debug("from the application");
+            root.setLevel(Level.INFO);
+            library.setLevel(Level.DEBUG);
+            library.debug("on request");
+        } finally {
+            root.setLevel(before);
+            library.setLevel(null);
+        }
+
+        assertThat(cluster.timeline())
+                .contains("from the application", "on request")
+                .doesNotContain(" FINE ");
     }
 
     @ClusterTest(members = 1)

@@ -6,6 +6,7 @@ import io.gossip.junit.internal.simulation.Timeline;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 import org.opentest4j.TestAbortedException;
@@ -14,6 +15,8 @@ import org.opentest4j.TestAbortedException;
 final class TestRun {
     /** Of the older lines, a failure shows only the faults, starts and stops. */
     private static final int MAX_LOG_LINES = 300;
+
+    private static final int MAX_FRAMES = 8;
 
     private final SimulatedCluster cluster;
     private final Executable test;
@@ -91,9 +94,20 @@ final class TestRun {
         }
         for (int i = 0; i < end; i++) {
             if (i >= complete || entries.get(i).member() == null) {
-                text.append('\n').append(entries.get(i));
+                append(text, entries.get(i));
             }
         }
         return text.toString();
+    }
+
+    /** The timeline is the only record of an exception in a handler, so an error also shows where it was thrown. */
+    private static void append(StringBuilder text, Timeline.Entry entry) {
+        text.append('\n').append(entry);
+        Throwable thrown = entry.thrown();
+        if (thrown != null && entry.level().equals(Level.SEVERE)) {
+            Arrays.stream(thrown.getStackTrace())
+                    .limit(MAX_FRAMES)
+                    .forEach(frame -> text.append("\n               at ").append(frame));
+        }
     }
 }

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
@@ -14,6 +15,8 @@ import org.slf4j.helpers.MessageFormatter;
 
 /** The part of {@link LogCapture} for Logback. It is the only class that cannot be loaded without that library. */
 final class LogbackCapture extends TurboFilter {
+    private static final List<String> LIBRARIES = List.of("io.gossip.", "io.microraft.", "io.netty.", "io.vertx.");
+
     private final Thread simulation;
 
     private LogbackCapture(Thread simulation) {
@@ -43,14 +46,23 @@ final class LogbackCapture extends TurboFilter {
         if (format == null || !simulation.equals(Thread.currentThread())) {
             return FilterReply.NEUTRAL;
         }
-        // Logback without a configuration enables DEBUG, with which Netty would fill the timeline.
-        boolean isNoise =
-                !level.isGreaterOrEqual(Level.INFO) && logger.getName().startsWith("io.netty.");
-        if (!isNoise && level.isGreaterOrEqual(logger.getEffectiveLevel())) {
+        if (level.isGreaterOrEqual(logger.getEffectiveLevel()) && !isNoise(logger, level)) {
             FormattingTuple message = MessageFormatter.arrayFormat(format, arguments);
             LogCapture.add(convert(level), message.getMessage(), thrown == null ? message.getThrowable() : thrown);
         }
         return FilterReply.DENY;
+    }
+
+    /**
+     * Logback without a configuration enables DEBUG at the root, with which the libraries would displace everything else from the report
+     * of a failure. Their debug messages are kept only if they are more verbose than the root logger, which shows that someone wants them.
+     */
+    private static boolean isNoise(Logger logger, Level level) {
+        if (level.isGreaterOrEqual(Level.INFO) || LIBRARIES.stream().noneMatch(logger.getName()::startsWith)) {
+            return false;
+        }
+        Logger root = logger.getLoggerContext().getLogger(Logger.ROOT_LOGGER_NAME);
+        return logger.getEffectiveLevel().isGreaterOrEqual(root.getEffectiveLevel());
     }
 
     private static java.util.logging.Level convert(Level level) {
