@@ -37,7 +37,8 @@ public interface TestMember {
     GossipClusterManager manager();
 
     /**
-     * Stops the member gracefully, as a shutdown hook does: it closes Vert.x, which undeploys the verticles.
+     * Stops the member gracefully, as a shutdown hook does: it closes Vert.x, which undeploys the verticles. A paused member
+     * stops only when its pause has ended.
      *
      * @return completes when the process has ended
      */
@@ -50,7 +51,8 @@ public interface TestMember {
     void powerOff();
 
     /**
-     * Starts a new process, which deploys the verticles again. If the previous one has not ended, it is first stopped gracefully.
+     * Starts a new process, which deploys the verticles again. If the previous one has not ended, it is first
+     * {@linkplain #stop stopped}.
      *
      * @return completes when the member {@linkplain #isRunning is running}. Fails if the start or a deployment fails, or if the new
      *     process ends first
