@@ -19,7 +19,7 @@ final class WriteProbe {
     private final Supplier<Future<?>> write;
     private final boolean readsStatus;
     private Future<?> lastWrite = Future.succeededFuture();
-    private long timer;
+    private boolean hasEnded;
     private long timeoutsBefore;
     private long longestNanos;
     private long failures;
@@ -34,19 +34,25 @@ final class WriteProbe {
 
     WriteProbe start() {
         timeoutsBefore = readsStatus ? writeTimeouts(status()) : 0;
-        timer = vertx.setPeriodic(PERIOD_MILLIS, tick -> {
-            readStatus();
-            long startNanos = System.nanoTime();
-            lastWrite = write.get().andThen(result -> {
-                longestNanos = Math.max(longestNanos, System.nanoTime() - startNanos);
-                failures += result.failed() ? 1 : 0;
-            });
-        });
+        vertx.setTimer(PERIOD_MILLIS, timer -> probe());
         return this;
     }
 
+    private void probe() {
+        if (hasEnded) {
+            return;
+        }
+        vertx.setTimer(PERIOD_MILLIS, timer -> probe());
+        readStatus();
+        long startNanos = System.nanoTime();
+        lastWrite = write.get().andThen(result -> {
+            longestNanos = Math.max(longestNanos, System.nanoTime() - startNanos);
+            failures += result.failed() ? 1 : 0;
+        });
+    }
+
     Future<JsonObject> end() {
-        vertx.cancelTimer(timer);
+        hasEnded = true;
         return lastWrite.transform(done -> {
             readStatus();
             return Future.succeededFuture(JsonObject.of(
