@@ -43,6 +43,12 @@ public record ConfigKey(String name, OptionTable table, Option<?> option, Config
         return table.keyMetadata(option).map(metadata -> new ConfigKey(table.setting(option), table, option, metadata));
     }
 
+    /** The generated method would make the JVM link those of a dozen nested records, which took a tenth of a member's start. */
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
+
     /** {@return the command-line flag, with its dashes} */
     public String flag() {
         return "--" + name;
