@@ -194,12 +194,7 @@ public class GossipClusterManager implements ClusterManager {
         SharedKeyedBusState keyedBusState = new SharedKeyedBusState(owner.getOrCreateContext(), this);
         keyed = keyedBusState;
         owner.executeBlocking(options::get) // it may read a file
-                .compose(own -> {
-                    if (own.getExpectedMembers() != null) {
-                        Preloader.CONSISTENT.start();
-                    }
-                    return admin.listen(owner, own);
-                })
+                .compose(own -> admin.listen(owner, own))
                 .compose(own -> ClusterManagerRuntime.start(owner, own, registry -> {
                     listeners.listenTo(registry);
                     registry.keyedRoutes(keyedBusState.routes());
@@ -208,6 +203,9 @@ public class GossipClusterManager implements ClusterManager {
                 .compose(joined -> {
                     runtime = joined;
                     tls = EventBusSharedSecretTls.of(owner, joined.node());
+                    if (joined.node().options().getExpectedMembers() != null) {
+                        Preloader.CONSISTENT.start(); // the join mostly waits for the other members
+                    }
                     return joined.listEventualMaps(eventualMaps)
                             .compose(listed -> joined.join())
                             .compose(ready -> joinGroup(joined));
