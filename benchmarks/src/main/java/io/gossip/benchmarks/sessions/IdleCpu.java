@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 /** Measures the CPU time of the members of a cluster that gets no requests. */
 final class IdleCpu {
     private static final Duration SETTLING_PERIOD = Duration.ofSeconds(2);
-    private static final int MAX_SETTLING_PERIODS = 15;
+    private static final int MAX_SETTLING_PERIODS = 30;
+
+    /** After a load, the JIT compiler works in bursts for about half a minute. */
+    private static final int STEADY_PERIODS = 8;
 
     /** The CPU time of a process counts in steps of 10 ms, in user mode and in kernel mode. */
     private static final long PROCESS_ERROR_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -72,14 +75,14 @@ final class IdleCpu {
     }
 
     /**
-     * Waits until the CPU time of no cluster is still falling, for at most 30 s, and then measures all at the same time.
+     * Waits until the CPU time of no cluster is still falling, for at most 60 s, and then measures all at the same time.
      *
      * @return for each cluster, the mean CPU time of a member, in percent of one core
      */
     static List<Double> measure(List<SessionCluster> clusters, RunSettings settings, Deadline deadline)
             throws IOException {
         List<SteadyRate> rates =
-                clusters.stream().map(cluster -> new SteadyRate(1)).toList();
+                clusters.stream().map(cluster -> new SteadyRate(STEADY_PERIODS)).toList();
         for (int i = 0; i < MAX_SETTLING_PERIODS && !rates.stream().allMatch(SteadyRate::isSteady); i++) {
             List<Double> percents = during(SETTLING_PERIOD, clusters, deadline);
             for (int cluster = 0; cluster < clusters.size(); cluster++) {

@@ -33,6 +33,7 @@ public final class SessionServer extends VerticleBase {
     static final String HOST = "127.0.0.1";
 
     static final int VALUE_BYTES = 1_000;
+    private static final int FILL_ATTEMPTS = 3;
     private static final int CONCURRENT_OPERATIONS = 64;
     private static final String VISITS = "visits";
 
@@ -150,9 +151,17 @@ public final class SessionServer extends VerticleBase {
     /** Puts entries of a session's size and lifetime directly into the map, which is much faster than visits. */
     private Future<Integer> fill(int count) {
         return sessionMap()
-                .compose(map -> repeat(
-                        count, i -> map.put(port + "-" + i, randomValue(), SessionHandler.DEFAULT_SESSION_TIMEOUT)))
+                .compose(map -> repeat(count, i -> put(map, port + "-" + i, FILL_ATTEMPTS)))
                 .map(count);
+    }
+
+    /** With a million entries, a member can reject writes while it catches up after full GCs of several seconds. */
+    private Future<Void> put(AsyncMap<String, Object> map, String key, int attempts) {
+        return map.put(key, randomValue(), SessionHandler.DEFAULT_SESSION_TIMEOUT)
+                .recover(failure -> {
+                    System.err.println("A write of the fill failed: " + failure);
+                    return attempts > 1 ? put(map, key, attempts - 1) : Future.failedFuture(failure);
+                });
     }
 
     private Future<Integer> createMaps(int count) {

@@ -16,6 +16,10 @@ import java.util.concurrent.TimeUnit;
 /** The measurement of one side: start a cluster, load it with requests, fill it, measure its heap, and let new members join. */
 final class SideRun {
     private static final int WARM_UP_PERIODS = 4;
+
+    /** The rate can stand still for a period while the JIT compiler works, and then double. */
+    private static final int STEADY_PERIODS = 3;
+
     private static final int SESSIONS_CREATED_AT_ONCE = 10;
     /** No further member joins once the joins have taken this long, which bounds the run time of a slow side. */
     private static final double JOIN_BUDGET_SECONDS = 30;
@@ -187,7 +191,7 @@ final class SideRun {
     /** Warms up in periods, and adds more while the side is still getting faster. Returns the number of errors. */
     private long warmUp(Wrk wrk) throws IOException {
         List<Long> rates = new ArrayList<>();
-        SteadyRate steady = new SteadyRate(1);
+        SteadyRate steady = new SteadyRate(STEADY_PERIODS);
         long errors = 0;
         int seconds = Math.max(1, settings.warmUpSeconds() / WARM_UP_PERIODS);
         int elapsed = 0;
