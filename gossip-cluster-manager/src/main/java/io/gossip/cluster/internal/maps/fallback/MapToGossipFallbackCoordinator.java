@@ -266,7 +266,7 @@ public final class MapToGossipFallbackCoordinator {
             cursor = (cursor + 1) % LocalMapEntryStore.BUCKETS;
             Set<QualifiedMapKey> keys = new HashSet<>(entries.publishedKeys(cursor));
             if (isActive()) {
-                store.bucket(cursor).forEach(entry -> keys.add(entry.key()));
+                store.bucket(cursor).entries().forEach(entry -> keys.add(entry.key()));
             }
             for (QualifiedMapKey key : keys) {
                 MapStoreGossipSynchronizer.Result result = isActive()

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /**
@@ -69,15 +70,15 @@ final class AntiEntropyPullSession {
         BitSet unknown = new BitSet();
         unknown.set(0, fingerprints.length);
         Queue<VersionedMapEntry> missing = new ArrayDeque<>();
-        for (int bucket : fetch.buckets().stream().toArray()) {
-            for (VersionedMapEntry entry : store.bucket(bucket)) {
-                int index = fingerprints.length == 0 ? -1 : Arrays.binarySearch(fingerprints, entry.fingerprint());
-                if (index < 0) {
-                    missing.add(entry);
-                } else {
-                    unknown.clear(index);
-                }
+        LongPredicate isMissing = fingerprint -> {
+            int index = Arrays.binarySearch(fingerprints, fingerprint);
+            if (index >= 0) {
+                unknown.clear(index);
             }
+            return index < 0;
+        };
+        for (int bucket : fetch.buckets().stream().toArray()) {
+            missing.addAll(store.bucket(bucket).select(isMissing));
         }
         queue.addResponse(
                 missing,
@@ -116,10 +117,8 @@ final class AntiEntropyPullSession {
     }
 
     private void purgeRemoved(int bucket, long[] unknown) {
-        for (VersionedMapEntry entry : store.bucket(bucket)) {
-            if (peerSeen.covers(entry)
-                    && Arrays.binarySearch(unknown, entry.fingerprint()) >= 0
-                    && !olderAtPeer.contains(entry.key())) {
+        for (VersionedMapEntry entry : store.bucket(bucket).select(own -> Arrays.binarySearch(unknown, own) >= 0)) {
+            if (peerSeen.covers(entry) && !olderAtPeer.contains(entry.key())) {
                 store.purge(entry);
             }
         }
@@ -150,10 +149,8 @@ final class AntiEntropyPullSession {
             cursor = next >= 0 ? next : remaining.nextSetBit(0);
             remaining.clear(cursor);
             buckets.set(cursor);
-            for (VersionedMapEntry entry : store.bucket(cursor)) {
-                fingerprints.add(entry.fingerprint());
-                count++;
-            }
+            store.bucket(cursor).forEachFingerprint(fingerprints);
+            count += store.bucket(cursor).size();
         }
         send(new ReplicationMessage.Fetch(buckets, fingerprints.build().sorted().toArray()));
     }

@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.maps.replication;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.SuspectLifetimes;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -76,16 +77,15 @@ final class LifetimeCheck {
             // Any odd step visits every bucket. It varies, so that the samples are not those that a broken pull
             // corrected.
             int bucket = (firstBucket + visited++ * (2 * firstBucket + 1)) % LocalMapEntryStore.BUCKETS;
-            if ((fetchesAll || suspects.hasDelayedIn(bucket))
-                    && store.bucket(bucket).stream().anyMatch(SuspectLifetimes::hasLifetime)) {
+            long[] wanted = suspects.fingerprintsIn(bucket, store.bucket(bucket), fetchesAll);
+            if (wanted.length > 0) {
                 buckets.set(bucket);
-                for (VersionedMapEntry entry : store.bucket(bucket)) {
-                    if (fetchesAll ? SuspectLifetimes.hasLifetime(entry) : suspects.isDelayed(entry)) {
-                        values++;
-                    } else {
-                        fingerprints.add(entry.fingerprint());
+                values += wanted.length;
+                store.bucket(bucket).forEachFingerprint(fingerprint -> {
+                    if (Arrays.binarySearch(wanted, fingerprint) < 0) {
+                        fingerprints.add(fingerprint);
                     }
-                }
+                });
             }
         }
         return buckets.isEmpty()

@@ -4,8 +4,6 @@ package io.gossip.cluster.internal.maps.store;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * one. A tombstone that has to go for another reason leaves a {@linkplain RemovalRecords record}. When a value meets its
  * record, the key is known again, and the removal is {@linkplain #takeRemovalsToRepeat repeated} for the other members.
  *
- * <p><b>Threads:</b> one thread modifies the store. {@link #get}, {@link #bucket} and {@link #usage} may be called from any thread.
+ * <p><b>Threads:</b> one thread modifies the store. {@link #get} and {@link #usage} may be called from any thread.
  */
 public final class LocalMapEntryStore {
     /** The number of buckets; part of the protocol. */
@@ -56,7 +54,7 @@ public final class LocalMapEntryStore {
      */
     public record Usage(String name, long entries, long bytes) {}
 
-    private final List<Map<QualifiedMapKey, VersionedMapEntry>> buckets = new ArrayList<>(BUCKETS);
+    private final List<Bucket> buckets = new ArrayList<>(BUCKETS);
     private final long[] hashes = new long[BUCKETS];
     private final long[] nextSweepMillis = new long[BUCKETS];
     private final Map<String, MapIndex> maps = new ConcurrentHashMap<>();
@@ -90,7 +88,7 @@ public final class LocalMapEntryStore {
         this.limitBytes = limitBytes;
         this.removals = new RemovalRecords(limitBytes / 8);
         for (int i = 0; i < BUCKETS; i++) {
-            buckets.add(new ConcurrentHashMap<>());
+            buckets.add(new Bucket());
         }
         Arrays.fill(nextSweepMillis, VersionedMapEntry.NEVER);
     }
@@ -100,9 +98,8 @@ public final class LocalMapEntryStore {
         return buckets.get(key.bucket()).get(key);
     }
 
-    /** {@return a live view of one bucket, including tombstones} */
-    public Collection<VersionedMapEntry> bucket(int index) {
-        return Collections.unmodifiableCollection(buckets.get(index).values());
+    public Bucket bucket(int index) {
+        return buckets.get(index);
     }
 
     /** {@return a copy of the hashes of all buckets} */
@@ -203,7 +200,7 @@ public final class LocalMapEntryStore {
 
     /** Sets the {@link VersionedMapEntry#publishedExpiry} of the current entry of a key. */
     public void setPublishedExpiry(VersionedMapEntry current, long wallMillis) {
-        buckets.get(current.key().bucket()).put(current.key(), current.withPublishedExpiry(wallMillis));
+        replace(current, current.withPublishedExpiry(wallMillis));
     }
 
     /** {@return the timestamps of the removals that have no tombstone, and that another member was found to lack} */
@@ -245,7 +242,8 @@ public final class LocalMapEntryStore {
     }
 
     private void delete(VersionedMapEntry current) {
-        buckets.get(current.key().bucket()).remove(current.key());
+        int index = current.key().bucket();
+        hashes[index] ^= buckets.get(index).remove(current.key());
         account(current, -1);
         index(current.key(), valueBytesOf(current), 0);
     }
@@ -284,7 +282,7 @@ public final class LocalMapEntryStore {
 
     private void sweepBucket(int index, long nowMillis) {
         nextSweepMillis[index] = VersionedMapEntry.NEVER;
-        for (VersionedMapEntry entry : buckets.get(index).values()) {
+        for (VersionedMapEntry entry : buckets.get(index).entries()) {
             if (sweepTime(entry) > nowMillis) {
                 sweepAt(index, sweepTime(entry));
             } else if (entry.value() != null) {
@@ -307,7 +305,7 @@ public final class LocalMapEntryStore {
     private void evictTombstones() {
         while (tombstoneBytes > limitBytes / 4) {
             evictionCursor = (evictionCursor + 1) % BUCKETS;
-            for (VersionedMapEntry entry : buckets.get(evictionCursor).values()) {
+            for (VersionedMapEntry entry : buckets.get(evictionCursor).entries()) {
                 if (entry.value() == null) {
                     purge(entry);
                 }
@@ -317,7 +315,7 @@ public final class LocalMapEntryStore {
 
     private void replace(@Nullable VersionedMapEntry current, VersionedMapEntry entry) {
         int index = entry.key().bucket();
-        buckets.get(index).put(entry.key(), entry);
+        hashes[index] ^= buckets.get(index).put(entry);
         sweepAt(index, sweepTime(entry));
         account(entry, 1);
         if (current != null) {
@@ -327,7 +325,6 @@ public final class LocalMapEntryStore {
     }
 
     private void account(VersionedMapEntry entry, int sign) {
-        hashes[entry.key().bucket()] ^= entry.fingerprint();
         long bytes = sign * entry.bytes();
         if (entry.value() == null) {
             tombstoneBytes += bytes;
@@ -347,7 +344,7 @@ public final class LocalMapEntryStore {
         }
     }
 
-    /** The index needs an instance of its own. It shares the map name, a copy of which would cost more heap than the key. */
+    /** The indexes need their own instance. It shares the map name, a copy of which would cost more heap than the key. */
     private QualifiedMapKey ownCopy(QualifiedMapKey key) {
         MapIndex index = maps.get(key.map());
         return new QualifiedMapKey(index == null ? key.map() : index.name(), key.key());

@@ -6,11 +6,11 @@ public final class QualifiedMapKey implements Comparable<QualifiedMapKey> {
     private final String map;
     private final String key;
 
-    /**
-     * The position in the {@link MapIndex}, if this is a store's own instance. It is no part of the key's value, and it takes
-     * no heap, because it fills the padding of the object.
-     */
+    /** The position in the {@link MapIndex}, if this is a store's own instance. It is no part of the key's value. */
     int position;
+
+    /** Likewise, the position in the {@link Bucket}. */
+    int slot;
 
     /** Creates a key from the name of the map and the serialized key within that map. */
     public QualifiedMapKey(String map, String key) {

@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.store;
 
-import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +21,10 @@ public final class SuspectLifetimes {
     /** Beyond this number of delayed entries, all values in their buckets are suspect. */
     private static final int MAX_KEYS = 65_536;
 
-    private final Set<QualifiedMapKey> delayed = new HashSet<>();
-    private final BitSet delayedBuckets = new BitSet();
+    /** The keys of the delayed entries, by bucket. */
+    private final Map<Integer, Set<QualifiedMapKey>> delayed = new HashMap<>();
+
+    private int delayedCount;
     private @Nullable VersionVector seenAtSuspend;
     private long pausedMillis;
     private long suspendedMillis;
@@ -33,9 +38,9 @@ public final class SuspectLifetimes {
 
     /** Suspects an entry that may have waited during a pause. */
     public void addDelayed(VersionedMapEntry entry) {
-        if (hasLifetime(entry) && delayed.size() < MAX_KEYS) {
-            delayed.add(entry.key());
-            delayedBuckets.set(entry.key().bucket());
+        if (hasLifetime(entry) && delayedCount < MAX_KEYS) {
+            Set<QualifiedMapKey> keys = delayed.computeIfAbsent(entry.key().bucket(), bucket -> new HashSet<>());
+            delayedCount += keys.add(entry.key()) ? 1 : 0;
         }
     }
 
@@ -48,7 +53,7 @@ public final class SuspectLifetimes {
 
     public void clearPauses() {
         delayed.clear();
-        delayedBuckets.clear();
+        delayedCount = 0;
         pausedMillis = 0;
     }
 
@@ -70,12 +75,25 @@ public final class SuspectLifetimes {
         return seenAtSuspend != null;
     }
 
-    public boolean hasDelayedIn(int bucket) {
-        return delayedBuckets.get(bucket);
+    /** {@return the sorted fingerprints of the suspect values in the bucket with this index} */
+    public long[] fingerprintsIn(int index, Bucket bucket, boolean includesSuspend) {
+        Set<QualifiedMapKey> keys = delayed.getOrDefault(index, Set.of());
+        if (keys.isEmpty() && !includesSuspend) {
+            return new long[0];
+        }
+        Stream<VersionedMapEntry> entries = includesSuspend || delayedCount == MAX_KEYS
+                ? bucket.entries().stream()
+                : keys.stream().map(bucket::get).filter(Objects::nonNull);
+        return entries.filter(SuspectLifetimes::hasLifetime)
+                .mapToLong(VersionedMapEntry::fingerprint)
+                .sorted()
+                .toArray();
     }
 
-    public boolean isDelayed(VersionedMapEntry entry) {
-        return hasLifetime(entry) && (delayed.size() == MAX_KEYS || delayed.contains(entry.key()));
+    private boolean isDelayed(VersionedMapEntry entry) {
+        return hasLifetime(entry)
+                && (delayedCount == MAX_KEYS
+                        || delayed.getOrDefault(entry.key().bucket(), Set.of()).contains(entry.key()));
     }
 
     /** {@return whether a value was here during the suspected suspend, so that it has grown as much as all others} */
@@ -84,7 +102,7 @@ public final class SuspectLifetimes {
     }
 
     /** {@return whether an entry is a value with a time to live} */
-    public static boolean hasLifetime(VersionedMapEntry entry) {
+    private static boolean hasLifetime(VersionedMapEntry entry) {
         return entry.value() != null && entry.expiresAtMillis() != VersionedMapEntry.NEVER;
     }
 }

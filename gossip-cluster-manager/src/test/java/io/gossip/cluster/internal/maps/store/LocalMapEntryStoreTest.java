@@ -4,7 +4,6 @@ package io.gossip.cluster.internal.maps.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore.Merge;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -140,7 +139,7 @@ class LocalMapEntryStoreTest {
     private void assertIndexAgreesWithBuckets(String map, long nowMillis) {
         List<VersionedMapEntry> values = IntStream.range(0, LocalMapEntryStore.BUCKETS)
                 .mapToObj(store::bucket)
-                .flatMap(Collection::stream)
+                .flatMap(bucket -> bucket.entries().stream())
                 .filter(entry -> entry.key().map().equals(map) && entry.valueAt(nowMillis) != null)
                 .toList();
         assertThat(store.size(map, nowMillis)).isEqualTo(values.size());
