@@ -111,7 +111,7 @@ public final class RaftGroupMember {
                 new RaftGroupClient(self, environment, this::send, lease, this::sessionEnded, bootstrap::describeWait);
         this.locks = new LockAcquireReleaseTracker(client, lease, environment);
         this.listings = new ListingClient(self, environment, this::send);
-        this.ticker = new Ticker(environment, this::isIdle, this::tick);
+        this.ticker = new Ticker(environment, environment::nanoTime, this::isIdle, this::tick, environment::restEnded);
     }
 
     private void sessionEnded(long session) {

@@ -3,11 +3,12 @@ package io.gossip.consistent.internal.member;
 
 import static io.gossip.consistent.internal.group.RaftMemberSettings.TICK_MILLIS;
 
-import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.timer.TimerScheduler;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * The timer of a member's periodic work. A member that has been idle for a while <i>rests</i>: it skips all ticks but
@@ -23,7 +24,9 @@ final class Ticker {
     /** Longer than the waits in ticks that follow a change of the membership or the leader. */
     private static final int TICKS_BEFORE_REST = 40;
 
-    private final RaftMemberEnvironment environment;
+    private final TimerScheduler timers;
+    private final LongSupplier nanoTime;
+    private final Runnable onRestEnded;
     private final BooleanSupplier isIdle;
     private final LongConsumer work;
     private TimerHandle timer = TimerHandle.NONE;
@@ -33,8 +36,15 @@ final class Ticker {
     private boolean isResting;
 
     /** Creates a stopped timer. {@code work} is given the number of each tick, which also counts the skipped ones. */
-    Ticker(RaftMemberEnvironment environment, BooleanSupplier isIdle, LongConsumer work) {
-        this.environment = environment;
+    Ticker(
+            TimerScheduler timers,
+            LongSupplier nanoTime,
+            BooleanSupplier isIdle,
+            LongConsumer work,
+            Runnable onRestEnded) {
+        this.timers = timers;
+        this.nanoTime = nanoTime;
+        this.onRestEnded = onRestEnded;
         this.isIdle = isIdle;
         this.work = work;
     }
@@ -47,15 +57,24 @@ final class Ticker {
     private void tick() {
         long number = next;
         boolean mayRest = number % TICKS_BETWEEN_KEEP_ALIVES == 0;
-        if (mayRest && !isIdle.getAsBoolean()) {
-            endRest();
+        boolean isBusy = mayRest;
+        try {
+            isBusy = mayRest && !isIdle.getAsBoolean();
+        } finally { // the ticks end leases, so they must outlast a bug in the check
+            if (isBusy) {
+                endRest();
+            }
+            schedule(mayRest && number - busyTick >= TICKS_BEFORE_REST);
+            work.accept(number);
         }
-        isResting = mayRest && number - busyTick >= TICKS_BEFORE_REST;
-        int ticks = isResting ? TICKS_BETWEEN_KEEP_ALIVES : 1;
+    }
+
+    private void schedule(boolean rests) {
+        isResting = rests;
+        int ticks = rests ? TICKS_BETWEEN_KEEP_ALIVES : 1;
         next += ticks;
-        restEndNanos = environment.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ticks * TICK_MILLIS);
-        timer = environment.setTimer(ticks * TICK_MILLIS, this::tick);
-        work.accept(number);
+        restEndNanos = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(ticks * TICK_MILLIS);
+        timer = timers.setTimer(ticks * TICK_MILLIS, this::tick);
     }
 
     boolean isResting() {
@@ -64,9 +83,9 @@ final class Ticker {
 
     /** Ends or postpones a rest. The next tick is at most one regular interval away. */
     void wake() {
-        if (isResting && TimeUnit.NANOSECONDS.toMillis(restEndNanos - environment.nanoTime()) > TICK_MILLIS) {
+        if (isResting && TimeUnit.NANOSECONDS.toMillis(restEndNanos - nanoTime.getAsLong()) > TICK_MILLIS) {
             timer.cancel();
-            timer = environment.setTimer(TICK_MILLIS, this::tick);
+            timer = timers.setTimer(TICK_MILLIS, this::tick);
         }
         endRest();
     }
@@ -75,7 +94,7 @@ final class Ticker {
         busyTick = next;
         if (isResting) {
             isResting = false;
-            environment.restEnded();
+            onRestEnded.run();
         }
     }
 
