@@ -2,6 +2,7 @@
 package io.gossip.core.identity;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The identity of one run of a member: its node id, generation and advertised gossip address. Two identities are equal
@@ -23,6 +24,9 @@ public final class NodeIdentity implements Comparable<NodeIdentity> {
     private final byte[] wireForm;
     private final int hash;
     private final long fingerprint;
+
+    /** Raft names the sender of each message by it. Threads that race compute equal strings. */
+    private @Nullable String text;
 
     /**
      * Creates an identity.
@@ -129,6 +133,11 @@ public final class NodeIdentity implements Comparable<NodeIdentity> {
     /** {@return {@code node-id/generation@host:port}, for logs} */
     @Override
     public String toString() {
-        return nodeId + "/" + Long.toUnsignedString(generation) + "@" + gossipAddress;
+        String cached = text;
+        if (cached == null) {
+            cached = nodeId + "/" + Long.toUnsignedString(generation) + "@" + gossipAddress;
+            text = cached;
+        }
+        return cached;
     }
 }

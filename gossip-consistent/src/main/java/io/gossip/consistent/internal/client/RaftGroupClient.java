@@ -19,8 +19,9 @@ import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -123,7 +124,9 @@ public final class RaftGroupClient {
     private final Supplier<String> bootstrapStatus;
     private final LeaderLocator locator;
     private final Deque<Call> queue = new ArrayDeque<>();
-    private final TreeMap<Long, Call> inFlight = new TreeMap<>();
+    /** By request number, in ascending order. */
+    private final Map<Long, Call> inFlight = new LinkedHashMap<>();
+
     private int windowCalls;
     private long windowCharacters;
     private long unsettledCharacters;
@@ -306,7 +309,8 @@ public final class RaftGroupClient {
         call.route = route;
         call.isDue = false;
         call.openAttempts++;
-        ClientRequest request = new ClientRequest(sessionToSend, call.number, inFlight.firstKey(), call.command);
+        long oldest = inFlight.keySet().iterator().next();
+        ClientRequest request = new ClientRequest(sessionToSend, call.number, oldest, call.command);
         sender.accept(route, new ConsistentDataMessage.Call(group, request));
     }
 

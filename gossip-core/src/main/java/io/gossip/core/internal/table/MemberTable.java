@@ -49,6 +49,10 @@ public final class MemberTable {
     private final Predicate<String> isGeneratedId;
     private final Member self;
     private final List<Member> byIdentity = new ArrayList<>();
+
+    /** The members that have been looked up by name, which Raft does for each message. */
+    private final Map<String, Member> byName = new HashMap<>();
+
     private final List<Member> byAddress = new ArrayList<>();
     private final List<Member> listed = new ArrayList<>();
     private final Set<Member> removed = new LinkedHashSet<>();
@@ -99,8 +103,13 @@ public final class MemberTable {
 
     /** {@return the listed or recently removed member with a {@linkplain Member#name name}, or null} */
     public @Nullable Member named(String name) {
+        Member known = byName.get(name);
+        if (known != null) {
+            return known;
+        }
         for (Member member : withId(name.substring(0, Math.max(0, name.lastIndexOf('/'))))) {
             if (member.name().equals(name)) {
+                byName.put(name, member);
                 return member;
             }
         }
@@ -318,6 +327,7 @@ public final class MemberTable {
 
     private void forget(Member member) {
         removed.remove(member);
+        byName.remove(member.name());
         byIdentity.remove(indexOf(byIdentity, member.identity()));
         withAddress(member.identity().gossipAddress()).remove(member);
     }
