@@ -15,6 +15,7 @@ enum SessionMetric {
     SESSIONS_NOT_FOUND("sessionsNotFound", "requests that did not find their session", "%,.0f", Better.UNRANKED),
     UPDATES_LOST("updatesLost", "confirmed updates that another member lacks", "%,.0f", Better.UNRANKED),
     FILL_TIME("fillSeconds", "time to write the entries", "%,.1f s", Better.LOWER),
+    FILL_WRITE_TIME("fillWriteSeconds", "the longest of those writes", "%,.1f s", Better.LOWER),
     ENTRIES("entries", "entries, at the member that sees the fewest", "%,.0f", Better.UNRANKED),
     IDLE_CPU("idlePercent", "CPU time of an idle member, share of one core", "%.2f %%", Better.LOWER),
     HEAP("heapMib", "heap per member after GC, mean", "%,.0f MiB", Better.LOWER),

@@ -33,7 +33,6 @@ public final class SessionServer extends VerticleBase {
     static final String HOST = "127.0.0.1";
 
     static final int VALUE_BYTES = 1_000;
-    private static final int FILL_ATTEMPTS = 3;
     private static final int CONCURRENT_OPERATIONS = 64;
     private static final String VISITS = "visits";
 
@@ -44,6 +43,7 @@ public final class SessionServer extends VerticleBase {
     private long pending;
     private long created;
     private long updated;
+    private long longestFillNanos;
 
     private SessionServer(int port) {
         this.port = port;
@@ -134,6 +134,7 @@ public final class SessionServer extends VerticleBase {
                 .put("pending", pending)
                 .put("created", created)
                 .put("updated", updated)
+                .put("longestFillNanos", longestFillNanos)
                 .put("threadsStarted", ManagementFactory.getThreadMXBean().getTotalStartedThreadCount())
                 .put("jitMillis", ManagementFactory.getCompilationMXBean().getTotalCompilationTime());
     }
@@ -151,17 +152,14 @@ public final class SessionServer extends VerticleBase {
     /** Puts entries of a session's size and lifetime directly into the map, which is much faster than visits. */
     private Future<Integer> fill(int count) {
         return sessionMap()
-                .compose(map -> repeat(count, i -> put(map, port + "-" + i, FILL_ATTEMPTS)))
+                .compose(map -> repeat(count, i -> timedPut(map, port + "-" + i)))
                 .map(count);
     }
 
-    /** With a million entries, a member can reject writes while it catches up after full GCs of several seconds. */
-    private Future<Void> put(AsyncMap<String, Object> map, String key, int attempts) {
+    private Future<Void> timedPut(AsyncMap<String, Object> map, String key) {
+        long startNanos = System.nanoTime();
         return map.put(key, randomValue(), SessionHandler.DEFAULT_SESSION_TIMEOUT)
-                .recover(failure -> {
-                    System.err.println("A write of the fill failed: " + failure);
-                    return attempts > 1 ? put(map, key, attempts - 1) : Future.failedFuture(failure);
-                });
+                .andThen(done -> longestFillNanos = Math.max(longestFillNanos, System.nanoTime() - startNanos));
     }
 
     private Future<Integer> createMaps(int count) {

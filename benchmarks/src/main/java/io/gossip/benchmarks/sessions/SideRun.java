@@ -242,6 +242,11 @@ final class SideRun {
         long fillStart = System.nanoTime();
         cluster.share(missing, SessionServerProcess::fill);
         result.put(SessionMetric.FILL_TIME, secondsSince(fillStart));
+        long longestNanos = members.stream()
+                .mapToLong(member -> member.counter("longestFillNanos"))
+                .max()
+                .orElseThrow();
+        result.put(SessionMetric.FILL_WRITE_TIME, longestNanos / 1e9);
         cluster.awaitStable();
         putEntries(
                 SessionMetric.ENTRIES,
