@@ -56,14 +56,19 @@ public final class ArchitectureChecks {
      *
      * @param tiers the names of the packages relative to {@code root}, which itself has the empty name
      * @param isExempt whether a package, by its relative name, may use a top-level class regardless of these rules
-     * @throws AssertionError if a rule is broken
+     * @throws AssertionError if a rule is broken, or there are no classes
      */
     public static void checkTiers(
             JavaClasses types, String root, List<Set<String>> tiers, BiPredicate<String, String> isExempt) {
+        if (types.isEmpty()) {
+            throw new AssertionError("there are no classes to check in " + root);
+        }
         Map<String, Integer> tierOf = new HashMap<>();
         for (int tier = 0; tier < tiers.size(); tier++) {
             for (String name : tiers.get(tier)) {
-                tierOf.put(name, tier);
+                if (tierOf.put(name, tier) != null) {
+                    throw new AssertionError("'" + name + "' is in more than one tier");
+                }
             }
         }
         Map<String, Set<String>> uses = new TreeMap<>();
