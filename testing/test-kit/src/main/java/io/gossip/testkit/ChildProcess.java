@@ -123,7 +123,7 @@ public class ChildProcess {
     }
 
     private void signal(String signal) {
-        Programs.run(List.of("sh", "-c", "kill -" + signal + " " + process.pid()));
+        Programs.run(List.of("sh", "-c", "kill -" + signal + " " + process.pid()), Programs.SHORT);
     }
 
     private void read(Consumer<String> onLine, Runnable onEnd) {

@@ -22,17 +22,22 @@ public class Cluster<M extends ChildProcess> implements AutoCloseable {
 
     /** Creates a new directory in {@code target/SUITE}. */
     public Cluster(String suite, String name) {
-        this.name = name;
-        try {
-            directory = Files.createTempDirectory(Files.createDirectories(Path.of("target", suite)), name + "-");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        this(name, createDirectory(suite, name));
     }
 
-    /** Adds the member that {@code start} creates from the path of its log. */
+    /** Uses a directory that exists. */
+    public Cluster(String name, Path directory) {
+        this.name = name;
+        this.directory = directory;
+    }
+
+    /** Adds the member that {@code start} creates from the path of its log. A name that is used again gets a new log. */
     public final M add(String memberName, Function<Path, M> start) {
-        M member = start.apply(directory.resolve(memberName + ".log"));
+        Path log = directory.resolve(memberName + ".log");
+        for (int number = 2; Files.exists(log); number++) {
+            log = directory.resolve(memberName + "." + number + ".log");
+        }
+        M member = start.apply(log);
         members.add(member);
         return member;
     }
@@ -54,6 +59,19 @@ public class Cluster<M extends ChildProcess> implements AutoCloseable {
 
     @Override
     public void close() {
-        members.forEach(ChildProcess::kill);
+        try {
+            members.forEach(ChildProcess::kill);
+        } finally {
+            // The wait for one member fails if this thread is interrupted, as it is at a test's timeout.
+            members.forEach(member -> member.handle().destroyForcibly());
+        }
+    }
+
+    private static Path createDirectory(String suite, String name) {
+        try {
+            return Files.createTempDirectory(Files.createDirectories(Path.of("target", suite)), name + "-");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

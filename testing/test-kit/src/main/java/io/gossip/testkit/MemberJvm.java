@@ -121,7 +121,7 @@ public class MemberJvm extends ChildProcess {
             message = new JsonObject(line);
         } catch (DecodeException e) {
             // The JVM reports an OutOfMemoryError here, and a killed member may end in the middle of a message.
-            System.out.println(name() + ": " + line.substring(0, Math.min(line.length(), 200)));
+            System.err.println(name() + ": " + line.substring(0, Math.min(line.length(), 200)));
             return;
         }
         int id = message.getInteger("id");

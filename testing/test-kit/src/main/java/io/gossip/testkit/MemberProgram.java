@@ -3,12 +3,14 @@ package io.gossip.testkit;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
@@ -22,14 +24,34 @@ public final class MemberProgram {
 
     private MemberProgram() {}
 
-    /** Starts a clustered Vert.x that leaves gracefully on SIGTERM. From now on, an exception in the calling thread halts the JVM. */
-    public static Vertx join(ClusterManager manager) {
+    /**
+     * Halts the JVM after an exception in the calling thread, or when the parent process has ended. A member that is starting or is
+     * blocked in a command would not notice the end of its input. Watching the parent takes one thread.
+     */
+    public static void haltOnFailure() {
         Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
             failure.printStackTrace();
             Runtime.getRuntime().halt(1);
         });
-        Vertx vertx =
-                Vertx.builder().withClusterManager(manager).buildClustered().await();
+        ProcessHandle.current().parent().ifPresent(parent -> {
+            CompletableFuture<Void> unused =
+                    parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
+        });
+    }
+
+    /** Joins with the default options of Vert.x. */
+    public static Vertx join(ClusterManager manager) {
+        return join(manager, new VertxOptions());
+    }
+
+    /** Calls {@link #haltOnFailure}, and starts a clustered Vert.x that leaves gracefully on SIGTERM. */
+    public static Vertx join(ClusterManager manager, VertxOptions options) {
+        haltOnFailure();
+        Vertx vertx = Vertx.builder()
+                .with(options)
+                .withClusterManager(manager)
+                .buildClustered()
+                .await();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
         return vertx;
     }

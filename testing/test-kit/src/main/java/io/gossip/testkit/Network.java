@@ -249,7 +249,7 @@ public final class Network implements AutoCloseable {
                 "flush chain " + table + " wire"));
         String onlyIp = topology == Topology.SWITCHED ? "ether type ip " : "";
         rules.forEach(rule -> commands.add("add rule " + table + " wire " + onlyIp + rule));
-        Programs.run(inside(hub, List.of("nft", String.join("; ", commands))));
+        Programs.run(inside(hub, List.of("nft", String.join("; ", commands))), Programs.SHORT);
     }
 
     private long counter(String name) {
@@ -265,7 +265,7 @@ public final class Network implements AutoCloseable {
     }
 
     private static String shell(Process namespace, String... lines) {
-        return Programs.run(inside(namespace, List.of("sh", "-ec", String.join("\n", lines))));
+        return Programs.run(inside(namespace, List.of("sh", "-ec", String.join("\n", lines))), Programs.SHORT);
     }
 
     /** The id of a process that has ended may belong to another one, in this machine's own network. */
