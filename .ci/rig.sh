@@ -7,6 +7,9 @@
 # The prefix of a command that gets a network of its own, with only a loopback. It needs root.
 readonly ISOLATED=(unshare --net sh -c 'ip link set lo up && exec "$@"' sh)
 
+# The prefix of a background command that must end even if the script is killed, when no trap runs.
+readonly SUPERVISED=(setpriv --pdeathsig KILL)
+
 # Each wait may take timeout_seconds. A script that sets limit_seconds instead bounds its whole run.
 timeout_seconds=120 limit_seconds='' poll_seconds=0.2
 work_dir=''
@@ -72,7 +75,7 @@ add_switch() {
 
 # The machine's eth0 has no address yet. The other end of its cable is to-N.
 add_machine() { # N
-  unshare --net sleep infinity &
+  "${SUPERVISED[@]}" unshare --net sleep infinity &
   services+=("$!")
   machine[$1]=$!
   while [[ $(readlink "/proc/$!/ns/net") == "$(readlink /proc/$$/ns/net)" ]]; do sleep 0.01; done
@@ -83,7 +86,7 @@ add_machine() { # N
 
 launch() { # MEMBER MACHINE [VARIABLE=VALUE...] COMMAND...
   : >"$work_dir/$1.log"
-  nsenter --net --target "${machine[$2]}" env "${@:3}" >>"$work_dir/$1.log" 2>&1 &
+  "${SUPERVISED[@]}" nsenter --net --target "${machine[$2]}" env "${@:3}" >>"$work_dir/$1.log" 2>&1 &
   running[$1]=$!
 }
 
@@ -106,9 +109,14 @@ eventually() { # FAILURE COMMAND...
   done
 }
 
+has_exited() { [[ -n ${running[$1]:-} ]] && ! kill -0 "${running[$1]}" 2>/dev/null; } # MEMBER
+
+# The log is read last, because a member may log the line just before it exits.
 has_logged() { # MEMBER PATTERN TIMES
+  local exited=''
+  ! has_exited "$1" || exited=yes
   (($(grep -c -- "$2" "$work_dir/$1.log") >= $3)) && return 0
-  [[ -z ${running[$1]:-} ]] || kill -0 "${running[$1]}" 2>/dev/null || fail "$1 exited before it logged '$2'"
+  [[ -z $exited ]] || fail "$1 exited before it logged '$2'"
   return 1
 }
 
