@@ -4,6 +4,7 @@ package main
 
 import (
 	"bufio"
+	"encoding/json"
 	"fmt"
 	"net/netip"
 	"os"
@@ -19,7 +20,19 @@ func (verdicts) NotifyLeave(other *memberlist.Node) { report("dead", other) }
 func (verdicts) NotifyUpdate(*memberlist.Node)      {}
 
 func report(verdict string, other *memberlist.Node) {
-	fmt.Println(time.Now().UnixMilli(), verdict, other.Name)
+	send(0, "event", map[string]any{"millis": time.Now().UnixMilli(), "outcome": verdict + " " + other.Name})
+}
+
+// acknowledge responds to a command, or with the id 0 reports readiness.
+func acknowledge(id int) {
+	send(id, "result", map[string]any{"value": 0})
+}
+
+// send prints a message in the format of the class MemberProgram.
+func send(id int, kind string, body map[string]any) {
+	line, err := json.Marshal(map[string]any{"id": id, kind: body})
+	check(err)
+	fmt.Println(string(line))
 }
 
 // runMember runs one member for `.ci/detection`, with the input and output of the class DetectionMember.
@@ -36,11 +49,16 @@ func runMember(address, seed string) {
 		_, err = list.Join([]string{seed})
 		check(err)
 	}
-	fmt.Println("done 0")
+	acknowledge(0)
 	for input := bufio.NewScanner(os.Stdin); input.Scan(); {
-		if input.Text() == "rejoin" {
+		var request struct {
+			ID      int
+			Command string
+		}
+		check(json.Unmarshal(input.Bytes(), &request))
+		if request.Command == "rejoin" {
 			go list.Join([]string{seed})
 		}
-		fmt.Println("done 0")
+		acknowledge(request.ID)
 	}
 }

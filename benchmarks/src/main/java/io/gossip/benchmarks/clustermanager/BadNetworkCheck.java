@@ -2,8 +2,8 @@
 package io.gossip.benchmarks.clustermanager;
 
 import io.gossip.benchmarks.clustermanager.MemberDriver.Request;
+import io.gossip.testkit.Cluster;
 import io.gossip.testkit.Network;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,7 +19,7 @@ public final class BadNetworkCheck {
     private static final long TIMEOUT_MILLIS = 60_000;
 
     private final Network network = Network.switched();
-    private final List<MemberDriver> members = new ArrayList<>();
+    private final Cluster<MemberDriver> processes = new Cluster<>("benchmarks", "bad-network");
 
     private BadNetworkCheck() {}
 
@@ -39,8 +39,8 @@ public final class BadNetworkCheck {
 
     private boolean passes(int cuts) {
         for (int host = 0; host < HOSTS; host++) {
-            members.add(MemberDriver.start(network, ManagerUnderTest.GOSSIP, host, "serve+ask"));
-            members.get(host).awaitDone();
+            BusMember.start(processes, network, ManagerUnderTest.GOSSIP, host, "serve+ask")
+                    .awaitReady();
         }
         Set<Integer> all = IntStream.range(0, HOSTS).boxed().collect(Collectors.toSet());
         boolean passed = reach("without packet loss: all members", all);
@@ -67,7 +67,8 @@ public final class BadNetworkCheck {
         long begin = System.currentTimeMillis();
         Set<String> servers = hosts.stream().map(network::address).collect(Collectors.toSet());
         boolean passed = ClientServerCluster.await(
-                () -> hosts.stream().allMatch(host -> reaches(members.get(host), begin, servers)), TIMEOUT_MILLIS);
+                () -> hosts.stream().allMatch(host -> reaches(processes.all().get(host), begin, servers)),
+                TIMEOUT_MILLIS);
         System.out.printf(
                 "--- %s reach one another%s, after %d ms%n",
                 what, passed ? "" : ": FAILED", System.currentTimeMillis() - begin);

@@ -1,35 +1,26 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.benchmarks.clustermanager;
 
+import io.gossip.testkit.Cluster;
+import io.gossip.testkit.Network;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
-import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
-import java.io.BufferedReader;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An event bus member in its own process, which exits with its parent. For each request it prints the send time in
- * epoch milliseconds and the responder. For each command on standard input it prints a duration or an amount.
+ * An event bus member in its own process. For each request it reports the send time and the responder. The result of a
+ * command is a duration in milliseconds, or an amount.
  */
 public final class BusMember {
-    /** The responder that is printed for a request without a response. */
-    static final String NO_RESPONSE = "-";
-
-    /** The prefix of the lines that report the result of a command. */
-    static final String DONE = "done ";
-
     private static final long PAUSE_MILLIS = 20;
     private static final DeliveryOptions DELIVERY_OPTIONS = new DeliveryOptions().setSendTimeout(1_000);
 
@@ -43,80 +34,70 @@ public final class BusMember {
      * @throws IOException if commands cannot be read
      */
     public static void main(String[] args) throws IOException {
-        ProcessHandle.current().parent().ifPresent(BusMember::endWith);
         String host = args[1];
-        Vertx vertx = Vertx.builder()
-                .with(new VertxOptions().setEventBusOptions(new EventBusOptions().setHost(host)))
-                .withClusterManager(ManagerUnderTest.valueOf(args[0]).manager(host, args[2]))
-                .buildClustered()
-                .await();
+        Vertx vertx = BenchmarkMember.join(ManagerUnderTest.valueOf(args[0]).manager(host, args[2]), host);
         EventBus bus = vertx.eventBus();
         if (args[3].contains("serve")) {
             bus.consumer("service", request -> request.reply(host)).completion().await();
         }
-        done(ManagementFactory.getRuntimeMXBean().getUptime());
+        long startMillis = ManagementFactory.getRuntimeMXBean().getUptime();
         if (args[3].contains("ask")) {
             vertx.setPeriodic(PAUSE_MILLIS, timer -> ask(bus));
         }
-        BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (String line = commands.readLine(); line != null; line = commands.readLine()) {
-            execute(vertx, line.split(" ", -1));
-        }
+        BenchmarkMember.serve(startMillis, command -> execute(vertx, command));
     }
 
-    private static void endWith(ProcessHandle parent) {
-        CompletableFuture<Void> unused =
-                parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
-    }
-
-    private static void done(long amount) {
-        System.out.println(DONE + amount);
+    /** Starts a member that joins through host 0, and does not wait for it. See {@link #main} for the role. */
+    static MemberDriver start(
+            Cluster<MemberDriver> cluster, Network network, ManagerUnderTest kind, int host, String role) {
+        List<String> jvmOptions = List.of("-cp", System.getProperty("java.class.path"));
+        List<String> arguments = List.of(kind.name(), network.address(host), network.address(0), role);
+        return MemberDriver.start(cluster, network, host, jvmOptions, BusMember.class, arguments);
     }
 
     private static void ask(EventBus bus) {
         long sent = System.currentTimeMillis();
         bus.<String>request("service", "", DELIVERY_OPTIONS)
                 .map(Message::body)
-                .otherwise(NO_RESPONSE)
-                .onSuccess(responder -> System.out.println(sent + " " + responder));
+                .otherwise(BenchmarkMember.NO_RESPONSE)
+                .onSuccess(responder -> BenchmarkMember.report(sent, responder));
     }
 
-    private static void execute(Vertx vertx, String[] command) {
+    private static long execute(Vertx vertx, JsonObject command) {
+        int amount = command.getInteger("amount", 0);
         long begin = System.nanoTime();
-        switch (command[0]) {
+        return switch (command.getString("command")) {
             case "register-in-turn" -> {
                 List<MessageConsumer<Object>> consumers = new ArrayList<>();
-                for (int i = 0; i < Integer.parseInt(command[1]); i++) {
+                for (int i = 0; i < amount; i++) {
                     consumers.add(vertx.eventBus().consumer("in-turn." + i, message -> {}));
                     consumers.get(i).completion().await();
                 }
-                long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
+                long millis = millisSince(begin);
                 // Every round begins with the same consumers.
                 Future.all(consumers.stream().map(MessageConsumer::unregister).toList())
                         .await();
-                done(millis);
-                return;
+                yield millis;
             }
             case "register-at-once" -> {
                 List<Future<Void>> registered = new ArrayList<>();
-                for (int i = 0; i < Integer.parseInt(command[1]); i++) {
-                    registered.add(register(vertx, "at-once." + command[1] + "." + i));
+                for (int i = 0; i < amount; i++) {
+                    registered.add(register(vertx, "at-once." + amount + "." + i));
                 }
                 Future.all(registered).await();
+                yield millisSince(begin);
             }
-            case "heap" -> {
-                System.gc();
-                done(ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20);
-                return;
-            }
+            case "heap" -> BenchmarkMember.heapMebibytes();
             case "leave" -> {
                 vertx.close().await();
-                done(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
-                System.exit(0);
+                yield millisSince(begin);
             }
-            default -> throw new IllegalArgumentException("Unknown command: " + command[0]);
-        }
-        done(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
+            default -> throw new IllegalArgumentException("Unknown command: " + command);
+        };
+    }
+
+    private static long millisSince(long beginNanos) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNanos);
     }
 
     private static Future<Void> register(Vertx vertx, String address) {

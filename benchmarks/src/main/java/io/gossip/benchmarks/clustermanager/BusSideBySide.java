@@ -93,7 +93,7 @@ public final class BusSideBySide {
     private void registrations(ClientServerCluster trio, ManagerUnderTest kind) {
         MemberDriver client = trio.member(0);
         put("heap per member", kind, client.execute("heap") + " MiB");
-        client.execute("register-in-turn 100");
+        client.execute("register-in-turn", 100);
         put("500 registrations in turn, just after the start", kind, seconds(registerInTurn(client)));
         SteadyRate warmUp = new SteadyRate(WARM_UP_WINDOW);
         for (int round = 0; round < MAX_WARM_UP_ROUNDS && !warmUp.isSteady(); round++) {
@@ -104,13 +104,13 @@ public final class BusSideBySide {
             millis.add(registerInTurn(client));
         }
         put("500 registrations in turn, at a steady rate", kind, seconds(median(millis)));
-        put("500 registrations at once", kind, seconds(client.execute("register-at-once 500")));
-        put("20,000 registrations at once", kind, seconds(client.execute("register-at-once 20000")));
+        put("500 registrations at once", kind, seconds(client.execute("register-at-once", 500)));
+        put("20,000 registrations at once", kind, seconds(client.execute("register-at-once", 20_000)));
         put("heap per member with these registrations", kind, client.execute("heap") + " MiB");
     }
 
     private static long registerInTurn(MemberDriver client) {
-        return client.execute("register-in-turn 500");
+        return client.execute("register-in-turn", 500);
     }
 
     private void crash(ClientServerCluster trio, ManagerUnderTest kind) {
@@ -126,14 +126,14 @@ public final class BusSideBySide {
         put(
                 "requests lost: a server leaves gracefully",
                 kind,
-                trio.lossBy(() -> closeMillis = trio.leave(2), TIMEOUT_MILLIS));
+                trio.lossBy(() -> closeMillis = trio.member(2).leave(), TIMEOUT_MILLIS));
     }
 
     private void rollingRestart(ClientServerCluster trio, ManagerUnderTest kind) {
         Loss loss = trio.lossBy(
                 () -> {
                     for (int server = 1; server <= 2; server++) {
-                        trio.leave(server);
+                        trio.member(server).leave();
                         trio.startAgain(server);
                     }
                 },

@@ -2,6 +2,7 @@
 package io.gossip.benchmarks.clustermanager;
 
 import io.gossip.benchmarks.clustermanager.MemberDriver.Request;
+import io.gossip.testkit.Cluster;
 import io.gossip.testkit.Network;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ final class ClientServerCluster implements AutoCloseable {
 
     private final Network network;
     private final ManagerUnderTest kind;
+    private final Cluster<MemberDriver> processes = new Cluster<>("benchmarks", "event-bus");
     private final List<MemberDriver> members = new ArrayList<>();
     private final List<Long> startMillis = new ArrayList<>();
 
@@ -44,8 +46,8 @@ final class ClientServerCluster implements AutoCloseable {
     }
 
     private MemberDriver start(int host) {
-        MemberDriver member = MemberDriver.start(network, kind, host, host == 0 ? "ask" : "serve");
-        startMillis.add(member.awaitDone());
+        MemberDriver member = BusMember.start(processes, network, kind, host, host == 0 ? "ask" : "serve");
+        startMillis.add(member.awaitReady());
         return member;
     }
 
@@ -56,13 +58,6 @@ final class ClientServerCluster implements AutoCloseable {
 
     MemberDriver member(int host) {
         return members.get(host);
-    }
-
-    /** Stops a server gracefully, and returns the milliseconds that it took. */
-    long leave(int host) {
-        long millis = members.get(host).execute("leave");
-        members.get(host).awaitEnd();
-        return millis;
     }
 
     void startAgain(int host) {
@@ -133,6 +128,6 @@ final class ClientServerCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        members.forEach(MemberDriver::kill);
+        processes.close();
     }
 }

@@ -2,22 +2,19 @@
 package io.gossip.benchmarks.clustermanager;
 
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.testkit.Cluster;
 import io.gossip.testkit.Network;
 import io.gossip.transport.GossipNode;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.eventbus.EventBusOptions;
+import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.spi.cluster.ClusterManager;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,8 +24,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * A member that executes shared data commands from standard input and prints a number for each. Under load, it prints
- * the start time and the milliseconds of each operation. It exits when its input ends.
+ * A member that executes shared data commands. Under load, it reports the start time and the milliseconds of each
+ * operation.
  */
 public final class DataMember {
     /** The result of a failed command. */
@@ -74,48 +71,42 @@ public final class DataMember {
     public static void main(String[] args) throws IOException {
         System.setProperty("gossip.expected-members", "3");
         ClusterManager manager = ManagerUnderTest.valueOf(args[0]).manager(args[1], args[2]);
-        VertxOptions options = new VertxOptions().setEventBusOptions(new EventBusOptions().setHost(args[1]));
-        DataMember member = new DataMember(
-                Vertx.builder()
-                        .with(options)
-                        .withClusterManager(manager)
-                        .buildClustered()
-                        .await(),
-                manager);
-        System.out.println(BusMember.DONE + 0);
-        BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (String line = commands.readLine(); line != null; line = commands.readLine()) {
-            System.out.println(BusMember.DONE + member.execute(line.split(" ", -1)));
-        }
-        Runtime.getRuntime().halt(0);
+        DataMember member = new DataMember(BenchmarkMember.join(manager, args[1]), manager);
+        BenchmarkMember.serve(0, member::execute);
     }
 
     /** Starts a member that joins through the member at {@code seedHost}, and does not wait for it. */
-    static MemberDriver start(Network hosts, ManagerUnderTest kind, String classPath, int host, int seedHost) {
+    static MemberDriver start(
+            Cluster<MemberDriver> cluster,
+            Network hosts,
+            ManagerUnderTest kind,
+            String classPath,
+            int host,
+            int seedHost) {
         List<String> jvmOptions = List.of(COMMON_POOL, "-cp", classPath);
-        return MemberDriver.start(
-                hosts, host, jvmOptions, DataMember.class, kind.name(), hosts.address(host), hosts.address(seedHost));
+        List<String> arguments = List.of(kind.name(), hosts.address(host), hosts.address(seedHost));
+        return MemberDriver.start(cluster, hosts, host, jvmOptions, DataMember.class, arguments);
     }
 
     /** {@return whether a member sees all three members and can write} */
     static boolean isWorking(MemberDriver member) {
-        return member.execute("members") == 3 && member.execute("add 0") != FAILED;
+        return member.execute("members") == 3 && member.execute("add", 0) != FAILED;
     }
 
-    private long execute(String[] command) {
-        return switch (command[0]) {
+    private long execute(JsonObject command) {
+        return switch (command.getString("command")) {
             case "members" -> manager.getNodes().size();
             case "leads" -> leads() ? 1 : 0;
-            case "add" -> outcome(counter.addAndGet(Long.parseLong(command[1])));
+            case "add" -> outcome(counter.addAndGet(command.getLong("amount")));
             case "lock" -> outcome(vertx.sharedData().getLock("door").map(1L));
             case "win" -> outcome(map.putIfAbsent("gold", manager.getNodeId()).map(former -> former == null ? 1L : 0L));
             case "latency" -> {
-                List<Long> nanos = measure(command[1], 1, Long.parseLong(command[2]));
+                List<Long> nanos = measure(command.getString("operation"), 1, command.getLong("millis"));
                 yield hasFailed ? FAILED : BusSideBySide.median(nanos);
             }
             case "throughput" -> {
                 long begin = System.nanoTime();
-                int count = measure(command[1], IN_FLIGHT, Long.parseLong(command[2]))
+                int count = measure(command.getString("operation"), IN_FLIGHT, command.getLong("millis"))
                         .size();
                 yield hasFailed ? FAILED : count * TimeUnit.SECONDS.toNanos(1) / (System.nanoTime() - begin);
             }
@@ -133,13 +124,11 @@ public final class DataMember {
                 ClientServerCluster.await(() -> open.get() == 0, 2 * TIMEOUT_MILLIS);
                 yield 0;
             }
-            case "heap" -> {
-                System.gc();
-                yield ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
-            }
-            case "threads" -> ManagementFactory.getThreadMXBean().getThreadCount();
+            case "heap" -> BenchmarkMember.heapMebibytes();
+            // The thread with which MemberProgram watches the parent process does not count.
+            case "threads" -> ManagementFactory.getThreadMXBean().getThreadCount() - 1;
             case "leave" -> vertx.close().map(0L).await();
-            default -> throw new IllegalArgumentException("Unknown command: " + command[0]);
+            default -> throw new IllegalArgumentException("Unknown command: " + command);
         };
     }
 
@@ -211,8 +200,9 @@ public final class DataMember {
         }
         long begin = System.currentTimeMillis();
         perform(operation).timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).onComplete(done -> {
-            System.out.println(begin + " "
-                    + (done.succeeded() ? Long.toString(System.currentTimeMillis() - begin) : BusMember.NO_RESPONSE));
+            BenchmarkMember.report(
+                    begin,
+                    done.succeeded() ? Long.toString(System.currentTimeMillis() - begin) : BenchmarkMember.NO_RESPONSE);
             vertx.setTimer(PAUSE_MILLIS, timer -> load(operation));
         });
     }

@@ -2,6 +2,7 @@
 package io.gossip.benchmarks.clustermanager;
 
 import io.gossip.benchmarks.clustermanager.MemberDriver.Request;
+import io.gossip.testkit.Cluster;
 import io.gossip.testkit.Network;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ public final class DataSideBySide {
     private final ComparisonTable table;
     private final ManagerUnderTest kind;
     private final Network hosts;
+    private final Cluster<MemberDriver> processes = new Cluster<>("benchmarks", "consistent-faults");
     private final List<MemberDriver> members = new ArrayList<>();
 
     private DataSideBySide(ComparisonTable table, ManagerUnderTest kind, Network hosts) {
@@ -82,7 +84,7 @@ public final class DataSideBySide {
     }
 
     private void run(Trial trial) {
-        try {
+        try (processes) {
             for (int host = 0; host < 3; host++) {
                 members.add(start(host, 0));
             }
@@ -93,14 +95,13 @@ public final class DataSideBySide {
                 case ROLLING -> rollingRestart();
                 case CUT -> cut();
             }
-        } finally {
-            members.forEach(MemberDriver::kill);
         }
     }
 
     private MemberDriver start(int host, int other) {
-        MemberDriver member = DataMember.start(hosts, kind, System.getProperty("java.class.path"), host, other);
-        member.awaitDone();
+        MemberDriver member =
+                DataMember.start(processes, hosts, kind, System.getProperty("java.class.path"), host, other);
+        member.awaitReady();
         return member;
     }
 
@@ -149,20 +150,17 @@ public final class DataSideBySide {
     private void rollingRestart() {
         members.forEach(member -> member.execute("load"));
         awaitWork(members);
-        List<MemberDriver> all = new ArrayList<>(members);
         long begin = System.currentTimeMillis();
         for (int turn = 0; turn < 3 * ROLLING_ROUNDS; turn++) {
             int host = turn % 3;
             members.get(host).execute("rest");
-            members.get(host).execute("leave");
-            members.get(host).kill();
+            members.get(host).leave();
             members.set(host, start(host, (host + 1) % 3));
             members.get(host).execute("load");
-            all.add(members.get(host));
         }
         awaitWork(members);
         members.forEach(member -> member.execute("rest"));
-        report("two rolling restarts", all, begin);
+        report("two rolling restarts", processes.all(), begin);
     }
 
     private void report(String row, List<MemberDriver> workers, long beginMillis) {
@@ -187,7 +185,7 @@ public final class DataSideBySide {
     }
 
     private void cut() {
-        members.get(0).execute("add 100");
+        members.get(0).execute("add", 100);
         ClientServerCluster.await(() -> false, 3_000); // lets Hazelcast write its backups
         MemberDriver isolated = leader();
         int host = members.indexOf(isolated);
@@ -206,14 +204,14 @@ public final class DataSideBySide {
                 kind,
                 sides.stream().filter(side -> side.execute("win") == 1).count());
         int confirmed = 100
-                + (other.execute("add 10") == DataMember.FAILED ? 0 : 10)
-                + (isolated.execute("add 20") == DataMember.FAILED ? 0 : 20);
+                + (other.execute("add", 10) == DataMember.FAILED ? 0 : 10)
+                + (isolated.execute("add", 20) == DataMember.FAILED ? 0 : 20);
         hosts.reconnect(host);
         awaitCluster();
         ClientServerCluster.await(() -> false, 10_000); // Hazelcast merges the data later than the membership.
         table.put(
                 "leader partitioned: acknowledged counter value; value after healing",
                 kind,
-                confirmed + "; " + other.execute("add 0"));
+                confirmed + "; " + other.execute("add", 0));
     }
 }

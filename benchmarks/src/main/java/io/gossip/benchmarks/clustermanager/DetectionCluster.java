@@ -2,6 +2,7 @@
 package io.gossip.benchmarks.clustermanager;
 
 import io.gossip.benchmarks.clustermanager.MemberDriver.Request;
+import io.gossip.testkit.Cluster;
 import io.gossip.testkit.Network;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +17,7 @@ import java.util.stream.IntStream;
 
 /**
  * Processes like {@link DetectionMember} on a {@link Network#switched switch}, and their verdicts about each other. Members are
- * named by their host, and host 0 is the seed node. All times are the epoch milliseconds that the members printed, so
+ * named by their host, and host 0 is the seed node. All times are the epoch milliseconds that the members reported, so
  * they do not depend on how often this class looks.
  */
 final class DetectionCluster {
@@ -29,7 +30,7 @@ final class DetectionCluster {
 
     private final Network network = Network.switched();
     private final List<String> program;
-    private final Path logs;
+    private final Cluster<MemberDriver> processes;
     private final MemberDriver[] members;
 
     /** Each process of a host has another port, so that verdicts about its predecessors do not count for it. */
@@ -39,7 +40,7 @@ final class DetectionCluster {
 
     DetectionCluster(int size, List<String> program, Path logs) {
         this.program = program;
-        this.logs = logs;
+        processes = new Cluster<>("detection", logs);
         members = new MemberDriver[size];
         starts = new int[size];
         network.heal();
@@ -56,12 +57,9 @@ final class DetectionCluster {
         starts[host]++;
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of(address(host), address(0), Integer.toString(port(host) + PEER_PORT_OFFSET)));
-        members[host] = new MemberDriver(
-                network,
-                host,
-                command,
-                ProcessBuilder.Redirect.to(logs.resolve(address(host) + ".log").toFile()));
-        members[host].awaitDone();
+        String name = address(host);
+        members[host] = processes.add(name, log -> new MemberDriver(name, network.at(host, command), log));
+        members[host].awaitReady();
     }
 
     MemberDriver member(int host) {

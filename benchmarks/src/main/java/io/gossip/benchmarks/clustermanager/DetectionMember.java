@@ -4,17 +4,16 @@ package io.gossip.benchmarks.clustermanager;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.testkit.MemberProgram;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Vertx;
-import java.io.BufferedReader;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 
 /**
- * A member with default settings for {@link DetectionRun}, which also runs on the jars of a release. It prints each
- * verdict as {@code EPOCH_MILLIS live|dead ADDRESS}, and confirms its start and each line of input.
+ * A member with default settings for {@link DetectionRun}, which also runs on the jars of a release. It reports each
+ * verdict as {@code live|dead ADDRESS}, and only acknowledges commands.
  */
 public final class DetectionMember {
     private DetectionMember() {}
@@ -26,6 +25,9 @@ public final class DetectionMember {
      * @throws IOException if the input cannot be read
      */
     public static void main(String[] args) throws IOException {
+        MemberProgram.haltOnFailure();
+        // Otherwise the first verdict would load the JSON codec, on the event loop of a member that has just joined.
+        String unused = new JsonObject("{}").encode();
         GossipNodeOptions options = new GossipNodeOptions()
                 .setListenAddress(args[0])
                 .addSeedNode(args[1])
@@ -34,25 +36,21 @@ public final class DetectionMember {
                 .compose(node -> node.observe(
                         first -> first.members().stream()
                                 .filter(member -> member.state() == MemberState.LIVE)
-                                .forEach(member -> print("live", member.identity())),
-                        events -> events.forEach(DetectionMember::print)))
+                                .forEach(member -> report("live", member.identity())),
+                        events -> events.forEach(DetectionMember::report)))
                 .await();
-        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        do {
-            System.out.println(BusMember.DONE + 0);
-        } while (input.readLine() != null);
-        Runtime.getRuntime().halt(0);
+        BenchmarkMember.serve(0, command -> 0);
     }
 
-    private static void print(ClusterEvent event) {
+    private static void report(ClusterEvent event) {
         if (event instanceof ClusterEvent.MemberAlive) {
-            print("live", event.identity());
+            report("live", event.identity());
         } else if (event instanceof ClusterEvent.MemberDead) {
-            print("dead", event.identity());
+            report("dead", event.identity());
         }
     }
 
-    private static void print(String verdict, NodeIdentity member) {
-        System.out.println(System.currentTimeMillis() + " " + verdict + " " + member.gossipAddress());
+    private static void report(String verdict, NodeIdentity member) {
+        BenchmarkMember.report(System.currentTimeMillis(), verdict + " " + member.gossipAddress());
     }
 }

@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.benchmarks.clustermanager;
 
-import io.gossip.testkit.ChildProcess;
+import io.gossip.testkit.Cluster;
+import io.gossip.testkit.MemberJvm;
 import io.gossip.testkit.Network;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
-/** Starts and controls the process of a member, such as a {@link BusMember}, and collects its output. */
-final class MemberDriver extends ChildProcess {
-    private static final long TIMEOUT_SECONDS = 120;
+/** The handle of a {@link BenchmarkMember}, which collects its events. */
+final class MemberDriver extends MemberJvm {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /**
      * A request, with its send time in epoch milliseconds and its outcome: the responder of a {@link BusMember}, or the
@@ -20,70 +20,61 @@ final class MemberDriver extends ChildProcess {
      */
     record Request(long sentMillis, String outcome) {
         boolean isLost() {
-            return outcome.equals(BusMember.NO_RESPONSE);
+            return outcome.equals(BenchmarkMember.NO_RESPONSE);
         }
     }
 
-    private final BlockingQueue<Long> done = new LinkedBlockingQueue<>();
     private final List<Request> requests = new ArrayList<>();
 
-    /** Starts a command whose output has the format of {@link BusMember}. */
-    MemberDriver(Network network, int host, List<String> command, ProcessBuilder.Redirect log) {
-        super(network.address(host), network.at(host, command), log, Duration.ofSeconds(TIMEOUT_SECONDS));
-        readLines(this::receive, () -> {});
+    /** Starts the process, and does not wait for it. */
+    MemberDriver(String name, List<String> command, Path log) {
+        super(name, command, log, TIMEOUT);
+        listen(this::collect, () -> {});
     }
 
-    /** Starts a member on a host. See {@link BusMember#main} for the role. */
-    static MemberDriver start(Network network, ManagerUnderTest kind, int host, String role) {
-        List<String> jvmOptions = List.of("-cp", System.getProperty("java.class.path"));
-        return start(
-                network,
-                host,
-                jvmOptions,
-                BusMember.class,
-                kind.name(),
-                network.address(host),
-                network.address(0),
-                role);
-    }
-
-    /** Starts a program whose output has the format of {@link BusMember}. */
+    /** Starts a program on a host. Unlike the members of tests, it runs with the optimizing JIT compiler. */
     static MemberDriver start(
-            Network network, int host, List<String> jvmOptions, Class<?> program, String... arguments) {
+            Cluster<MemberDriver> cluster,
+            Network network,
+            int host,
+            List<String> jvmOptions,
+            Class<?> program,
+            List<String> arguments) {
         List<String> options = new ArrayList<>(List.of("-Xmx512m"));
         options.addAll(jvmOptions);
-        return new MemberDriver(
-                network, host, java(options, program, List.of(arguments)), ProcessBuilder.Redirect.DISCARD);
+        List<String> command = network.at(host, java(options, program, arguments));
+        String name = network.address(host);
+        return cluster.add(name, log -> new MemberDriver(name, command, log));
     }
 
-    private void receive(String line) {
-        if (line.startsWith(BusMember.DONE)) {
-            done.add(Long.parseLong(line.substring(BusMember.DONE.length())));
-        } else {
-            int blank = line.indexOf(' ');
-            Request request = new Request(Long.parseLong(line.substring(0, blank)), line.substring(blank + 1));
-            synchronized (requests) {
-                requests.add(request);
-            }
+    private void collect(JsonObject event) {
+        synchronized (requests) {
+            requests.add(new Request(event.getLong("millis"), event.getString("outcome")));
         }
     }
 
-    /** {@return the result of the last command, or of the start} */
-    long awaitDone() {
-        try {
-            Long amount = done.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            if (amount == null) {
-                throw new IllegalStateException("A member did not respond within " + TIMEOUT_SECONDS + " s");
-            }
-            return amount;
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+    /** {@return the number that the member reports when it is ready} */
+    long awaitReady() {
+        return readiness().getLong("value");
     }
 
     long execute(String command) {
-        writeLine(command);
-        return awaitDone();
+        return execute(command, new JsonObject());
+    }
+
+    long execute(String command, int amount) {
+        return execute(command, JsonObject.of("amount", amount));
+    }
+
+    long execute(String command, JsonObject arguments) {
+        return call(command, arguments).getLong("value");
+    }
+
+    /** Closes the member's Vert.x and then ends its process. Returns the result of the command. */
+    long leave() {
+        long result = execute("leave");
+        kill();
+        return result;
     }
 
     /** {@return the completed requests that were sent at or after the given time} */

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.benchmarks.clustermanager;
 
+import io.gossip.benchmarks.SteadyRate;
+import io.gossip.testkit.Cluster;
 import io.gossip.testkit.Network;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,72 +31,78 @@ public final class SharedDataSpeed {
     /** A step of the warm-up, and a measurement of latency, take this part of the time of a measurement of throughput. */
     private static final int SHORT_DIVISOR = 4;
 
-    /** A cluster is steady when no operation has beaten its best throughput by this factor in {@link #STEADY_PASSES}. */
-    private static final double RISE = 1.05;
-
-    private static final int STEADY_PASSES = 2;
+    private static final int WARM_UP_WINDOW = 3;
     private static final int MAX_PASSES = 14;
+
+    private record Measurement(String quantity, String operation) {
+        @Override
+        public String toString() {
+            return quantity + " " + operation;
+        }
+    }
 
     /** One cluster, and its samples by measurement. */
     private static final class Side {
         private final String name;
-        private final List<MemberDriver> members = new ArrayList<>();
-        private final Map<String, List<Long>> samples = new HashMap<>();
+        private final List<MemberDriver> members;
+        private final Map<Measurement, List<Long>> samples = new HashMap<>();
         private String warmUp = "";
 
         Side(String name, ManagerUnderTest kind, String classPath, Network hosts, int firstHost) {
             this.name = name;
+            Cluster<MemberDriver> processes = new Cluster<>("benchmarks", "consistent-" + name);
             for (int host = firstHost; host < firstHost + MEMBERS; host++) {
-                MemberDriver member = DataMember.start(hosts, kind, classPath, host, firstHost);
-                members.add(member);
-                member.awaitDone();
+                DataMember.start(processes, hosts, kind, classPath, host, firstHost)
+                        .awaitReady();
             }
+            members = processes.all();
             if (!ClientServerCluster.await(
                     () -> members.stream().allMatch(DataMember::isWorking), START_TIMEOUT_MILLIS)) {
                 throw new IllegalStateException("The members of " + name + " did not form a cluster");
             }
         }
 
-        long measure(String measurement, int round, long millis) {
+        long measure(Measurement measurement, int round, long millis) {
             List<MemberDriver> followers = members.stream()
                     .filter(member -> member.execute("leads") == 0)
                     .toList();
             MemberDriver member = followers.get(round % followers.size());
-            long sample = member.execute(measurement + " " + millis);
+            long sample = member.execute(
+                    measurement.quantity(), JsonObject.of("operation", measurement.operation(), "millis", millis));
             if (sample == DataMember.FAILED || member.execute("clear") == DataMember.FAILED) {
                 throw new IllegalStateException("An operation failed on " + name + " while measuring " + measurement);
             }
             return sample;
         }
 
-        /** Repeats passes over all operations and both followers until the throughput is steady. */
+        /**
+         * Repeats passes over all operations and both followers until the geometric mean of their throughputs has stopped growing.
+         * On a noisy machine, some single operation sets a record in most passes.
+         */
         void warmUp(long stepMillis) {
             long beginNanos = System.nanoTime();
-            Map<String, Long> best = new HashMap<>();
-            int steadyPasses = 0;
-            for (int pass = 1; pass <= MAX_PASSES && steadyPasses < STEADY_PASSES; pass++) {
-                steadyPasses++;
+            SteadyRate steady = new SteadyRate(WARM_UP_WINDOW);
+            for (int pass = 1; pass <= MAX_PASSES && !steady.isSteady(); pass++) {
+                double product = 1;
                 for (String operation : DataMember.OPERATIONS) {
-                    String measurement = THROUGHPUT + " " + operation;
+                    Measurement measurement = new Measurement(THROUGHPUT, operation);
                     long rate = (measure(measurement, 0, stepMillis) + measure(measurement, 1, stepMillis)) / 2;
-                    if (rate > RISE * best.getOrDefault(operation, 0L)) {
-                        steadyPasses = 0;
-                    }
-                    best.merge(operation, rate, Math::max);
+                    product *= rate;
                     System.err.println("warm-up " + pass + ", " + measurement + ", " + name + ": " + rate);
                 }
+                steady.add(Math.pow(product, 1.0 / DataMember.OPERATIONS.size()));
             }
             warmUp = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beginNanos) + " s"
-                    + (steadyPasses < STEADY_PASSES ? ", not steady" : "");
+                    + (steady.isSteady() ? "" : ", not steady");
         }
 
-        void sample(String measurement, int round, long millis) {
+        void sample(Measurement measurement, int round, long millis) {
             long sample = measure(measurement, round, millis);
             samples.computeIfAbsent(measurement, first -> new ArrayList<>()).add(sample);
             System.err.println("round " + (round + 1) + ", " + measurement + ", " + name + ": " + sample);
         }
 
-        double median(String measurement) {
+        double median(Measurement measurement) {
             List<Long> sorted = Objects.requireNonNull(samples.get(measurement)).stream()
                     .sorted()
                     .toList();
@@ -134,7 +143,8 @@ public final class SharedDataSpeed {
                 for (String quantity : List.of(THROUGHPUT, LATENCY)) {
                     long duration = quantity.equals(THROUGHPUT) ? millis : shortMillis;
                     for (int turn = 0; turn < sides.size(); turn++) {
-                        sides.get((round + turn) % sides.size()).sample(quantity + " " + operation, round, duration);
+                        sides.get((round + turn) % sides.size())
+                                .sample(new Measurement(quantity, operation), round, duration);
                     }
                 }
             }
@@ -161,7 +171,7 @@ public final class SharedDataSpeed {
 
     private static void printRow(List<Side> sides, String quantity, String operation, DoubleFunction<String> format) {
         List<Double> medians = sides.stream()
-                .map(side -> side.median(quantity + " " + operation))
+                .map(side -> side.median(new Measurement(quantity, operation)))
                 .toList();
         String cells = String.join(" | ", medians.stream().map(format::apply).toList());
         System.out.printf(
