@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the dashboard shows without scrolling: the verdict first, and no empty panels. */
+/** Tests the part of the dashboard that is visible without scrolling: the health status comes first, and no panel is empty. */
 class FirstScreenIT {
     private static final Problem NO_QUORUM = new Problem(Kind.GROUP_UNAVAILABLE, "No quorum. Start the voters");
     private static final Problem NO_DATA = new Problem(Kind.MISSING_DATA, "No data. Check the peer port");

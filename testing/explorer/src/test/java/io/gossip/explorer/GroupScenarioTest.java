@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What happens to the Raft group when members crash and meet. */
+/** Tests the Raft group when members crash or discover each other. */
 @Tag("slow")
 class GroupScenarioTest {
     private static Scenario cluster(int size, Seeds seeds) {

@@ -11,7 +11,7 @@ import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import org.junit.jupiter.api.Test;
 
-/** What happens to logouts in a partition. */
+/** Tests logouts during a network partition. */
 class RemovalScenarioTest {
     private static Scenario partition(long millis) {
         return Scenario.of(1, 2, Seeds.ALL)

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What happens to sessions when members start and stop. */
+/** Tests web sessions while members start and stop. */
 class SessionScenarioTest {
     private static Scenario cluster(int size, Seeds seeds) {
         return cluster(1, size, seeds);

@@ -22,7 +22,7 @@ import java.util.logging.Level;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What members log about mistakes in their settings, and that they log no warning without one. */
+/** Tests that members log configuration errors, and that a correct configuration causes no warning. */
 class SetupScenarioTest {
     private static final String POD = "KUBERNETES_SERVICE_HOST";
 

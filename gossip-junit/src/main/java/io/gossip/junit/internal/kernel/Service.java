@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.junit.internal.kernel;
 
-/** What a port is used for. Firewall rules name this instead of a number, because members choose free ports by default. */
+/** The purpose of a port. Firewall rules name this instead of a number, because members choose free ports by default. */
 public enum Service {
     /** Any UDP port. */
     GOSSIP,
