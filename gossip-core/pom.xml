@@ -16,6 +16,7 @@
 
   <properties>
     <japicmp.skip>false</japicmp.skip>
+    <forkCount>2</forkCount> <!-- Almost every module waits for this one, so a core would be idle. -->
   </properties>
 
   <dependencies>

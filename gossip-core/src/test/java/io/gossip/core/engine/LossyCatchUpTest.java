@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Catch-up with the settings of a node, at an MTU of 1,500 bytes and a round trip of 0.9 ms, in virtual time. {@code
  * -Dgossip.randomSeed=N} selects another random seed.
  */
+@Tag("slow")
 class LossyCatchUpTest {
     private static final long RANDOM_SEED = Long.getLong("gossip.randomSeed", 1);
     private static final int UNFRAGMENTED_BYTES = 1_472;

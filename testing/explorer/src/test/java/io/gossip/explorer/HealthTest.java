@@ -39,12 +39,14 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Causes each problem in whole members, and compares the answers of the health checks with the table in the manual. */
+@Tag("slow")
 class HealthTest {
     private static final Path MANUAL = Path.of("../../docs/operations/monitoring.md");
     private static final String KILOBYTE = "x".repeat(1_000);

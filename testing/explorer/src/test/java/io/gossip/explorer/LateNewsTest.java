@@ -14,9 +14,11 @@ import io.vertx.core.Future;
 import io.vertx.core.spi.cluster.NodeInfo;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members that act before gossip has told them who has joined or left. */
+@Tag("slow")
 class LateNewsTest {
     private static Member start(Simulation simulation, Host host, Host seed) {
         Member member = host.start(new GossipNodeOptions().addSeedNode(seed.gossipAddress()));

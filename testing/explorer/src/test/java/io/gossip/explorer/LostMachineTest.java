@@ -27,12 +27,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The detection of a machine that has fallen silent, and what must not be mistaken for one. */
+@Tag("slow")
 class LostMachineTest {
     private static final Duration SETTLED = ofSeconds(30);
 

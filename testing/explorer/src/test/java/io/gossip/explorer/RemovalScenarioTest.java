@@ -9,9 +9,11 @@ import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.run.Outcome;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests logouts during a network partition. */
+@Tag("slow")
 class RemovalScenarioTest {
     private static Scenario partition(long millis) {
         return Scenario.of(1, 2, Seeds.ALL)

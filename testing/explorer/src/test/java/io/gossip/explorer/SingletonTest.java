@@ -18,12 +18,14 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
 import java.util.logging.Level;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Singletons and locks on whole members with default settings. */
+@Tag("slow")
 class SingletonTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
