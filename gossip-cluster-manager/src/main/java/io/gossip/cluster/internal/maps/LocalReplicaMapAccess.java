@@ -75,7 +75,7 @@ public final class LocalReplicaMapAccess {
     Future<byte @Nullable []> get(QualifiedMapKey key) {
         maps.recordRead();
         if (queuedWrites.get(key.bucket()) > 0 || !maps.isUpToDate()) {
-            return onNode(key.key().length(), () -> valueOf(key));
+            return onNode(key.length(), () -> valueOf(key));
         }
         byte[] value = valueOf(key);
         Promise<byte @Nullable []> result = callbacks.promise();
@@ -134,7 +134,7 @@ public final class LocalReplicaMapAccess {
      */
     Future<byte @Nullable []> write(QualifiedMapKey key, byte @Nullable [] value, long ttlMillis) {
         Promise<byte @Nullable []> result = callbacks.promise();
-        int keyChars = key.map().length() + key.key().length();
+        int keyChars = key.length();
         if (keyChars > MAX_KEY_CHARS) {
             if (value == null) {
                 result.complete(); // no such key can exist

@@ -129,7 +129,7 @@ final class MapStoreGossipSynchronizer {
         VersionedMapEntry current = store.get(key);
         if (former != null
                 && current != null
-                && former.expiresAtWallMillis() > current.publishedExpiry()
+                && former.expiresAtWallMillis() > store.publishedExpiry(current)
                 && former.isCopyOf(current)) {
             store.setPublishedExpiry(current, former.expiresAtWallMillis());
         }
@@ -212,7 +212,7 @@ final class MapStoreGossipSynchronizer {
     }
 
     private long expiryToPublish(VersionedMapEntry entry) {
-        long known = entry.publishedExpiry();
+        long known = store.publishedExpiry(entry);
         for (Copy copy : copies.of(entry.key())) {
             known = copy.entry().isCopyOf(entry) ? Math.max(known, copy.entry().expiresAtWallMillis()) : known;
         }

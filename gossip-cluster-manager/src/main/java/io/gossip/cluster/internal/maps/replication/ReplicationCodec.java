@@ -137,8 +137,7 @@ public final class ReplicationCodec {
         int bytes = Integer.BYTES;
         for (VersionedMapEntry entry : entries) {
             byte[] value = entry.value();
-            int maxTextBytes =
-                    3 * (entry.key().map().length() + entry.key().key().length());
+            int maxTextBytes = 3 * entry.key().length();
             bytes += ENTRY_HEADER_BYTES + maxTextBytes + (value == null ? 0 : value.length);
         }
         ByteBuffer out = buffers.apply(1 + bytes).put(type).putInt(entries.size());

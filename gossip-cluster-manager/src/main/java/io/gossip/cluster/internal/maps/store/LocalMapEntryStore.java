@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.maps.store;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,8 @@ public final class LocalMapEntryStore {
     private final RemovalRecords removals;
     /** Bounded by the number of records. */
     private final Map<QualifiedMapKey, Long> removalsToRepeat = new LinkedHashMap<>();
+    /** Bounded by the number of entries. It is kept outside them, because only the fallback to gossip needs it. */
+    private final Map<QualifiedMapKey, Long> publishedExpiries = new HashMap<>();
     /** The buckets with tombstones that are kept beyond their time. */
     private final BitSet overdueBuckets = new BitSet();
 
@@ -198,9 +201,18 @@ public final class LocalMapEntryStore {
         replace(current, current.expiringAt(current.expiresAtMillis() - millis));
     }
 
-    /** Sets the {@link VersionedMapEntry#publishedExpiry} of the current entry of a key. */
+    /**
+     * {@return the latest wall time of expiry with which a copy of a write has left the gossip state, or 0} It is not
+     * replicated, and ends when the write is replaced or expires.
+     */
+    public long publishedExpiry(VersionedMapEntry entry) {
+        VersionedMapEntry current = get(entry.key());
+        return current != null && current.hasVersionOf(entry) ? publishedExpiries.getOrDefault(entry.key(), 0L) : 0;
+    }
+
+    /** Sets the {@link #publishedExpiry} of the current entry of a key. */
     public void setPublishedExpiry(VersionedMapEntry current, long wallMillis) {
-        replace(current, current.withPublishedExpiry(wallMillis));
+        publishedExpiries.put(current.key(), wallMillis);
     }
 
     /** {@return the timestamps of the removals that have no tombstone, and that another member was found to lack} */
@@ -244,6 +256,7 @@ public final class LocalMapEntryStore {
     private void delete(VersionedMapEntry current) {
         int index = current.key().bucket();
         hashes[index] ^= buckets.get(index).remove(current.key());
+        publishedExpiries.remove(current.key());
         account(current, -1);
         index(current.key(), valueBytesOf(current), 0);
     }
@@ -320,6 +333,9 @@ public final class LocalMapEntryStore {
         account(entry, 1);
         if (current != null) {
             account(current, -1);
+            if (entry.value() == null || !entry.hasVersionOf(current)) {
+                publishedExpiries.remove(entry.key());
+            }
         }
         index(entry.key(), valueBytesOf(current), valueBytesOf(entry));
     }
@@ -347,7 +363,7 @@ public final class LocalMapEntryStore {
     /** The indexes need their own instance. It shares the map name, a copy of which would cost more heap than the key. */
     private QualifiedMapKey ownCopy(QualifiedMapKey key) {
         MapIndex index = maps.get(key.map());
-        return new QualifiedMapKey(index == null ? key.map() : index.name(), key.key());
+        return key.copy(index == null ? key.map() : index.name());
     }
 
     private static long valueBytesOf(@Nullable VersionedMapEntry entry) {

@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param expiresAtMillis the time on this member's monotonic clock at which the value ends or ended, or {@link #NEVER}
  * @param origin the process that made the write
  * @param sequence grows with each write of that origin
- * @param publishedExpiry the latest wall time of expiry with which a copy of this write has left the gossip state, or 0.
- *     It is not replicated
  */
 public record VersionedMapEntry(
         QualifiedMapKey key,
@@ -27,8 +25,7 @@ public record VersionedMapEntry(
         int checksum,
         long expiresAtMillis,
         long origin,
-        long sequence,
-        long publishedExpiry) {
+        long sequence) {
     /** The expiry of an entry without a time to live. */
     public static final long NEVER = Long.MAX_VALUE;
 
@@ -40,18 +37,6 @@ public record VersionedMapEntry(
 
     /** Above every value's checksum, so a removal wins a tie. */
     private static final int REMOVAL_CHECKSUM = -1;
-
-    /** Creates an entry that has not been in the gossip state. */
-    public VersionedMapEntry(
-            QualifiedMapKey key,
-            byte @Nullable [] value,
-            long timestamp,
-            int checksum,
-            long expiresAtMillis,
-            long origin,
-            long sequence) {
-        this(key, value, timestamp, checksum, expiresAtMillis, origin, sequence, 0);
-    }
 
     /** {@return the checksum of a value, or that of a removal for null} */
     public static int checksumOf(byte @Nullable [] value) {
@@ -120,7 +105,7 @@ public record VersionedMapEntry(
 
     /** {@return the size that counts against the limit} */
     public long bytes() {
-        return OVERHEAD_BYTES + key.map().length() + key.key().length() + (value == null ? 0L : value.length);
+        return OVERHEAD_BYTES + key.length() + (value == null ? 0L : value.length);
     }
 
     VersionedMapEntry expired() {
@@ -128,15 +113,10 @@ public record VersionedMapEntry(
     }
 
     VersionedMapEntry withKey(QualifiedMapKey equalKey) {
-        return new VersionedMapEntry(
-                equalKey, value, timestamp, checksum, expiresAtMillis, origin, sequence, publishedExpiry);
+        return new VersionedMapEntry(equalKey, value, timestamp, checksum, expiresAtMillis, origin, sequence);
     }
 
     VersionedMapEntry expiringAt(long millis) {
-        return new VersionedMapEntry(key, value, timestamp, checksum, millis, origin, sequence, publishedExpiry);
-    }
-
-    VersionedMapEntry withPublishedExpiry(long wallMillis) {
-        return new VersionedMapEntry(key, value, timestamp, checksum, expiresAtMillis, origin, sequence, wallMillis);
+        return new VersionedMapEntry(key, value, timestamp, checksum, millis, origin, sequence);
     }
 }
