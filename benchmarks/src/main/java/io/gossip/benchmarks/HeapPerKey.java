@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,12 +72,6 @@ public final class HeapPerKey {
     }
 
     private static long usedHeap() {
-        Runtime runtime = Runtime.getRuntime();
-        List<Long> readings = new ArrayList<>();
-        for (int i = 0; i < 5; i++) {
-            System.gc();
-            readings.add(runtime.totalMemory() - runtime.freeMemory());
-        }
-        return readings.stream().mapToLong(Long::longValue).min().orElseThrow();
+        return LongStream.generate(Heap::bytesAfterGc).limit(5).min().orElseThrow();
     }
 }

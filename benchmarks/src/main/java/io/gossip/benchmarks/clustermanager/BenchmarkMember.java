@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.benchmarks.clustermanager;
 
+import io.gossip.benchmarks.Heap;
 import io.gossip.testkit.MemberProgram;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -9,7 +10,6 @@ import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.util.function.ToLongFunction;
 
 /** The counterpart of {@link MemberDriver}: a {@link MemberProgram} whose results are numbers, and whose events are timed outcomes. */
@@ -36,7 +36,6 @@ final class BenchmarkMember {
     }
 
     static long heapMebibytes() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
+        return Heap.bytesAfterGc() >> 20;
     }
 }

@@ -32,7 +32,7 @@ public final class SharedDataSpeed {
     private static final int SHORT_DIVISOR = 4;
 
     private static final int WARM_UP_WINDOW = 3;
-    private static final int MAX_PASSES = 14;
+    private static final int MAX_PASSES = 60;
 
     private record Measurement(String quantity, String operation) {
         @Override
@@ -76,24 +76,24 @@ public final class SharedDataSpeed {
         }
 
         /**
-         * Repeats passes over all operations and both followers until the geometric mean of their throughputs has stopped growing.
-         * On a noisy machine, some single operation sets a record in most passes.
+         * Repeats passes over all operations and both followers until the throughput of each has stopped growing.
          */
         void warmUp(long stepMillis) {
             long beginNanos = System.nanoTime();
-            SteadyRate steady = new SteadyRate(WARM_UP_WINDOW);
-            for (int pass = 1; pass <= MAX_PASSES && !steady.isSteady(); pass++) {
-                double product = 1;
+            Map<String, SteadyRate> rates = new HashMap<>();
+            boolean isSteady = false;
+            for (int pass = 1; pass <= MAX_PASSES && !isSteady; pass++) {
                 for (String operation : DataMember.OPERATIONS) {
                     Measurement measurement = new Measurement(THROUGHPUT, operation);
                     long rate = (measure(measurement, 0, stepMillis) + measure(measurement, 1, stepMillis)) / 2;
-                    product *= rate;
+                    rates.computeIfAbsent(operation, first -> new SteadyRate(WARM_UP_WINDOW))
+                            .add(rate);
                     System.err.println("warm-up " + pass + ", " + measurement + ", " + name + ": " + rate);
                 }
-                steady.add(Math.pow(product, 1.0 / DataMember.OPERATIONS.size()));
+                isSteady = rates.values().stream().allMatch(SteadyRate::isSteady);
             }
             warmUp = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beginNanos) + " s"
-                    + (steady.isSteady() ? "" : ", not steady");
+                    + (isSteady ? "" : ", not steady");
         }
 
         void sample(Measurement measurement, int round, long millis) {

@@ -64,13 +64,13 @@ record RunSettings(
                         .filter(flag -> !flag.isEmpty())
                         .toList(),
                 takeNumber(options, "--warm-up", 40, 0, MAX_SECONDS),
-                takeNumber(options, "--max-warm-up", 120, 0, MAX_SECONDS),
+                takeNumber(options, "--max-warm-up", 600, 0, MAX_SECONDS),
                 takeNumber(options, "--seconds", 15, 0, MAX_SECONDS),
                 takeNumber(options, "--idle", 10, 0, MAX_SECONDS),
                 takeNumber(options, "--idle-maps", 0, 0, Integer.MAX_VALUE),
                 takeNumber(options, "--turns", 0, 0, MAX_SECONDS),
                 takeNumber(options, "--joins", 3, 0, MAX_JOINS),
-                takeNumber(options, "--time-limit", 420, 1, MAX_SECONDS),
+                takeNumber(options, "--time-limit", 900, 1, MAX_SECONDS),
                 Path.of(take(options, "--raw", BenchmarkPaths.DEFAULT_RAW.toString())));
         if (!options.isEmpty()) {
             throw new IllegalArgumentException("unknown options " + options.keySet());

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.benchmarks.sessions;
 
+import io.gossip.benchmarks.Heap;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -92,7 +93,7 @@ public final class SessionServer extends VerticleBase {
         router.get("/members")
                 .respond(request -> Future.succeededFuture(
                         ((VertxInternal) vertx).clusterManager().getNodes().size()));
-        router.get("/heap").respond(request -> vertx.executeBlocking(SessionServer::heapBytesAfterGc));
+        router.get("/heap").respond(request -> vertx.executeBlocking(Heap::bytesAfterGc));
         return vertx.createHttpServer().requestHandler(router).listen(port, HOST);
     }
 
@@ -195,11 +196,6 @@ public final class SessionServer extends VerticleBase {
         byte[] bytes = new byte[VALUE_BYTES];
         random.nextBytes(bytes);
         return Buffer.buffer(bytes);
-    }
-
-    private static long heapBytesAfterGc() {
-        ManagementFactory.getMemoryMXBean().gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
     /** Runs the operation for each index below {@code count}, a fixed number of them at a time. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.benchmarks.sidebyside;
 
+import io.gossip.benchmarks.SteadyRate;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -23,6 +24,8 @@ final class PropagationRun {
     private static final int WRITES = 9;
     private static final int LATE_JOINERS = 3;
     private static final int WRITES_PER_MEMBER_AND_SECOND = 10;
+    private static final int STEADY_BURSTS = 2;
+    private static final int MAX_WARM_UP_BURSTS = 15;
     private static final int SMALL_CLUSTER = 4;
     private static final int AWAITED_IN_A_ROW = 500;
 
@@ -144,6 +147,20 @@ final class PropagationRun {
     private void burst(BenchCluster cluster, WriteWorkload writes, int seconds) throws InterruptedException {
         int losses = cluster.losses();
         int perSecond = WRITES_PER_MEMBER_AND_SECOND * size;
+        long beginNanos = System.nanoTime();
+        SteadyRate warmUp = new SteadyRate(STEADY_BURSTS);
+        for (int i = 0; i < MAX_WARM_UP_BURSTS && !warmUp.isSteady(); i++) {
+            LatencySamples burst = writes.paced(perSecond, perSecond * seconds);
+            double millis = burst.percentile(0.5);
+            if (!Double.isNaN(millis)) {
+                warmUp.add(1 / millis);
+            }
+            if (i == 0) {
+                put("cold_burst_ms", millis);
+                put("cold_burst_worst_ms", burst.percentile(1));
+            }
+        }
+        put("burst_warm_up_s", warmUp.isSteady() ? (System.nanoTime() - beginNanos) / 1e9 : Double.NaN);
         LatencySamples times = writes.paced(perSecond, perSecond * seconds);
         put("burst_ms", times.percentile(0.5));
         put("burst_worst_ms", times.percentile(1));
