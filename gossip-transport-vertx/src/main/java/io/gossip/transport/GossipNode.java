@@ -555,6 +555,11 @@ public final class GossipNode {
         }
 
         @Override
+        public boolean isRunning() {
+            return driver.isRunning();
+        }
+
+        @Override
         public CallerContextDispatcher callbacks() {
             return context.callbacks();
         }

@@ -322,6 +322,47 @@ class MapTest {
         return member.call(vertx -> Future.<Void>future(left -> member.manager().leave(left)));
     }
 
+    /** The paused member does not acknowledge the leave, so the node runs on for 2 s. */
+    @Test
+    void aMemberAcceptsNoWriteAfterItHasAnnouncedItsLeave() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 2, options -> options.setPhiThreshold(1_000));
+            Member leaving = members.get(0);
+            AsyncMap<String, String> sessions = simulation.await(call(leaving, Future::succeededFuture));
+            members.get(1).pause();
+            simulation.sleep(ofSeconds(15));
+
+            Future<Void> left = leave(leaving);
+            simulation.sleep(ofMillis(500));
+            assertThat(left.isComplete()).isFalse();
+            Future<Void> write = leaving.call(vertx -> sessions.put("session", "value"));
+            simulation.await(write::isComplete);
+
+            assertThat(write.cause()).isInstanceOf(IllegalStateException.class);
+        });
+    }
+
+    @Test
+    void theFallbackOfALeavingMemberEndsWhenAPeerHasTakenItsEntries() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 3, options -> options);
+            Member leaving = members.get(0);
+            Member blocked = members.get(2);
+            simulation.await(call(leaving, map -> forKeys(10_000, map::remove)));
+            leaving.host().block(Port.PEER);
+            blocked.host().block(Port.PEER);
+            simulation.sleep(ofSeconds(40));
+            assertThat(problems(leaving)).contains(Kind.GOSSIP_FALLBACK);
+            blocked.pause();
+
+            simulation.await(leave(leaving));
+            simulation.sleep(ofSeconds(1));
+
+            assertThat(simulation.timeline().entries())
+                    .noneMatch(entry -> entry.text().contains("Failed to update"));
+        });
+    }
+
     @Test
     void suspendedMembersCorrectTheirLifetimesWhenTheyReachOneThatKeptRunning() {
         Simulation.run(1, simulation -> {

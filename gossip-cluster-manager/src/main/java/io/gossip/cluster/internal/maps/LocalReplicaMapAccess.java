@@ -167,7 +167,7 @@ public final class LocalReplicaMapAccess {
             long ttlMillis,
             @Nullable ClusterAccess access,
             Promise<byte @Nullable []> result) {
-        if (maps.isClosed()) {
+        if (!maps.isWritable()) {
             throw new IllegalStateException("Cannot write " + key
                     + ": this member has left the cluster. Complete all writes before you close Vert.x");
         }

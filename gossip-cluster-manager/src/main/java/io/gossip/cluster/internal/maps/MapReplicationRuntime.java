@@ -275,6 +275,9 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
                 && replica.status().peersAhead().isEmpty()
                 && !replica.status().isOverCapacity();
         node.withState(access -> {
+                    if (!isWritable()) {
+                        return null;
+                    }
                     try {
                         fallback.step(
                                 (key, value) ->
@@ -287,7 +290,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
                 })
                 .onComplete(done -> {
                     isStepScheduled = false;
-                    if (!isClosed) {
+                    if (isWritable()) {
                         scheduleStep();
                     }
                 });
@@ -351,6 +354,11 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
 
     public boolean isReady() {
         return isReady;
+    }
+
+    /** {@return false once the node closes} It responds for a while longer, but the others take no more entries from it. */
+    boolean isWritable() {
+        return NodeInternals.of(node).isRunning();
     }
 
     public boolean isClosed() {

@@ -94,6 +94,9 @@ public abstract class NodeInternals {
     /** Returns the faults that the node observes in itself. */
     public abstract NodeHealth health();
 
+    /** Returns false once the node has begun to close, which makes its state read-only. Call it on the node's context. */
+    public abstract boolean isRunning();
+
     /** Returns the source of promises and executors that keep the caller's code off a dedicated event loop. */
     public abstract CallerContextDispatcher callbacks();
 
