@@ -21,6 +21,7 @@ import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -324,7 +325,7 @@ class MapTest {
 
     /** The paused member does not acknowledge the leave, so the node runs on for 2 s. */
     @Test
-    void aMemberAcceptsNoWriteAfterItHasAnnouncedItsLeave() {
+    void aMemberAcceptsNoWriteAfterItsHandover() {
         Simulation.run(1, simulation -> {
             List<Member> members = cluster(simulation, 2, options -> options.setPhiThreshold(1_000));
             Member leaving = members.get(0);
@@ -339,6 +340,62 @@ class MapTest {
             simulation.await(write::isComplete);
 
             assertThat(write.cause()).isInstanceOf(IllegalStateException.class);
+        });
+    }
+
+    /** Writes every 50 ms for 10 s. {@return the keys of the writes that succeeded} */
+    private static List<String> keepWriting(Simulation simulation, Member member, AsyncMap<String, String> map) {
+        List<String> acknowledged = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            String key = "key " + i;
+            member.call(vertx -> map.put(key, "value")).onSuccess(done -> acknowledged.add(key));
+            simulation.sleep(ofMillis(50));
+        }
+        return acknowledged;
+    }
+
+    @Test
+    void aMemberWhoseNodeHasLeftButRunsOnLosesNoAcknowledgedWrite() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 2, options -> options);
+            Member leaving = members.get(0);
+            AsyncMap<String, String> sessions = simulation.await(call(leaving, Future::succeededFuture));
+            simulation.await(
+                    leaving.call(vertx -> Objects.requireNonNull(leaving.node()).leave()));
+
+            List<String> acknowledged = keepWriting(simulation, leaving, sessions);
+
+            assertThat(acknowledged)
+                    .isNotEmpty()
+                    .isSubsetOf(simulation.<Set<String>>await(call(members.get(1), AsyncMap::keys)));
+        });
+    }
+
+    /** The confirmation of the handover is under way when the link fails in the other direction. */
+    @ParameterizedTest(name = "after {0} ms")
+    @ValueSource(ints = {250, 450})
+    void aHandoverThroughTheFallbackCoversEveryAcknowledgedWrite(int cutMillis) {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 2, options -> options);
+            Member leaving = members.get(0);
+            Member heir = members.get(1);
+            members.forEach(member -> member.host().block(Port.PEER));
+            simulation.sleep(ofSeconds(40));
+            AsyncMap<String, String> sessions = simulation.await(call(leaving, Future::succeededFuture));
+            simulation.await(call(leaving, map -> map.put("first", "value")).otherwiseEmpty());
+            simulation.network().delay(heir.host(), ofMillis(300));
+            call(leaving, map -> map.put("before", "value"));
+            simulation.sleep(ofMillis(1));
+
+            Future<Void> left = leave(leaving);
+            simulation.sleep(ofMillis(cutMillis));
+            simulation.network().cut(leaving.host(), heir.host());
+            List<String> acknowledged = keepWriting(simulation, leaving, sessions);
+
+            assertThat(left.succeeded()).isTrue();
+            acknowledged.add("before");
+            assertThat(simulation.<Set<String>>await(call(heir, AsyncMap::keys)))
+                    .containsAll(acknowledged);
         });
     }
 

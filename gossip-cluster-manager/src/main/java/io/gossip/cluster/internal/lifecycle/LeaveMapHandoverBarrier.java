@@ -76,7 +76,7 @@ final class LeaveMapHandoverBarrier {
         maps.replica().markLeaving();
         maps.fallback().markLeaving();
         barrier.poll();
-        return barrier.passed.future();
+        return barrier.passed.future().andThen(ended -> maps.seal());
     }
 
     private void poll() {
@@ -144,6 +144,7 @@ final class LeaveMapHandoverBarrier {
     }
 
     private void awaitFallback(Set<NodeIdentity> readers) {
+        maps.seal(); // the readers confirm only the current version
         node.awaitKnown(maps.fallbackVersion(), readers, CONFIRMATION_ROUND)
                 .onFailure(passed::fail)
                 .onSuccess(late -> {

@@ -169,7 +169,7 @@ public final class LocalReplicaMapAccess {
             Promise<byte @Nullable []> result) {
         if (!maps.isWritable()) {
             throw new IllegalStateException("Cannot write " + key
-                    + ": this member has left the cluster. Complete all writes before you close Vert.x");
+                    + ": this member is leaving or has left the cluster. Complete all writes before you close Vert.x");
         }
         MapReplicator replica = maps.replica();
         VersionedMapEntry entry = replica.prepare(key, value, ttlMillis);

@@ -70,6 +70,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private Optional<String> announcedPublished = Optional.empty();
     private boolean isStepScheduled;
     private boolean isReady;
+    private boolean isSealed;
     private boolean isClosed;
     private boolean isResting;
     private boolean hadEvent;
@@ -275,7 +276,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
                 && replica.status().peersAhead().isEmpty()
                 && !replica.status().isOverCapacity();
         node.withState(access -> {
-                    if (!isWritable()) {
+                    if (!isNodeRunning()) {
                         return null;
                     }
                     try {
@@ -290,7 +291,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
                 })
                 .onComplete(done -> {
                     isStepScheduled = false;
-                    if (isWritable()) {
+                    if (isNodeRunning()) {
                         scheduleStep();
                     }
                 });
@@ -356,8 +357,16 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         return isReady;
     }
 
-    /** {@return false once the node closes} It responds for a while longer, but the others take no more entries from it. */
+    /** Rejects all further writes of the application, because the handover would not include them. */
+    public void seal() {
+        isSealed = true;
+    }
+
     boolean isWritable() {
+        return !isSealed && isNodeRunning();
+    }
+
+    private boolean isNodeRunning() {
         return NodeInternals.of(node).isRunning();
     }
 
