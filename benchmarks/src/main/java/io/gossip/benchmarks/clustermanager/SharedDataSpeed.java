@@ -85,7 +85,7 @@ public final class SharedDataSpeed {
             for (int pass = 1; pass <= MAX_PASSES && !isSteady; pass++) {
                 for (String operation : DataMember.OPERATIONS) {
                     Measurement measurement = new Measurement(THROUGHPUT, operation);
-                    long rate = (measure(measurement, 0, stepMillis) + measure(measurement, 1, stepMillis)) / 2;
+                    double rate = (measure(measurement, 0, stepMillis) + measure(measurement, 1, stepMillis)) / 2.0;
                     rates.computeIfAbsent(operation, first -> new SteadyRate(WARM_UP_WINDOW))
                             .add(rate);
                     System.err.println("warm-up " + pass + ", " + measurement + ", " + name + ": " + rate);
