@@ -126,6 +126,19 @@ class DedicatedEventLoopIT {
     }
 
     @Test
+    void aWriteAfterTheLoopHasEndedFailsAndLeavesTheKeyReadable() throws Exception {
+        Member member = start(options());
+        AsyncMap<String, String> map = await(member.vertx().sharedData().getAsyncMap("map"));
+        await(map.put("key", "value"));
+        Thread loop = member.nodeThread();
+        await(member.vertx().close());
+        loop.join();
+
+        assertThatThrownBy(() -> await(map.put("key", "late"))).hasCauseInstanceOf(IllegalStateException.class);
+        assertThat(await(map.get("key"))).isEqualTo("value");
+    }
+
+    @Test
     void continuesAfterTheJoinOffTheLoop() throws Exception {
         GossipClusterManager manager = new GossipClusterManager(options());
         Thread continuation = await(build(manager).map(vertx -> {

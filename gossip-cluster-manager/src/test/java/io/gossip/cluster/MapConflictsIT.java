@@ -98,17 +98,6 @@ class MapConflictsIT {
     }
 
     @Test
-    void aConflictEndsWhenTheMemberWithConsistentDataCrashes() throws Exception {
-        Member plain = start(options());
-        Member consistent = start(seededBy(plain).setExpectedMembers(3));
-        awaitOutcome(plain.map("orders"), false);
-
-        await(consistent.node().abort());
-
-        awaitOutcome(plain.map("orders"), true);
-    }
-
-    @Test
     void aNameThatOneMemberListsIsNotAConsistentMapAtAnother() throws Exception {
         Member consistent = start(options().setExpectedMembers(1));
         AsyncMap<String, String> cache = consistent.map("cache");

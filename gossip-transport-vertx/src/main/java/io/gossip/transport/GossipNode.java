@@ -49,6 +49,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,7 @@ public final class GossipNode {
     private final NodeContextInvoker invoker;
     private final Handover handover;
     private final NodeInternals internals = new Internals();
+    private volatile Supplier<Future<Void>> beforeClose = Future::succeededFuture;
 
     GossipNode(
             NodeEventLoopContext context,
@@ -510,14 +512,16 @@ public final class GossipNode {
 
     /**
      * Leaves the cluster gracefully and stops. After the announcement, the node keeps responding until its peers have
-     * acknowledged it, for at most 2 s. Idempotent.
+     * acknowledged it, for at most 2 s. The node of a cluster manager first hands over its map entries. Idempotent.
      *
      * @return completes when the address is free and the store has been flushed and closed. If the store does not
      *     respond within 5 s, the possible loss is logged, the future completes, and the store stays open until it
      *     responds
      */
     public Future<Void> close() {
-        return handover.before(() -> invoker.end(driver::close));
+        return handover.before(() -> driver.ended().isComplete()
+                ? driver.ended()
+                : beforeClose.get().transform(done -> invoker.end(driver::close)));
     }
 
     /**
@@ -615,6 +619,11 @@ public final class GossipNode {
             return invoker.whileRunning(() -> port == null
                     ? Future.succeededFuture(false)
                     : SuccessorCheck.run(member, members(), port, context));
+        }
+
+        @Override
+        public void beforeClose(Supplier<Future<Void>> step) {
+            beforeClose = step;
         }
 
         @Override

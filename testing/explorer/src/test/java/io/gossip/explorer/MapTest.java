@@ -6,6 +6,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.cluster.MapFullException;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
@@ -346,11 +347,13 @@ class MapTest {
     /** Writes every 50 ms for 10 s. {@return the keys of the writes that succeeded} */
     private static List<String> keepWriting(Simulation simulation, Member member, AsyncMap<String, String> map) {
         List<String> acknowledged = new ArrayList<>();
+        List<Future<Void>> writes = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             String key = "key " + i;
-            member.call(vertx -> map.put(key, "value")).onSuccess(done -> acknowledged.add(key));
+            writes.add(member.call(vertx -> map.put(key, "value")).onSuccess(done -> acknowledged.add(key)));
             simulation.sleep(ofMillis(50));
         }
+        simulation.await(Future.join(writes)::isComplete);
         return acknowledged;
     }
 
@@ -396,6 +399,128 @@ class MapTest {
             acknowledged.add("before");
             assertThat(simulation.<Set<String>>await(call(heir, AsyncMap::keys)))
                     .containsAll(acknowledged);
+        });
+    }
+
+    /** {@return two members in the fallback, of which the second has a limit of 1 MiB} */
+    private static List<Member> largeAndSmall(Simulation simulation) {
+        Member large = cluster(simulation, 1, options -> options).get(0);
+        Member small = start(simulation.addHost("small"), options -> options.setMaxMapBytes(1L << 20));
+        simulation.await(small.ready());
+        large.host().block(Port.PEER);
+        small.host().block(Port.PEER);
+        simulation.sleep(ofSeconds(40));
+        // The first write after the connection has stalled times out.
+        simulation.await(call(large, map -> map.remove("absent")).otherwiseEmpty());
+        return List.of(large, small);
+    }
+
+    @Test
+    void theSmallestLimitAppliesInTheFallbackToo() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = largeAndSmall(simulation);
+            List<String> acknowledged = new ArrayList<>();
+
+            Future<?> writes = call(
+                    members.get(0),
+                    map -> forKeys(2_000, key -> map.put(key, KILOBYTE).onSuccess(done -> acknowledged.add(key))));
+            simulation.sleep(ofSeconds(30));
+            simulation.await(leave(members.get(0)));
+
+            assertThat(acknowledged).isNotEmpty().hasSize(simulation.await(call(members.get(1), AsyncMap::size)));
+            assertThat(writes.cause()).isInstanceOf(MapFullException.class);
+        });
+    }
+
+    @Test
+    void aHandoverThroughTheFallbackFailsIfTheOtherMemberCannotHoldTheEntries() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = largeAndSmall(simulation);
+            Member large = members.get(0);
+            Fault pause = members.get(1).pause();
+            simulation.sleep(ofSeconds(30));
+            simulation.await(call(large, map -> forKeys(2_000, key -> map.put(key, KILOBYTE))));
+            pause.end();
+            simulation.sleep(ofSeconds(40));
+
+            Future<Void> left = leave(large);
+            simulation.await(left::isComplete);
+
+            assertThat(left.cause()).isInstanceOf(TimeoutException.class).hasMessageContaining("max-map-bytes");
+        });
+    }
+
+    @Test
+    void aHandoverThroughTheFallbackIncludesAWriteThatAPauseHasDelayed() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = largeAndSmall(simulation);
+            Member leaving = members.get(0);
+            simulation.await(call(leaving, map -> map.put("session", "alice")));
+            leaving.pause().endAfter(ofSeconds(2));
+            simulation.sleep(ofMillis(2_010));
+            Future<?> logout = call(leaving, map -> map.remove("session"));
+            simulation.sleep(ofMillis(10));
+
+            simulation.await(leave(leaving));
+
+            simulation.await(logout);
+            assertThat(read(simulation, members.get(1), "session")).isNull();
+        });
+    }
+
+    @Test
+    void aWriterThatNeverStopsDoesNotFailTheHandover() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 2, options -> options);
+            Member leaving = members.get(0);
+            AsyncMap<String, String> sessions = simulation.await(call(leaving, Future::succeededFuture));
+            simulation.network().delay(leaving.host(), ofMillis(100));
+            call(leaving, map -> map.put("before", "value"));
+            simulation.sleep(ofMillis(1));
+
+            Future<Void> left = leave(leaving);
+            List<String> acknowledged = keepWriting(simulation, leaving, sessions);
+
+            simulation.await(left);
+            assertThat(acknowledged)
+                    .isNotEmpty()
+                    .isSubsetOf(simulation.<Set<String>>await(call(members.get(1), AsyncMap::keys)));
+        });
+    }
+
+    @Test
+    void closingTheNodeOfAClusterManagerHandsOverItsEntries() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 2, options -> options);
+            Member leaving = members.get(0);
+            Fault pause = members.get(1).pause();
+            simulation.sleep(ofSeconds(30));
+            simulation.await(call(leaving, map -> map.put("session", "alice")));
+
+            pause.endAfter(ofSeconds(4));
+            simulation.await(
+                    leaving.call(vertx -> Objects.requireNonNull(leaving.node()).close()));
+            simulation.sleep(ofSeconds(20));
+
+            assertThat(read(simulation, members.get(1), "session")).isEqualTo("alice");
+        });
+    }
+
+    @Test
+    void aConflictAboutTheKindOfAMapEndsWhenTheMemberWithConsistentDataCrashes() {
+        Simulation.run(1, simulation -> {
+            Member plain = cluster(simulation, 1, options -> options).get(0);
+            Member consistent = start(simulation.addHost("consistent"), options -> options.setExpectedMembers(3));
+            simulation.await(consistent.ready());
+            simulation.sleep(ofSeconds(1)); // only an open life line can confirm the crash
+            Future<Void> rejected = call(plain, map -> map.put("key", "value"));
+            simulation.await(rejected::isComplete);
+            assertThat(rejected.cause()).isInstanceOf(IllegalStateException.class);
+
+            consistent.kill();
+            simulation.sleep(ofSeconds(1));
+
+            simulation.await(call(plain, map -> map.put("key", "value")));
         });
     }
 

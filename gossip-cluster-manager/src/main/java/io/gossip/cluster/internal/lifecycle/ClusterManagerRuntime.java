@@ -90,6 +90,7 @@ public final class ClusterManagerRuntime {
     private final StateVersionAckTracker registrations;
     private final StateVersionAckTracker closing;
     private final StateVersionAckTracker fallbackWrites;
+    private @Nullable Future<Void> handover;
     /** Kept in a field, because Vert.x holds only weak references to its close hooks. */
     private final Closeable closeHook = closed -> drain().onComplete(drained -> closed.succeed());
 
@@ -165,6 +166,7 @@ public final class ClusterManagerRuntime {
     private Future<ClusterManagerRuntime> observeCluster() {
         ClusterManagerVertxInternals.addCloseHook(vertx, closeHook);
         NodeInternals.of(node).attach(ClusterManagerStatusSupplier.class, statusRecorder);
+        NodeInternals.of(node).beforeClose(this::handOver);
         node.termination().onComplete(ended -> maps.close());
         return maps.start()
                 .compose(started -> NodeInternals.of(node).observeMembers(this::changed))
@@ -323,9 +325,17 @@ public final class ClusterManagerRuntime {
 
     /** Hands over the map entries, leaves gracefully, and ends the event loop. It stops even if the handover fails. */
     public Future<Void> leave() {
-        controlKeys.setLater(EventBusReservedKeys.CLOSING, Optional.of(""));
-        return runOnNode(access -> LeaveMapHandoverBarrier.await(context, node, maps, statusRecorder))
-                .eventually(node::close)
-                .eventually(loop::close);
+        return handOver().eventually(node::close).eventually(loop::close);
+    }
+
+    /** Runs once, whether Vert.x or the node is closed first. */
+    private Future<Void> handOver() {
+        return runOnNode(access -> {
+            if (handover == null) {
+                controlKeys.setLater(EventBusReservedKeys.CLOSING, Optional.of(""));
+                handover = LeaveMapHandoverBarrier.await(context, node, maps, statusRecorder);
+            }
+            return handover;
+        });
     }
 }

@@ -5,6 +5,7 @@ import io.gossip.cluster.internal.maps.MapHealthCheck;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
 import io.gossip.common.internal.seeds.SeedSearch;
@@ -39,6 +40,9 @@ import java.util.stream.Collectors;
 final class LeaveMapHandoverBarrier {
     /** The wait without progress. It outlasts the switch to the gossip fallback. */
     private static final long STALL_TIMEOUT_MILLIS = 10_000;
+
+    /** The handover waits for pending writes, so a writer that never stops is rejected after this time. */
+    private static final long WRITE_GRACE_MILLIS = STALL_TIMEOUT_MILLIS / 2;
 
     /** Below the 30 s that Kubernetes gives a pod by default. */
     private static final long TIMEOUT_MILLIS = 25_000;
@@ -101,10 +105,16 @@ final class LeaveMapHandoverBarrier {
             return;
         }
         long now = replica.runningMillis();
+        if (!mayHoldWrites && now - startMillis > WRITE_GRACE_MILLIS) {
+            maps.seal();
+        }
         boolean isAskingSeeds =
                 seeds.poll(access, staying.stream().noneMatch(GossipedReplicationPeerInfo::isLive), now);
         Set<NodeIdentity> readers = staying.stream()
                 .filter(GossipedReplicationPeerInfo::isReady)
+                // A full member acknowledges gossip keys even if it drops their entries.
+                .filter(member ->
+                        LocalMapEntryStore.isWithinCapacity(maps.store().bytes(), member.limitBytes()))
                 .map(GossipedReplicationPeerInfo::identity)
                 .filter(maps.fallback().readers()::contains)
                 .collect(Collectors.toSet());
@@ -112,9 +122,7 @@ final class LeaveMapHandoverBarrier {
                 || now - startMillis > TIMEOUT_MILLIS
                 || (!isAskingSeeds && staying.stream().noneMatch(this::isWorthWaitingFor))) {
             leaveWithoutTaker(staying);
-        } else if (!readers.isEmpty()
-                && maps.fallback().isActive()
-                && !maps.fallback().hasWork()) {
+        } else if (!mayHoldWrites && !readers.isEmpty() && !maps.fallback().hasWork()) {
             awaitFallback(readers);
         } else {
             pollLater();
@@ -174,8 +182,8 @@ final class LeaveMapHandoverBarrier {
                 .toList();
         if (!awaited.isEmpty() && !maps.store().seen().isEmpty()) {
             fail(MemberNamesAbbreviator.of(awaited)
-                    + " did not confirm them in time. Check that they are running, their load, and the TCP peer port"
-                    + " (peer-port), and stop members one at a time");
+                    + " did not confirm them in time. Check that they are running, their load, their max-map-bytes"
+                    + " and the TCP peer port (peer-port), and stop members one at a time");
             return;
         }
         boolean mayNeedRemovals = !staying.isEmpty() || maps.store().isMemberAbsent();

@@ -246,7 +246,7 @@ public final class LocalReplicaMapAccess {
      * Runs a task on the node, with access to the gossip state if the fallback may need it.
      *
      * @param bytes the size of the task's key and value
-     * @param onDropped runs instead of the task if that cannot be held any longer
+     * @param onDropped runs instead of the task if that cannot be held any longer, or the event loop has ended
      */
     private void submit(Consumer<@Nullable ClusterAccess> task, Promise<?> result, long bytes, Runnable onDropped) {
         try {
@@ -262,6 +262,7 @@ public final class LocalReplicaMapAccess {
                 }
             });
         } catch (RejectedExecutionException closed) {
+            onDropped.run();
             complete(
                     result,
                     null,

@@ -160,7 +160,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
                 .collect(Collectors.toSet()));
         others.stream()
                 .filter(GossipedReplicationPeerInfo::isReady)
-                .forEach(member -> replica.peerIsReady(member.identity()));
+                .forEach(member -> replica.peerIsReady(member.identity(), member.limitBytes()));
         fallback.review();
     }
 
@@ -251,8 +251,9 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
 
     private void announce() {
         List<NodeIdentity> peers = replica.status().unreachablePeers();
-        Optional<String> unreachable =
-                peers.isEmpty() ? Optional.empty() : Optional.of(ReplicationGossipKeys.unreachableValue(peers));
+        Optional<String> unreachable = peers.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ReplicationGossipKeys.unreachableValue(peers, store.limitBytes()));
         if (!unreachable.equals(announcedUnreachable)) {
             announcedUnreachable = unreachable;
             controlKeys.setLater(ReplicationGossipKeys.UNREACHABLE_KEY, unreachable);

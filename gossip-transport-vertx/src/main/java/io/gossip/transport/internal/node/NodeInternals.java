@@ -158,6 +158,12 @@ public abstract class NodeInternals {
     public abstract void registerGroup(GroupPart part);
 
     /**
+     * Sets a step that every {@link GossipNode#close} of the running node awaits after it has left the Raft group. The
+     * node closes even if the step fails.
+     */
+    public abstract void beforeClose(Supplier<Future<Void>> step);
+
+    /**
      * Attaches an extension to the node, replacing any earlier one of the same type. This lets one module offer an
      * object to another without either depending on the other. The extension must be thread-safe.
      */

@@ -85,6 +85,11 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
         return member.announced(ENDPOINT).map(Endpoint::publicKey).orElse(null);
     }
 
+    /** {@return the limit that the member announces while it lacks a connection; otherwise {@link Long#MAX_VALUE}} */
+    public long limitBytes() {
+        return member.announced(UNREACHABLE).limitBytes();
+    }
+
     public boolean cannotReach(NodeIdentity other) {
         return member.announced(UNREACHABLE).contains(other);
     }

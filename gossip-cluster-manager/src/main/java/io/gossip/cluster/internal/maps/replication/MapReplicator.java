@@ -188,11 +188,12 @@ public final class MapReplicator {
         scheduleFlush();
     }
 
-    /** Records that a live peer has completed its join. Gossip may show that before there is a connection. */
-    public void peerIsReady(NodeIdentity identity) {
+    /** Records that a live peer has completed its join, and its limit. Gossip may show both without a connection. */
+    public void peerIsReady(NodeIdentity identity, long limitBytes) {
         PeerAckAndBackoffState peer = peers.get(identity);
         if (peer != null) {
             peer.markReady();
+            peer.setGossipedLimit(limitBytes);
         }
     }
 
@@ -557,8 +558,7 @@ public final class MapReplicator {
     private long peerLimitBytes() {
         long limit = Long.MAX_VALUE;
         for (PeerAckAndBackoffState peer : peers.values()) {
-            ReplicationProtocolHandler link = peer.link();
-            limit = link == null ? limit : Math.min(limit, link.peerLimitBytes());
+            limit = Math.min(limit, peer.limitBytes());
         }
         return limit;
     }

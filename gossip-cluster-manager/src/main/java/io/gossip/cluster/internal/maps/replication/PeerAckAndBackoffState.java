@@ -13,6 +13,7 @@ final class PeerAckAndBackoffState {
     private @Nullable ReplicationProtocolHandler link;
     private boolean isLive = true;
     private boolean isReady;
+    private long gossipedLimitBytes = Long.MAX_VALUE;
     private boolean isConnecting;
     private long retryMillis = FIRST_RETRY_MILLIS;
     private long nextConnectMillis;
@@ -56,6 +57,15 @@ final class PeerAckAndBackoffState {
 
     void markReady() {
         isReady = true;
+    }
+
+    void setGossipedLimit(long bytes) {
+        gossipedLimitBytes = bytes;
+    }
+
+    /** {@return the limit of the peer's maps; {@link Long#MAX_VALUE} if it is unknown, or the peer is still joining} */
+    long limitBytes() {
+        return Math.min(gossipedLimitBytes, link == null ? Long.MAX_VALUE : link.peerLimitBytes());
     }
 
     /** {@return whether it is time to connect; if so, the caller must do it} */

@@ -20,7 +20,7 @@ public final class ReplicationGossipKeys {
     /** The protocol version, the peer port (0 for none) and, with signed state, a public key for the connections. */
     public static final String ENDPOINT_KEY = EventBusReservedKeys.NODE + "-maps";
 
-    /** The members that the writer cannot reach over TCP. */
+    /** The members that the writer cannot reach over TCP, and its limit, which they would learn from the connection. */
     public static final String UNREACHABLE_KEY = EventBusReservedKeys.NODE + "-unreachable";
 
     /**
@@ -35,6 +35,8 @@ public final class ReplicationGossipKeys {
     private static final Pattern ENDPOINT =
             Pattern.compile("(?:[0-9]+,){0,16}1(?:,[0-9]+){0,16} ([0-9]{1,5})(?: ([A-Za-z0-9+/=]{1,200}))?");
 
+    private static final Pattern LIMIT = Pattern.compile(" limit=([0-9]{1,18})(?: |$)");
+
     private static final int MAX_PORT = 65_535;
 
     private ReplicationGossipKeys() {}
@@ -43,16 +45,20 @@ public final class ReplicationGossipKeys {
         return PROTOCOL_VERSION + " " + port + (publicKey == null ? "" : " " + publicKey);
     }
 
-    public static String unreachableValue(Collection<NodeIdentity> members) {
+    public static String unreachableValue(Collection<NodeIdentity> members, long limitBytes) {
+        return hashes(members) + " limit=" + limitBytes;
+    }
+
+    private static String hashes(Collection<NodeIdentity> members) {
         return members.stream().map(ReplicationGossipKeys::hash).sorted().collect(Collectors.joining(" "));
     }
 
     public static String publishedValue(long omitted, Collection<NodeIdentity> view, Collection<NodeIdentity> readers) {
-        return omitted + " " + viewHash(view) + " " + unreachableValue(readers);
+        return omitted + " " + viewHash(view) + " " + hashes(readers);
     }
 
     private static String viewHash(Collection<NodeIdentity> view) {
-        return Long.toHexString(ReplicationHashFunctions.add(0, unreachableValue(view)));
+        return Long.toHexString(ReplicationHashFunctions.add(0, hashes(view)));
     }
 
     /** Hashes keep the lists short in a large cluster. */
@@ -78,9 +84,10 @@ public final class ReplicationGossipKeys {
     }
 
     /** The parsed value of {@link #UNREACHABLE_KEY}. */
-    record Unreachable(Set<String> hashes) {
+    record Unreachable(Set<String> hashes, long limitBytes) {
         static Unreachable parse(@Nullable String value) {
-            return new Unreachable(words(value));
+            Matcher limit = LIMIT.matcher(value == null ? "" : value);
+            return new Unreachable(words(value), limit.find() ? Long.parseLong(limit.group(1)) : Long.MAX_VALUE);
         }
 
         boolean contains(NodeIdentity member) {

@@ -118,6 +118,11 @@ public final class LocalMapEntryStore {
         return suspects;
     }
 
+    /** {@return whether a store with the given limit accepts that many bytes of values from other members} */
+    public static boolean isWithinCapacity(long bytes, long limitBytes) {
+        return bytes - limitBytes <= limitBytes / 2;
+    }
+
     public long limitBytes() {
         return limitBytes;
     }
@@ -188,7 +193,7 @@ public final class LocalMapEntryStore {
             return Merge.OBSOLETE;
         }
         long growth = valueBytesOf(entry) - valueBytesOf(current);
-        if (growth > 0 && valueBytes + growth > limitBytes + limitBytes / 2) {
+        if (growth > 0 && !isWithinCapacity(valueBytes + growth, limitBytes)) {
             return Merge.REJECTED;
         }
         replace(current, entry.withKey(current == null ? ownCopy(entry.key()) : current.key()));

@@ -251,7 +251,10 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
         run(2 * PeerSyncStatusView.UNREACHABLE_MILLIS);
         assertThat(published).isEmpty();
 
-        announce(a, ReplicationGossipKeys.UNREACHABLE_KEY, ReplicationGossipKeys.unreachableValue(List.of(SELF)));
+        announce(
+                a,
+                ReplicationGossipKeys.UNREACHABLE_KEY,
+                ReplicationGossipKeys.unreachableValue(List.of(SELF), Long.MAX_VALUE));
         run(100);
 
         assertThat(published).containsOnlyKeys(GOSSIP_KEY);
