@@ -19,4 +19,6 @@ module io.gossip.eventbus {
             io.gossip.web;
     exports io.gossip.eventbus.internal.snapshot to
             io.gossip.web;
+    exports io.gossip.eventbus.internal.vertx to
+            io.gossip.web;
 }
