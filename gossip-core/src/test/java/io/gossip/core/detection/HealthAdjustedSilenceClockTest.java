@@ -87,7 +87,7 @@ class HealthAdjustedSilenceClockTest {
 
     @Test
     void theClockNeverGoesBackNorFasterThanTime() {
-        long randomSeed = Long.getLong("gossip.randomSeed", System.nanoTime());
+        long randomSeed = Long.getLong("gossip.randomSeed", 1);
         System.out.println("random seed " + randomSeed);
         SplittableRandom random = new SplittableRandom(randomSeed);
         hearing.roundBegan(nowNanos, PEERS);

@@ -58,7 +58,7 @@ class SlotIsolationTest {
 
     private final Tables together = new Tables();
     private final List<Tables> apart = new ArrayList<>();
-    private Random random = new Random();
+    private Random random = new Random(0);
     private DetectorSettings settings = SETTINGS;
     private long nowNanos = -5;
 

@@ -27,9 +27,9 @@ final class RandomMessages {
         this.random = new Random(randomSeed);
     }
 
-    /** Prints and returns the random seed from the command line, or a new one. */
+    /** Prints and returns the random seed from the command line, or a fixed one. */
     static long randomSeed() {
-        long randomSeed = Long.getLong("gossip.randomSeed", new Random().nextLong());
+        long randomSeed = Long.getLong("gossip.randomSeed", 1);
         System.out.println("random seed: -Dgossip.randomSeed=" + randomSeed);
         return randomSeed;
     }

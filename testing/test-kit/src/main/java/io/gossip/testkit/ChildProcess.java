@@ -39,10 +39,15 @@ public class ChildProcess {
 
     /** Starts the process, and does not wait for it. Its standard error goes to {@code log}, and each wait ends at the timeout. */
     protected ChildProcess(String name, List<String> command, ProcessBuilder.Redirect log, Duration timeout) {
+        this(name, new ProcessBuilder(command).redirectError(log), timeout);
+    }
+
+    /** Starts a process that needs more than a command, such as environment variables. The builder must redirect standard error. */
+    protected ChildProcess(String name, ProcessBuilder builder, Duration timeout) {
         this.name = name;
         this.timeout = timeout;
         try {
-            process = new ProcessBuilder(command).redirectError(log).start();
+            process = builder.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -104,6 +109,12 @@ public class ChildProcess {
         }
     }
 
+    /** Waits until the process has ended, and returns its exit status. */
+    public final int exitStatus() {
+        awaitEnd();
+        return process.exitValue();
+    }
+
     @Override
     public final String toString() {
         return name;
@@ -122,7 +133,14 @@ public class ChildProcess {
         return !hasOutputEnded;
     }
 
-    private void signal(String signal) {
+    /** Sends the last input, and closes it. */
+    protected final void endInput(String text) {
+        input.print(text);
+        input.close();
+    }
+
+    /** Sends the signal with this name, such as {@code HUP}. */
+    public final void signal(String signal) {
         Programs.run(List.of("sh", "-c", "kill -" + signal + " " + process.pid()), Programs.SHORT);
     }
 
