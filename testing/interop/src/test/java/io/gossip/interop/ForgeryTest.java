@@ -1,27 +1,31 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.interop;
 
-import static io.gossip.interop.InteropCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.message.Message;
+import io.gossip.core.reconcile.Delta;
+import io.gossip.core.reconcile.Digest;
 import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
-import io.gossip.testkit.Waiting;
+import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests forged information about a Rust member that is sent to a Java member. */
+/** Tests forged information about a Rust member that is sent to a Java member, in virtual time. */
 @WithRust
 @Timeout(600)
 class ForgeryTest {
-    /** Longer than the detection time of a silent member, which is phi 12 times a mean interval below 100 ms. */
+    private static final Duration INTERVAL = Duration.ofMillis(100);
+
+    /** Longer than the detection time of a silent member, which is phi 12 times a mean interval of about 100 ms. */
     private static final int WATCHED_ROUNDS = 25;
 
     /** The sender of the forged datagram. */
@@ -43,38 +47,37 @@ class ForgeryTest {
     })
     void aForgedHeartbeatDoesNotSilenceARustMember(
             Forger forger, String jump, NetworkVariant variant, InteropCluster cluster) {
-        JavaPeer java = cluster.java(steady("j1", variant));
-        RustPeer rust = cluster.rust(steady("r1", variant).seedNode(java));
-        JavaPeer javaWitness = cluster.java(steady("j2", variant).seedNode(java));
-        RustPeer rustWitness = cluster.rust(steady("r2", variant).seedNode(java));
-        RunningMember[] honest = {java, rust, javaWitness, rustWitness};
-        InteropCluster.awaitAllLive(honest);
-        RawGossipSocket socket = socketOf(forger, java, variant, cluster);
+        VirtualNetwork network = new VirtualNetwork(cluster, INTERVAL);
+        VirtualJava java = network.java(steady("j1", variant));
+        VirtualMember rust = network.rust(steady("r1", variant));
+        network.java(steady("j2", variant));
+        network.rust(steady("r2", variant));
+        Sender sender = new Sender(forger, variant, network, java);
 
         long current = java.view().of(rust.identity()).heartbeat();
         long value = Long.parseUnsignedLong(jump);
         long forged = Long.compareUnsigned(value, 1_000_000) < 0 ? current + value : value;
-        socket.synAnswered(java.address(), List.of(new NodeDigest(rust.identity(), forged, 0, 0)));
+        sender.syn(rust.identity(), forged);
 
-        assertStayLive(java, honest);
+        sender.assertOthersStayLive(WATCHED_ROUNDS);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"V0_IPV4", "V1_IPV6"})
     void ignoresForgedDeltaFromUnverifiedSender(NetworkVariant variant, InteropCluster cluster) {
-        JavaPeer java = cluster.java(steady("j1", variant));
-        RustPeer rust = cluster.rust(steady("r1", variant).seedNode(java).keyValue("own", "true"));
-        RustPeer rustWitness = cluster.rust(steady("r2", variant).seedNode(java));
-        RunningMember[] honest = {java, rust, rustWitness};
-        InteropCluster.awaitAllLive(honest);
-        RawGossipSocket outsider = socketOf(Forger.UNVERIFIED_SENDER, java, variant, cluster);
+        VirtualNetwork network = new VirtualNetwork(cluster, INTERVAL);
+        VirtualJava java = network.java(steady("j1", variant));
+        VirtualMember rust = network.rust(steady("r1", variant).keyValue("own", "true"));
+        VirtualMember rustWitness = network.rust(steady("r2", variant));
+        Sender sender = new Sender(Forger.UNVERIFIED_SENDER, variant, network, java);
 
-        outsider.ack(java.address(), resetOf(rust.identity()));
-        Waiting.untilPasses(
-                TIMEOUT, () -> assertThat(java.stats().nodeDeltasIgnored()).isPositive());
+        long ignored = java.stats().nodeDeltasIgnored();
+        sender.ack(resetOf(rust.identity()));
 
-        assertStayLive(java, honest);
-        for (RunningMember reader : honest) {
+        assertThat(java.stats().nodeDeltasIgnored()).isGreaterThan(ignored);
+
+        sender.assertOthersStayLive(WATCHED_ROUNDS);
+        for (VirtualMember reader : List.of(java, rust, rustWitness)) {
             ObservedCluster.NodeState known = reader.view().of(rust.identity());
             assertThat(known.entries()).as("at %s", reader).containsOnlyKeys("own");
             assertThat(known.maxVersion()).isEqualTo(1);
@@ -85,18 +88,15 @@ class ForgeryTest {
     @ParameterizedTest
     @EnumSource(names = {"V0_IPV4", "V1_IPV6"})
     void forgedDeltaFromLiveMemberDoesNotReachStateOwner(NetworkVariant variant, InteropCluster cluster) {
-        JavaPeer java = cluster.java(steady("j1", variant));
-        RustPeer rust = cluster.rust(steady("r1", variant).seedNode(java).keyValue("own", "true"));
-        InteropCluster.awaitAllLive(java, rust);
-        RawGossipSocket member = socketOf(Forger.LIVE_MEMBER, java, variant, cluster);
+        VirtualNetwork network = new VirtualNetwork(cluster, INTERVAL);
+        VirtualJava java = network.java(steady("j1", variant));
+        VirtualMember rust = network.rust(steady("r1", variant).keyValue("own", "true"));
+        Sender sender = new Sender(Forger.LIVE_MEMBER, variant, network, java);
 
-        Waiting.untilPasses(TIMEOUT, () -> {
-            // Repeated, because a member is live after one direct heartbeat but trusted about others only after two.
-            member.ack(java.address(), resetOf(rust.identity()));
-            assertThat(java.view().valueOf(rust.identity(), "own")).isEqualTo("false");
-        });
+        sender.ack(resetOf(rust.identity()));
+        assertThat(java.view().valueOf(rust.identity(), "own")).isEqualTo("false");
 
-        assertStayLive(java, java, rust);
+        sender.assertOthersStayLive(WATCHED_ROUNDS);
         ObservedCluster.NodeState known = rust.view().of(rust.identity());
         assertThat(known.entries()).containsOnlyKeys("own");
         assertThat(known.maxVersion()).isEqualTo(1);
@@ -107,35 +107,53 @@ class ForgeryTest {
         return new PeerOptions(nodeId, variant).phiThreshold(12);
     }
 
-    private static RawGossipSocket socketOf(
-            Forger forger, RunningMember listener, NetworkVariant variant, InteropCluster cluster) {
-        return switch (forger) {
-            case UNVERIFIED_SENDER -> {
-                RawGossipSocket outsider = new RawGossipSocket(variant);
-                cluster.onClose(outsider::close);
-                yield outsider;
-            }
-            case LIVE_MEMBER -> {
-                FakeMember fake = FakeMember.liveAt(listener, variant);
-                cluster.onClose(fake::close);
-                yield fake.socket();
-            }
-        };
-    }
-
     private static NodeDelta resetOf(NodeIdentity victim) {
         long gcVersion = 1_000_000_000;
         KeyMutation forged = new KeyMutation("own", "false", gcVersion + 1, EntryStatus.SET);
         return new NodeDelta(victim, gcVersion, 0, List.of(forged), forged.version());
     }
 
-    private static void assertStayLive(JavaPeer clock, RunningMember... honest) {
-        List<NodeIdentity> all = Stream.of(honest).map(RunningMember::identity).toList();
-        long end = clock.stats().rounds() + WATCHED_ROUNDS;
-        while (clock.stats().rounds() < end) {
-            for (RunningMember peer : honest) {
-                assertThat(peer.view().live()).as("live to %s", peer).containsAll(all);
+    /** Sends to one member and ignores its responses. As a live member, it also sends a heartbeat in each round. */
+    private static final class Sender {
+        private final Forger forger;
+        private final NetworkVariant variant;
+        private final VirtualNetwork network;
+        private final VirtualMember target;
+        private final NodeIdentity identity;
+        private long heartbeat;
+
+        /** Lets the cluster form. */
+        Sender(Forger forger, NetworkVariant variant, VirtualNetwork network, VirtualMember target) {
+            this.forger = forger;
+            this.variant = variant;
+            this.network = network;
+            this.target = target;
+            identity = new NodeIdentity("fake", 1, GossipAddress.parse(variant.host + ":7999"));
+            network.run(10);
+            assertOthersStayLive(5);
+            assertThat(target.view().live().contains(identity)).isEqualTo(forger == Forger.LIVE_MEMBER);
+        }
+
+        void syn(NodeIdentity about, long claimedHeartbeat) {
+            send(new Message.Syn(Digest.of(List.of(new NodeDigest(about, claimedHeartbeat, 0, 0))), "interop"));
+        }
+
+        void ack(NodeDelta delta) {
+            send(new Message.Ack(new Delta(List.of(delta))));
+        }
+
+        void assertOthersStayLive(int rounds) {
+            for (int round = 0; round < rounds; round++) {
+                if (forger == Forger.LIVE_MEMBER) {
+                    syn(identity, ++heartbeat);
+                }
+                network.run(1);
+                network.assertAllLive();
             }
+        }
+
+        private void send(Message message) {
+            target.receive(GossipPacket.of(identity.gossipAddress(), target.address(), variant.protocol, message));
         }
     }
 }

@@ -8,17 +8,16 @@ import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ProtocolVersion;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.UdpTransport;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -43,7 +42,7 @@ final class JavaPeer implements RunningMember {
         GossipNodeOptions nodeOptions = new GossipNodeOptions()
                 .setNodeId(options.nodeId)
                 .setGeneration(options.generation)
-                .setListenAddress(options.host + ":" + options.port)
+                .setListenAddress(options.chooseAddress().toString())
                 .setClusterId(options.clusterId)
                 .setSeedNodes(options.seedNodes)
                 .setProtocolVersion(options.auto ? ProtocolChoice.AUTO : ProtocolChoice.always(options.protocol))
@@ -54,15 +53,8 @@ final class JavaPeer implements RunningMember {
                 .setPhiThreshold(options.phiThreshold)
                 .setReplyLimitBytes(options.replyLimitBytes)
                 .setLifeLine(false); // chitchat has neither a life line nor a key for it
-        return new JavaPeer(vertx, await(GossipNode.start(vertx, nodeOptions, options.keyValues, new UdpTransport())));
-    }
-
-    private static <T> T await(Future<T> future) {
-        try {
-            return future.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (TimeoutException e) {
-            throw new AssertionError("the node did not respond", e);
-        }
+        return new JavaPeer(
+                vertx, Waiting.result(GossipNode.start(vertx, nodeOptions, options.keyValues, new UdpTransport())));
     }
 
     @Override
@@ -71,17 +63,17 @@ final class JavaPeer implements RunningMember {
     }
 
     EngineStats stats() {
-        return await(node.stats());
+        return Waiting.result(node.stats());
     }
 
     /** {@return the protocol version in which it currently initiates handshakes} */
     ProtocolVersion initiates() {
-        return await(node.withState(ClusterAccess::protocolVersion));
+        return Waiting.result(node.withState(ClusterAccess::protocolVersion));
     }
 
     /** Returns the members that left gracefully. */
     Set<NodeIdentity> left() {
-        return await(node.snapshot()).members().stream()
+        return Waiting.result(node.snapshot()).members().stream()
                 .filter(member -> member.state() == MemberState.LEFT)
                 .map(MemberSnapshot::identity)
                 .collect(Collectors.toUnmodifiableSet());
@@ -89,12 +81,12 @@ final class JavaPeer implements RunningMember {
 
     @Override
     public ObservedCluster view() {
-        return ObservedCluster.of(await(node.snapshot()));
+        return ObservedCluster.of(Waiting.result(node.snapshot()));
     }
 
     @Override
     public StateFingerprint fingerprintOf(NodeIdentity member) {
-        return await(node.withState(state -> state.node(member)))
+        return Waiting.result(node.withState(state -> state.node(member)))
                 .map(StateFingerprint::of)
                 .orElse(StateFingerprint.NONE);
     }
@@ -162,19 +154,19 @@ final class JavaPeer implements RunningMember {
 
     @Override
     public void kill() {
-        await(node.abort());
+        Waiting.result(node.abort());
     }
 
     /** Leaves the cluster gracefully. */
     void leave() {
-        await(node.close());
+        Waiting.result(node.close());
     }
 
     @Override
     public void close() {
         resume();
         kill();
-        await(vertx.close());
+        Waiting.result(vertx.close());
     }
 
     @Override
@@ -183,7 +175,7 @@ final class JavaPeer implements RunningMember {
     }
 
     private void change(Consumer<ClusterAccess> change) {
-        await(node.withState(state -> {
+        Waiting.result(node.withState(state -> {
             change.accept(state);
             return true;
         }));

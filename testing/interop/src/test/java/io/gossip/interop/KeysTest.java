@@ -46,36 +46,36 @@ class KeysTest {
     @ParameterizedTest
     @EnumSource
     void keysWithTtlAreVisibleUntilTheyExpire(NetworkVariant variant, InteropCluster cluster) {
-        Duration grace = Duration.ofSeconds(5); // long enough to observe them on a busy machine
-        RunningMember java = cluster.java(new PeerOptions("java", variant).tombstoneGrace(grace));
-        RunningMember rust = cluster.rust(
-                new PeerOptions("rust", variant).tombstoneGrace(grace).seedNode(java));
-        InteropCluster.awaitAllLive(java, rust);
+        Duration grace = Duration.ofSeconds(5);
+        VirtualNetwork network = new VirtualNetwork(cluster, Duration.ofMillis(100));
+        List<VirtualMember> members = List.of(
+                network.java(new PeerOptions("java", variant).tombstoneGrace(grace)),
+                network.rust(new PeerOptions("rust", variant).tombstoneGrace(grace)));
+        network.run(10);
+        network.assertAllLive();
 
-        for (RunningMember writer : List.of(java, rust)) {
+        for (VirtualMember writer : members) {
             writer.set("marked", "later");
             writer.setWithTtl("short", "lived");
             writer.deleteAfterTtl("marked");
             writer.set("plain", "stays");
         }
+        network.run(45);
 
-        for (RunningMember writer : List.of(java, rust)) {
-            for (RunningMember reader : List.of(java, rust)) {
-                Waiting.untilPasses(TIMEOUT, () -> {
-                    assertStatus(reader, writer, "short", EntryStatus.DELETE_AFTER_TTL);
-                    assertStatus(reader, writer, "marked", EntryStatus.DELETE_AFTER_TTL);
-                    assertValue(reader, writer, "short", "lived");
-                    assertValue(reader, writer, "marked", "later");
-                });
+        for (VirtualMember writer : members) {
+            for (VirtualMember reader : members) {
+                assertStatus(reader, writer, "short", EntryStatus.DELETE_AFTER_TTL);
+                assertStatus(reader, writer, "marked", EntryStatus.DELETE_AFTER_TTL);
+                assertValue(reader, writer, "short", "lived");
+                assertValue(reader, writer, "marked", "later");
             }
         }
-        for (RunningMember writer : List.of(java, rust)) {
-            for (RunningMember reader : List.of(java, rust)) {
-                Waiting.untilPasses(
-                        TIMEOUT,
-                        () -> assertThat(reader.view().of(writer.identity()).entries())
-                                .as("%s at %s", writer, reader)
-                                .containsOnlyKeys("plain"));
+        network.run(15);
+        for (VirtualMember writer : members) {
+            for (VirtualMember reader : members) {
+                assertThat(reader.view().of(writer.identity()).entries())
+                        .as("%s at %s", writer, reader)
+                        .containsOnlyKeys("plain");
             }
         }
     }
@@ -120,7 +120,7 @@ class KeysTest {
                     .isEqualTo(writer == java ? 1_002 : 1_000);
             for (RunningMember reader : List.of(java, rust, lateJava, lateRust)) {
                 Waiting.untilPasses(
-                        Duration.ofSeconds(40),
+                        TIMEOUT,
                         () -> assertThat(reader.fingerprintOf(writer.identity()))
                                 .as("%s at %s", writer, reader)
                                 .isEqualTo(written));
@@ -142,13 +142,13 @@ class KeysTest {
         return texts;
     }
 
-    private static void assertValue(RunningMember reader, RunningMember writer, String key, String value) {
+    private static void assertValue(InteropMember reader, InteropMember writer, String key, String value) {
         assertThat(reader.view().valueOf(writer.identity(), key))
                 .as("%s of %s at %s", key, writer, reader)
                 .isEqualTo(value);
     }
 
-    private static void assertStatus(RunningMember reader, RunningMember writer, String key, EntryStatus status) {
+    private static void assertStatus(InteropMember reader, InteropMember writer, String key, EntryStatus status) {
         assertThat(Objects.requireNonNull(reader.view().entryOf(writer.identity(), key), key)
                         .status())
                 .as("%s of %s at %s", key, writer, reader)

@@ -90,7 +90,7 @@ class MaliciousInputTest {
 
     /** Returns options with which a machine stall causes no false positive. */
     private static PeerOptions steady(String nodeId, NetworkVariant variant) {
-        return new PeerOptions(nodeId, variant).phiThreshold(50);
+        return new PeerOptions(nodeId, variant).phiThreshold(1_000);
     }
 
     private static List<NodeDigest> inventions(int first, NetworkVariant variant) {

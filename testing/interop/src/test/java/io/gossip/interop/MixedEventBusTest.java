@@ -7,11 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,7 +16,6 @@ import org.junit.jupiter.api.Timeout;
 @WithRust
 @Timeout(600)
 class MixedEventBusTest {
-    private static final long TIMEOUT_SECONDS = 120;
 
     private static Vertx join(InteropCluster cluster, String name, RunningMember seedNode) {
         GossipNodeOptions options = new GossipNodeOptions()
@@ -28,32 +24,25 @@ class MixedEventBusTest {
                 .setListenAddress("127.0.0.1:0")
                 .setGossipIntervalMillis(100)
                 .addSeedNode(seedNode.address().toString());
-        Vertx vertx = await(Vertx.builder()
+        Vertx vertx = Waiting.result(Vertx.builder()
                 .withClusterManager(new GossipClusterManager(options))
                 .buildClustered());
-        cluster.onClose(() -> await(vertx.close()));
+        cluster.onClose(() -> Waiting.result(vertx.close()));
         return vertx;
     }
 
     private static void listen(Vertx vertx, String address) {
-        await(vertx.eventBus()
+        Waiting.result(vertx.eventBus()
                 .consumer(address, request -> request.reply("from " + address))
                 .completion());
     }
 
     private static void assertReaches(Vertx from, String address) {
         Waiting.untilPasses(TIMEOUT, () -> {
-            String answer = await(from.eventBus().<String>request(address, "").map(Message::body));
+            String answer =
+                    Waiting.result(from.eventBus().<String>request(address, "").map(Message::body));
             assertThat(answer).isEqualTo("from " + address);
         });
-    }
-
-    private static <T> T await(Future<T> future) {
-        try {
-            return future.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (TimeoutException e) {
-            throw new AssertionError(e);
-        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.gossip.interop;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.wire.ProtocolVersion;
+import io.gossip.testkit.FreePorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,6 +38,11 @@ final class PeerOptions {
         this.nodeId = nodeId;
         this.host = variant.host;
         this.protocol = variant.protocol;
+    }
+
+    /** Returns an address that no member of another test gets, even after this one has been killed. */
+    GossipAddress chooseAddress() {
+        return GossipAddress.parse(host + ":" + (port == 0 ? FreePorts.next() : port));
     }
 
     PeerOptions seedNode(RunningMember peer) {

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.interop;
 
-import java.util.concurrent.ThreadLocalRandom;
+import io.gossip.testkit.RandomSeed;
 import java.util.stream.LongStream;
 
 /**
- * The random seeds of the differential tests: several fixed ones and a new one, or only the one that is given with
+ * The random seeds of the differential tests: several fixed ones and the {@link RandomSeed}, or only the one that is given with
  * {@code -Dgossip.randomSeed}.
  */
 final class RandomSeeds {
@@ -14,9 +14,7 @@ final class RandomSeeds {
     static LongStream of(int fixed) {
         Long given = Long.getLong("gossip.randomSeed");
         return given == null
-                ? LongStream.concat(
-                        LongStream.rangeClosed(1, fixed),
-                        LongStream.of(ThreadLocalRandom.current().nextInt(1_000_000, Integer.MAX_VALUE)))
+                ? LongStream.concat(LongStream.rangeClosed(1, fixed), LongStream.of(RandomSeed.get()))
                 : LongStream.of(given);
     }
 

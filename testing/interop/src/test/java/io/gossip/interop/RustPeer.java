@@ -5,9 +5,6 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +12,6 @@ import java.util.List;
 
 /** A member that runs the published chitchat crate in a separate process. */
 final class RustPeer implements RunningMember {
-    private static final int PORTS_TRIED = 5;
 
     private final NodeIdentity identity;
     private final GossipAddress listening;
@@ -27,30 +23,16 @@ final class RustPeer implements RunningMember {
         this.process = process;
     }
 
-    /** Starts a member. Retries with another port if the chosen one is taken before the process binds it. */
     static RustPeer start(Path program, PeerOptions options) {
-        for (int tries = 1; ; tries++) {
-            GossipAddress address = GossipAddress.parse(
-                    options.host + ":" + (options.port == 0 ? freePort(options.host) : options.port));
-            LineProcess process = new LineProcess(options.nodeId, command(program, options, address));
-            JsonObject hello = new JsonObject(process.nextLine());
-            if (hello.getBoolean("ready", false)) {
-                GossipAddress advertised = options.advertise == null ? address : options.advertise;
-                return new RustPeer(new NodeIdentity(options.nodeId, options.generation, advertised), address, process);
-            }
+        GossipAddress address = options.chooseAddress();
+        LineProcess process = new LineProcess(options.nodeId, command(program, options, address));
+        JsonObject hello = new JsonObject(process.nextLine());
+        if (!hello.getBoolean("ready", false)) {
             process.close();
-            if (options.port != 0 || tries == PORTS_TRIED) {
-                throw new AssertionError(options.nodeId + " did not start: " + hello);
-            }
+            throw new AssertionError(options.nodeId + " did not start: " + hello);
         }
-    }
-
-    private static int freePort(String host) {
-        try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(InetAddress.getByName(host), 0))) {
-            return socket.getLocalPort();
-        } catch (java.io.IOException e) {
-            throw new AssertionError("no free port at " + host, e);
-        }
+        GossipAddress advertised = options.advertise == null ? address : options.advertise;
+        return new RustPeer(new NodeIdentity(options.nodeId, options.generation, advertised), address, process);
     }
 
     private static List<String> command(Path program, PeerOptions options, GossipAddress address) {

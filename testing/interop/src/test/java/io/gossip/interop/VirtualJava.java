@@ -5,6 +5,7 @@ import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.Effect;
+import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.engine.Gossiper;
 import io.gossip.core.engine.Input;
@@ -107,6 +108,12 @@ final class VirtualJava implements VirtualMember {
         ObservedCluster[] view = new ObservedCluster[1];
         access(state -> view[0] = ObservedCluster.of(state.snapshot()));
         return view[0];
+    }
+
+    EngineStats stats() {
+        EngineStats[] stats = new EngineStats[1];
+        access(state -> stats[0] = state.stats());
+        return stats[0];
     }
 
     @Override
