@@ -164,8 +164,10 @@ public final class SimulateCommand implements Callable<Integer> {
         streams.out().print(SummaryText.of(result));
         streams.out()
                 .printf(
+                        Locale.ROOT,
                         "  %.1f s of wall time, %.1f virtual seconds per second%n",
-                        wallSeconds, result.virtualSeconds() / wallSeconds);
+                        wallSeconds,
+                        result.virtualSeconds() / wallSeconds);
         write(json, JsonReport.of(result) + "\n");
         write(html, HtmlReport.of(result));
         if (!result.passed()) {
@@ -195,7 +197,12 @@ public final class SimulateCommand implements Callable<Integer> {
             streams.out().print(DetectionReport.line(row));
             streams.out().flush();
         });
-        streams.err().printf("%d rows in %.1f s of wall time%n", rows.size(), (System.nanoTime() - start) / 1e9);
+        streams.err()
+                .printf(
+                        Locale.ROOT,
+                        "%d rows in %.1f s of wall time%n",
+                        rows.size(),
+                        (System.nanoTime() - start) / 1e9);
         write(json, DetectionReport.json(rows) + "\n");
         return 0;
     }
@@ -248,8 +255,12 @@ public final class SimulateCommand implements Callable<Integer> {
         double wallSeconds = (System.nanoTime() - start) / 1e9;
         streams.out()
                 .printf(
+                        Locale.ROOT,
                         "%d scenarios from random seed %d, %.0f virtual seconds in %.1f s%n",
-                        outcome.scenarios(), first, outcome.virtualSeconds(), wallSeconds);
+                        outcome.scenarios(),
+                        first,
+                        outcome.virtualSeconds(),
+                        wallSeconds);
         printWaivers(outcome);
         outcome.found().ifPresent(this::printViolation);
         return outcome.found().isPresent() ? INVARIANT_VIOLATED : 0;
