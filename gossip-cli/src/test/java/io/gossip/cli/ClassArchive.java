@@ -37,6 +37,7 @@ final class ClassArchive {
                             Path.of(System.getProperty("java.home"), "bin", "java")
                                     .toString(),
                             "-XX:+UseSerialGC",
+                            "-XX:TieredStopAtLevel=1",
                             "-XX:ArchiveClassesAtExit=" + file,
                             "-Xlog:disable",
                             "-jar",
@@ -48,7 +49,7 @@ final class ClassArchive {
                     .start();
             member.getInputStream().read(); // the member prints its addresses once it has started
             member.destroy();
-            if (!member.waitFor(ChildProcess.MAX_WAIT_SECONDS, TimeUnit.SECONDS)) {
+            if (!member.waitFor(GossipProcess.MAX_WAIT_SECONDS, TimeUnit.SECONDS)) {
                 member.destroyForcibly();
             }
             return file;

@@ -119,10 +119,10 @@ final class DoctorIT {
         LocalNode one = node("one");
         one.node.setPhiThreshold(8);
         one.start();
-        try (ChildProcess killed = ChildProcess.start(
+        try (GossipProcess killed = GossipProcess.start(
                 "node", "--node-id", "two", "--listen-addr", "127.0.0.1:0", "--seed", one.gossipAddress())) {
             one.awaitLive("two");
-            assertThat(killed.isAlive()).isTrue();
+            assertThat(killed.handle().isAlive()).isTrue();
         }
 
         LocalNode.await("it is dead", () -> one.run("doctor").out().contains("note: two has been dead since 2"));

@@ -74,12 +74,13 @@ final class HostileTrafficIT {
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(60)).build();
 
     /** A member in a child JVM that has default options, except for the heap size. */
-    private record Member(ChildProcess process, NodeIdentity identity, String url) implements AutoCloseable {
+    private record Member(GossipProcess process, NodeIdentity identity, String url) implements AutoCloseable {
         static Member start(String id, String... more) {
             List<String> args = new ArrayList<>(List.of("node", "--node-id", id, "--generation", "1"));
             args.addAll(List.of("--listen-addr", "127.0.0.1:0", "--gossip-interval", "100ms"));
             args.addAll(List.of(more));
-            ChildProcess process = ChildProcess.start(JVM_OPTIONS, Map.of("LC_ALL", "C"), args.toArray(String[]::new));
+            GossipProcess process =
+                    GossipProcess.start(JVM_OPTIONS, Map.of("LC_ALL", "C"), args.toArray(String[]::new));
             GossipAddress address = GossipAddress.parse(process.awaitOut("gossip +udp://(\\S+)"));
             return new Member(process, new NodeIdentity(id, 1, address), process.awaitOut("(http://\\S+/)$"));
         }
@@ -109,7 +110,7 @@ final class HostileTrafficIT {
 
             List<Sample> samples = floodAndSample(first, List.of(first, second, third));
 
-            assertThat(first.process.isAlive()).isTrue();
+            assertThat(first.process.handle().isAlive()).isTrue();
             assertThat(samples).allSatisfy(sample -> assertThat(sample.status()).isEqualTo(200));
             long recovered = System.nanoTime();
             for (Member member : List.of(first, second, third)) {
@@ -129,7 +130,7 @@ final class HostileTrafficIT {
                                 .equals("flood"));
             }
             first.process.terminate();
-            assertThat(first.process.status()).isZero();
+            assertThat(first.process.exitStatus()).isZero();
             checkLog(first.process.err(), samples);
         }
     }
@@ -171,7 +172,7 @@ final class HostileTrafficIT {
                 REAL.size(),
                 max(samples, Sample::live),
                 max(samples, Sample::listed));
-        System.out.println("  " + memory(target.process.pid()));
+        System.out.println("  " + memory(target.process.handle().pid()));
         return List.copyOf(samples);
     }
 

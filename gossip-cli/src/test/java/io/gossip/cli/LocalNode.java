@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A member with an HTTP server that runs in this JVM, on ephemeral loopback ports. */
 public final class LocalNode {
-    private static final long MAX_WAIT_SECONDS = ChildProcess.MAX_WAIT_SECONDS;
+    private static final long MAX_WAIT_SECONDS = GossipProcess.MAX_WAIT_SECONDS;
 
     final GossipNodeOptions node;
     final GossipWebOptions web = new GossipWebOptions().setPort(0);

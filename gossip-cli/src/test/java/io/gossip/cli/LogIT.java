@@ -26,18 +26,17 @@ final class LogIT {
     private static final List<String> JVM_OPTIONS = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     @Test
-    void logsMembershipChangesAsJsonLines() throws IOException {
+    void logsMembershipChangesAsJsonLines() {
         Map<String, String> variables = Map.of("GOSSIP_LOG", "'debug,json'"); // docker run --env-file keeps the quotes
-        try (ChildProcess first = ChildProcess.start(JVM_OPTIONS, variables, member("first"));
-                ChildProcess second = ChildProcess.start(
+        try (GossipProcess first = GossipProcess.start(JVM_OPTIONS, variables, member("first"));
+                GossipProcess second = GossipProcess.start(
                         JVM_OPTIONS, variables, member("second", "--seed=" + first.awaitOut("gossip +udp://(\\S+)")))) {
             first.awaitErr(" joined, is alive");
             second.terminate();
-            assertThat(second.status()).isZero();
+            assertThat(second.exitStatus()).isZero();
             first.awaitErr(" left");
-            // Process.destroy() closes the streams, and the last lines matter here.
-            new ProcessBuilder("kill", Long.toString(first.pid())).start();
-            assertThat(first.status()).isZero();
+            first.terminate();
+            assertThat(first.exitStatus()).isZero();
 
             List<String> messages = first.err()
                     .lines()
@@ -50,7 +49,7 @@ final class LogIT {
 
     @Test
     void keepsRunningWhenStandardErrorIsNotRead() throws IOException, InterruptedException {
-        Process process = ChildProcess.builder(JVM_OPTIONS, Map.of("GOSSIP_LOG", "debug"), member("stalled"))
+        Process process = GossipProcess.builder(JVM_OPTIONS, Map.of("GOSSIP_LOG", "debug"), member("stalled"))
                 .start();
         try (BufferedReader out = process.inputReader()) {
             String url = out.lines()
@@ -62,13 +61,13 @@ final class LogIT {
             for (int i = 0; i < 400; i++) { // more than the pipe buffer holds
                 HttpRequest write = HttpRequest.newBuilder(
                                 URI.create(url + "/set_kv?value=v&key=" + "k".repeat(400) + i))
-                        .timeout(Duration.ofSeconds(ChildProcess.MAX_WAIT_SECONDS))
+                        .timeout(Duration.ofSeconds(GossipProcess.MAX_WAIT_SECONDS))
                         .build();
                 assertThat(http.send(write, BodyHandlers.discarding()).statusCode())
                         .isEqualTo(200);
             }
             process.destroy();
-            assertThat(process.waitFor(ChildProcess.MAX_WAIT_SECONDS, TimeUnit.SECONDS))
+            assertThat(process.waitFor(GossipProcess.MAX_WAIT_SECONDS, TimeUnit.SECONDS))
                     .isTrue();
             assertThat(process.exitValue()).isZero();
         } finally {
@@ -78,7 +77,13 @@ final class LogIT {
 
     private static String[] member(String nodeId, String... more) {
         return Stream.concat(
-                        Stream.of("node", "--node-id", nodeId, "--listen-addr=127.0.0.1:0", "--gossip-interval=100ms"),
+                        Stream.of(
+                                "node",
+                                "--node-id",
+                                nodeId,
+                                "--listen-addr=127.0.0.1:0",
+                                "--gossip-interval=100ms",
+                                "--phi-threshold=1000"),
                         Stream.of(more))
                 .toArray(String[]::new);
     }

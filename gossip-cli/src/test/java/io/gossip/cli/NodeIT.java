@@ -28,16 +28,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @Tag("slow")
 final class NodeIT {
-    private static final Duration MAX_WAIT = Duration.ofSeconds(ChildProcess.MAX_WAIT_SECONDS);
-    private static final String[] QUICK = {"--listen-addr", "127.0.0.1:0", "--gossip-interval", "100ms"};
+    private static final Duration MAX_WAIT = Duration.ofSeconds(GossipProcess.MAX_WAIT_SECONDS);
+    private static final String[] QUICK = {
+        "--listen-addr", "127.0.0.1:0", "--gossip-interval", "100ms", "--phi-threshold", "1000"
+    };
 
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(MAX_WAIT).build();
 
     @Test
     void twoMembersFindEachOtherAndOneLeaves() {
-        try (ChildProcess first = member("first");
-                ChildProcess second =
+        try (GossipProcess first = member("first");
+                GossipProcess second =
                         member("second", "--seed", gossipAddress(first), "--service", "searcher", "--shard", "3")) {
             String members = membersUrl(first);
             String http = URI.create(membersUrl(second)).getAuthority();
@@ -52,7 +54,7 @@ final class NodeIT {
             awaitJson(
                     "http://" + http + "/members", json -> json.path("members").size() == 2);
             second.terminate();
-            assertThat(second.status()).isZero();
+            assertThat(second.exitStatus()).isZero();
 
             // The state "left" proves a graceful leave. A member that just stops is listed as dead.
             String other = members.replace("/members", "/api/v1/members?node_id=second");
@@ -62,13 +64,13 @@ final class NodeIT {
     }
 
     @Test
-    void stopsCleanlyOnAnInterrupt() throws IOException, InterruptedException {
+    void stopsCleanlyOnAnInterrupt() throws IOException {
         assumeFalse(ignoresSigint(), "this JVM was started with SIGINT ignored, as its children are then");
-        try (ChildProcess member = member("interrupted")) {
+        try (GossipProcess member = member("interrupted")) {
             membersUrl(member);
-            member.interrupt();
+            member.signal("INT");
 
-            assertThat(member.status()).isZero();
+            assertThat(member.exitStatus()).isZero();
         }
     }
 
@@ -85,7 +87,7 @@ final class NodeIT {
 
     @Test
     void writesInitialKeysInOrderBeforeServiceKeys() {
-        try (ChildProcess member = member("keys", "--set", "z=1", "--set", "a=K\u00f6ln", "--set", "m=")) {
+        try (GossipProcess member = member("keys", "--set", "z=1", "--set", "a=K\u00f6ln", "--set", "m=")) {
             JsonNode state = awaitJson(membersUrl(member).replace("/members", "/"), json -> true)
                     .at("/cluster_state/node_states/0/key_values");
 
@@ -101,17 +103,17 @@ final class NodeIT {
     void persistsKeysInExclusiveDataDirectory(@TempDir Path directory) {
         String data = directory.resolve("data").toString();
         String url;
-        try (ChildProcess member = member("kept", "--data-dir", data)) {
+        try (GossipProcess member = member("kept", "--data-dir", data)) {
             url = membersUrl(member).replace("/members", "");
             assertThat(get(url + "/set_kv?key=color&value=red").path("status").asBoolean())
                     .isTrue();
 
-            CommandResult second = ChildProcess.run("", "node", "--listen-addr", "127.0.0.1:0", "--data-dir", data);
+            CommandResult second = GossipProcess.run("", "node", "--listen-addr", "127.0.0.1:0", "--data-dir", data);
 
             assertThat(second.status()).isEqualTo(1);
             assertThat(second.err()).contains(data).contains("is in use").hasLineCount(1);
         } // killed
-        try (ChildProcess member = member("kept", "--data-dir", data)) {
+        try (GossipProcess member = member("kept", "--data-dir", data)) {
             JsonNode state = awaitJson(membersUrl(member).replace("/members", "/"), json -> true)
                     .at("/cluster_state/node_states/0/key_values");
 
@@ -122,7 +124,7 @@ final class NodeIT {
     @Test
     void rejectsInvalidInitialKeys() {
         for (String key : List.of("gossip:state=x", "\u00fc=1", "big=" + "x".repeat(40_000))) {
-            CommandResult run = ChildProcess.run("", "node", "--listen-addr", "127.0.0.1:0", "--set", key);
+            CommandResult run = GossipProcess.run("", "node", "--listen-addr", "127.0.0.1:0", "--set", key);
 
             assertThat(run.status()).as(key.substring(0, 3)).isEqualTo(2);
             assertThat(run.err()).hasLineCount(1);
@@ -131,16 +133,16 @@ final class NodeIT {
 
     @Test
     void reportsPortInUse() {
-        try (ChildProcess first = member("owner")) {
+        try (GossipProcess first = member("owner")) {
             String gossip = gossipAddress(first);
             String web = membersUrl(first).replaceAll("http://|/members", "");
 
             CommandResult sameGossip =
-                    ChildProcess.run("", "node", "--listen-addr", "127.0.0.1:0", "--gossip-addr", gossip);
+                    GossipProcess.run("", "node", "--listen-addr", "127.0.0.1:0", "--gossip-addr", gossip);
             assertThat(sameGossip.status()).isEqualTo(1);
             assertThat(sameGossip.err()).contains(gossip).hasLineCount(1);
 
-            CommandResult sameWeb = ChildProcess.run("", "node", "--listen-addr", web, "--gossip-addr", "127.0.0.1:0");
+            CommandResult sameWeb = GossipProcess.run("", "node", "--listen-addr", web, "--gossip-addr", "127.0.0.1:0");
             assertThat(sameWeb.status()).isEqualTo(1);
             // Gossip has started, and logged that, before HTTP fails.
             assertThat(sameWeb.err().lines().filter(line -> !line.contains(" INFO ")))
@@ -150,18 +152,18 @@ final class NodeIT {
         }
     }
 
-    private static ChildProcess member(String id, String... more) {
+    private static GossipProcess member(String id, String... more) {
         List<String> args = new ArrayList<>(List.of("node", "--node-id", id));
         args.addAll(List.of(QUICK));
         args.addAll(List.of(more));
-        return ChildProcess.start(args.toArray(String[]::new));
+        return GossipProcess.start(args.toArray(String[]::new));
     }
 
-    private static String gossipAddress(ChildProcess member) {
+    private static String gossipAddress(GossipProcess member) {
         return member.awaitOut("gossip +udp://(\\S+)");
     }
 
-    private static String membersUrl(ChildProcess member) {
+    private static String membersUrl(GossipProcess member) {
         return member.awaitOut("(http://\\S+/members)");
     }
 

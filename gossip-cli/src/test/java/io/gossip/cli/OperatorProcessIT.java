@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -19,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class OperatorProcessIT {
     @Test
     void leaveCommandStopsProcessGracefully() {
-        try (ChildProcess one = member("one");
-                ChildProcess two = member("two", "--seed", one.awaitOut("gossip +udp://(\\S+)"))) {
+        try (GossipProcess one = member("one");
+                GossipProcess two = member("two", "--seed", one.awaitOut("gossip +udp://(\\S+)"))) {
             String url = one.awaitOut("(http://\\S+)/members");
             String other = two.awaitOut("(http://\\S+)/members");
             LocalNode.await(
@@ -34,17 +35,17 @@ final class OperatorProcessIT {
 
             // docker run --env-file keeps the quotes.
             Map<String, String> variables = Map.of("GOSSIP_URL", '"' + other + '"', "GOSSIP_TLS_TRUST", "");
-            try (ChildProcess leave = ChildProcess.start(variables, "leave")) {
-                assertThat(leave.status()).isZero();
+            try (GossipProcess leave = GossipProcess.start(variables, "leave")) {
+                assertThat(leave.exitStatus()).isZero();
             }
 
-            assertThat(two.status()).isZero();
+            assertThat(two.exitStatus()).isZero();
             LocalNode.await(
                     "it left",
                     () -> CommandResult.of("members", "--timeout", "60s", "--all", "--url", url)
                             .out()
                             .contains("left"));
-            assertThat(one.isAlive()).isTrue();
+            assertThat(one.handle().isAlive()).isTrue();
         }
     }
 
@@ -52,26 +53,25 @@ final class OperatorProcessIT {
     @Test
     void aNodeIsReachedByANameWithAnUnderscore(@TempDir Path directory) throws IOException {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 my_node\n");
-        try (ChildProcess node = member("one")) {
+        try (GossipProcess node = member("one")) {
             String port = node.awaitOut("http://\\S+:([0-9]+)/members");
 
-            try (ChildProcess members = ChildProcess.start(
+            try (GossipProcess members = GossipProcess.start(
                     List.of("-Djdk.net.hosts.file=" + hosts), Map.of(), "members", "--http", "my_node:" + port)) {
                 assertThat(members.awaitOut("(one) +live")).isEqualTo("one");
-                assertThat(members.status()).isZero();
+                assertThat(members.exitStatus()).isZero();
             }
-            try (ChildProcess unknown = ChildProcess.start("members", "--http", "no_node.invalid:" + port)) {
-                assertThat(unknown.status()).isEqualTo(1);
+            try (GossipProcess unknown = GossipProcess.start("members", "--http", "no_node.invalid:" + port)) {
+                assertThat(unknown.exitStatus()).isEqualTo(1);
                 assertThat(unknown.err()).startsWith("gossip: cannot resolve host 'no_node.invalid'");
             }
         }
     }
 
-    private static ChildProcess member(String id, String... more) {
-        String[] arguments = new String[more.length + 7];
-        String[] first = {"node", "--node-id", id, "--listen-addr", "127.0.0.1:0", "--gossip-interval", "100ms"};
-        System.arraycopy(first, 0, arguments, 0, first.length);
-        System.arraycopy(more, 0, arguments, first.length, more.length);
-        return ChildProcess.start(arguments);
+    private static GossipProcess member(String id, String... more) {
+        List<String> arguments = new ArrayList<>(List.of("node", "--node-id", id, "--listen-addr", "127.0.0.1:0"));
+        arguments.addAll(List.of("--gossip-interval", "100ms", "--phi-threshold", "1000"));
+        arguments.addAll(List.of(more));
+        return GossipProcess.start(arguments.toArray(String[]::new));
     }
 }

@@ -45,7 +45,7 @@ final class PipeIT {
     }
 
     private static String output(Process process) throws IOException, InterruptedException {
-        assertThat(process.waitFor(ChildProcess.MAX_WAIT_SECONDS, TimeUnit.SECONDS))
+        assertThat(process.waitFor(GossipProcess.MAX_WAIT_SECONDS, TimeUnit.SECONDS))
                 .as("ended")
                 .isTrue();
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

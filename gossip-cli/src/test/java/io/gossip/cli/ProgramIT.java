@@ -24,7 +24,7 @@ final class ProgramIT {
 
     @Test
     void decodesADatagram() throws JsonProcessingException {
-        CommandResult run = ChildProcess.run("", "decode", "--hex", SYN);
+        CommandResult run = GossipProcess.run("", "decode", "--hex", SYN);
         JsonNode json = new ObjectMapper().readTree(run.out());
 
         assertThat(run.err()).isEmpty();
@@ -36,7 +36,7 @@ final class ProgramIT {
 
     @Test
     void decodesLines() {
-        CommandResult run = ChildProcess.run(SYN + "\n\n53b00003\n", "decode", "--lines");
+        CommandResult run = GossipProcess.run(SYN + "\n\n53b00003\n", "decode", "--lines");
 
         assertThat(run.status()).isZero();
         assertThat(run.err()).isEmpty();
@@ -51,14 +51,14 @@ final class ProgramIT {
     @Test
     void writesUtf8InTheLocaleC() {
         // A Syn with no digest and the cluster id "ü☃".
-        CommandResult run = ChildProcess.run("", "decode", "--hex", "53b00000" + "0000" + "0500c3bce29883");
+        CommandResult run = GossipProcess.run("", "decode", "--hex", "53b00000" + "0000" + "0500c3bce29883");
 
         assertThat(run.out()).contains("\"\u00fc\u2603\"");
     }
 
     @Test
     void readsArgumentsAsUtf8InTheLocaleC() {
-        assertThat(ChildProcess.run("", "--\u00fcber").err())
+        assertThat(GossipProcess.run("", "--\u00fcber").err())
                 .isEqualTo("gossip: unknown option '--\u00fcber' (see gossip --help)\n");
     }
 
@@ -75,7 +75,7 @@ final class ProgramIT {
         "1, node --listen-addr no-such-host.invalid:0"
     })
     void reportsErrorInOneLine(int status, String args) {
-        CommandResult run = ChildProcess.run("", args.split(" "));
+        CommandResult run = GossipProcess.run("", args.split(" "));
 
         assertThat(run.status()).isEqualTo(status);
         assertThat(run.out()).isEmpty();
@@ -84,7 +84,7 @@ final class ProgramIT {
 
     @Test
     void runsMemberWithNoticeIfNoArgumentIsGiven() {
-        try (ChildProcess bare = ChildProcess.start(Map.of("GOSSIP_LISTEN_ADDR", "127.0.0.1:0"))) {
+        try (GossipProcess bare = GossipProcess.start(Map.of("GOSSIP_LISTEN_ADDR", "127.0.0.1:0"))) {
             bare.awaitOut("state +(http://\\S+)");
             assertThat(bare.err())
                     .startsWith(
@@ -96,7 +96,7 @@ final class ProgramIT {
     @EnabledOnOs(OS.LINUX)
     void runsWithoutAWritableTemporaryDirectory() {
         // The directory /proc is not writable.
-        try (ChildProcess child = ChildProcess.start(
+        try (GossipProcess child = GossipProcess.start(
                 List.of("-Djava.io.tmpdir=/proc"), Map.of(), "node", "--listen-addr", "127.0.0.1:0")) {
             child.awaitErr("Using the slower Java implementation of zstd");
             child.awaitErr("HTTP of ");
@@ -105,7 +105,7 @@ final class ProgramIT {
 
     @Test
     void showsItsVersion() {
-        CommandResult run = ChildProcess.run("", "--version");
+        CommandResult run = GossipProcess.run("", "--version");
 
         assertThat(run.out()).matches("gossip \\d+\\.\\d+\\..+\n");
         assertThat(run.status()).isZero();

@@ -17,10 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Changes the configuration file of a running member process. */
 @Timeout(600)
 final class ReloadIT {
-    private static final Duration MAX_WAIT = Duration.ofSeconds(ChildProcess.MAX_WAIT_SECONDS);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(GossipProcess.MAX_WAIT_SECONDS);
     private static final String OLD_TOKEN = "the-old-token-of-the-test";
     private static final String NEW_TOKEN = "the-new-token-of-the-test";
 
@@ -44,12 +41,12 @@ final class ReloadIT {
     void appliesReloadableSettingsUnderTraffic() throws IOException {
         write("tokens", OLD_TOKEN + "\n");
         write("gossip.yaml", "gossip-interval: 100ms\n" + HIGH_PHI_THRESHOLD + REST);
-        try (ChildProcess first = ChildProcess.start(
+        try (GossipProcess first = GossipProcess.start(
                         Map.of("GOSSIP_FANOUT", "2", "GOSSIP_PORT", "tcp://10.0.0.1:7280", "GOSSIP_FANUOT", "1"),
                         "node",
                         "--config",
                         file("gossip.yaml").toString());
-                ChildProcess second = ChildProcess.start(
+                GossipProcess second = GossipProcess.start(
                         "node",
                         "--node-id",
                         "second",
@@ -64,7 +61,7 @@ final class ReloadIT {
             String url = first.awaitOut("(http://\\S+)/members");
             String secondGossip = second.awaitOut("gossip +udp://(\\S+)");
             String secondUrl = second.awaitOut("(http://\\S+)/members");
-            await("both are live", () -> liveCount(url, OLD_TOKEN) == 2 && liveCount(secondUrl, "") == 2);
+            LocalNode.await("both are live", () -> liveCount(url, OLD_TOKEN) == 2 && liveCount(secondUrl, "") == 2);
             try (Traffic traffic = new Traffic(List.of(url, secondUrl))) {
                 // Change all reloadable settings at once, and one setting that needs a restart.
                 write("gossip.yaml", """
@@ -77,10 +74,10 @@ final class ReloadIT {
                         cluster-id: another
                         fanout: 5
                         """.formatted(secondGossip) + REST.replace("info", "debug,ROOT=debug"));
-                await(
+                LocalNode.await(
                         "the new seed node is applied",
                         () -> seedNodes(url, OLD_TOKEN).contains(secondGossip));
-                await(
+                LocalNode.await(
                         "the new service is applied",
                         () -> get(secondUrl + "/members", "")
                                 .at("/members/0/service/type")
@@ -88,9 +85,9 @@ final class ReloadIT {
                                 .equals("storage"));
 
                 write("tokens", OLD_TOKEN + "\n" + NEW_TOKEN + "\n");
-                await("the new token is accepted", () -> status(url + "/members", NEW_TOKEN) == 200);
+                LocalNode.await("the new token is accepted", () -> status(url + "/members", NEW_TOKEN) == 200);
                 write("tokens", NEW_TOKEN + "\n");
-                await("the old token is refused", () -> status(url + "/members", OLD_TOKEN) == 401);
+                LocalNode.await("the old token is refused", () -> status(url + "/members", OLD_TOKEN) == 401);
                 traffic.token = NEW_TOKEN;
 
                 write("gossip.yaml", "gossip-interval: soon\n" + REST);
@@ -112,7 +109,7 @@ final class ReloadIT {
             }
             assertThat(liveCount(url, NEW_TOKEN)).isEqualTo(2);
             first.terminate();
-            assertThat(first.status()).isZero();
+            assertThat(first.exitStatus()).isZero();
             String[] beforeAndAfter = first.err().split("Configuration reloaded", 2);
             assertThat(beforeAndAfter[0]).doesNotContain(" DEBUG ");
             assertThat(beforeAndAfter[1]).contains(" DEBUG ");
@@ -131,8 +128,8 @@ final class ReloadIT {
     void invalidFileChangesNothingAndIsLoggedOnce() throws IOException {
         write("tokens", NEW_TOKEN);
         write("gossip.yaml", REST);
-        try (ChildProcess member =
-                ChildProcess.start("node", "--config", file("gossip.yaml").toString())) {
+        try (GossipProcess member =
+                GossipProcess.start("node", "--config", file("gossip.yaml").toString())) {
             String url = member.awaitOut("(http://\\S+)/members");
             write("gossip.yaml", REST + "seed: {a: 1}\n");
             member.awaitErr("nothing was changed");
@@ -140,9 +137,9 @@ final class ReloadIT {
             write("tokens", OLD_TOKEN);
             assertThat(status(url + "/members", NEW_TOKEN)).isEqualTo(200);
             write("gossip.yaml", REST + "seed: [\"127.0.0.1:1\"]\n");
-            await("the repaired file is applied", () -> status(url + "/members", OLD_TOKEN) == 200);
+            LocalNode.await("the repaired file is applied", () -> status(url + "/members", OLD_TOKEN) == 200);
             member.terminate();
-            assertThat(member.status()).isZero();
+            assertThat(member.exitStatus()).isZero();
             assertThat(member.err().lines().filter(line -> line.contains("nothing was changed")))
                     .singleElement()
                     .asString()
@@ -153,8 +150,8 @@ final class ReloadIT {
     @Test
     void reloadsOnSighup() throws Exception {
         write("gossip.yaml", "node-id: first\nlisten-addr: 127.0.0.1:0\n");
-        try (ChildProcess member =
-                ChildProcess.start("node", "--config", file("gossip.yaml").toString())) {
+        try (GossipProcess member =
+                GossipProcess.start("node", "--config", file("gossip.yaml").toString())) {
             String url = member.awaitOut("(http://\\S+)/members");
             for (int times = 1; times <= 2; times++) {
                 member.signal("HUP");
@@ -162,14 +159,14 @@ final class ReloadIT {
             member.awaitErr("Received SIGHUP, reloading the configuration");
             assertThat(status(url + "/members", "")).isEqualTo(200);
             member.terminate();
-            assertThat(member.status()).isZero();
+            assertThat(member.exitStatus()).isZero();
             assertThat(member.err()).doesNotContain("SIGHUP does not reload");
         }
     }
 
     @Test
     void saysThatItIgnoresSighupUnderNohup() throws Exception {
-        try (ChildProcess member = ChildProcess.startWithNohup("node", "--listen-addr", "127.0.0.1:0")) {
+        try (GossipProcess member = GossipProcess.startWithNohup("node", "--listen-addr", "127.0.0.1:0")) {
             member.awaitErr("SIGHUP does not reload the configuration");
         }
     }
@@ -281,13 +278,5 @@ final class ReloadIT {
     private void write(String name, String text) throws IOException {
         Path next = Files.writeString(file(name + ".next"), text);
         Files.move(next, file(name), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    }
-
-    private static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + MAX_WAIT.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() - deadline).as(what).isNegative();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-        }
     }
 }

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.gossip.testkit.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.util.ArrayList;
 import java.util.Base64;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
 
 /**
  * A self-signed certificate for 127.0.0.1, generated with the JDK's keytool.
@@ -20,17 +20,14 @@ import java.util.concurrent.TimeUnit;
 public record SelfSignedPem(Path certificate, Path key) {
     private static final String PASSWORD = "changeit";
 
-    public static SelfSignedPem selfSigned(Path directory, String name)
-            throws IOException, InterruptedException, GeneralSecurityException {
+    public static SelfSignedPem selfSigned(Path directory, String name) throws IOException, GeneralSecurityException {
         Path file = directory.resolve(name + ".p12");
         String keytool =
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        String arguments = "-genkeypair -alias a -keyalg EC -dname CN=node -ext san=ip:127.0.0.1 -storetype PKCS12"
-                + " -storepass " + PASSWORD + " -keystore " + file;
-        Process process = new ProcessBuilder((keytool + " " + arguments).split(" "))
-                .inheritIO()
-                .start();
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        List<String> command = new ArrayList<>(List.of(keytool, "-J-XX:TieredStopAtLevel=1", "-genkeypair"));
+        command.addAll(List.of("-alias", "a", "-keyalg", "EC", "-dname", "CN=node", "-ext", "san=ip:127.0.0.1"));
+        command.addAll(List.of("-storetype", "PKCS12", "-storepass", PASSWORD, "-keystore", file.toString()));
+        Programs.run(command);
         KeyStore store = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
         return new SelfSignedPem(
                 pem("CERTIFICATE", store.getCertificate("a").getEncoded(), directory.resolve(name + "-cert.pem")),

@@ -102,7 +102,14 @@ class LibraryLogIT {
                 .filter(entry -> !new File(entry).getName().matches(removedJars))
                 .collect(Collectors.joining(File.pathSeparator));
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        ProcessBuilder builder = new ProcessBuilder(java, "-Duser.language=en", "-cp", classPath, main.getName());
+        ProcessBuilder builder = new ProcessBuilder(
+                java,
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Duser.language=en",
+                "-cp",
+                classPath,
+                main.getName());
         builder.command().addAll(Arrays.asList(arguments));
         builder.environment().remove("GOSSIP_LOG");
         try (var output = builder.redirectErrorStream(true).start().getInputStream()) {

@@ -3,7 +3,6 @@ package io.gossip.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cli.ChildProcess;
 import io.gossip.cli.config.DeferredChangePolicy;
 import io.gossip.cli.config.ProgramOptionTable;
 import io.gossip.cli.config.ValidatedNodeConfig;
@@ -11,9 +10,9 @@ import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.LayeredConfiguration;
 import io.gossip.config.internal.source.RawSetting;
 import io.gossip.config.internal.source.SettingOrigin;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.web.GossipServer;
-import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,20 +49,20 @@ final class DeferredChangePolicyIT {
         before.put("trusted-signer", SIGNER);
         InProcessMemberRunner process = new InProcessMemberRunner();
         try {
-            GossipServer server = await(process.start(settings(before).member()));
+            GossipServer server = Waiting.result(process.start(settings(before).member()));
             Map<String, Boolean> taken = new LinkedHashMap<>();
             Map<String, Boolean> declared = new LinkedHashMap<>();
             for (Map.Entry<String, String> change : changes.entrySet()) {
                 Map<String, String> next = new LinkedHashMap<>(before);
                 next.put(change.getKey(), change.getValue());
-                Reconfiguration changed =
-                        await(server.reconfigure(settings(next).member().server()));
+                Reconfiguration changed = Waiting.result(
+                        server.reconfigure(settings(next).member().server()));
                 taken.put(change.getKey(), changed.needRestart().isEmpty());
                 declared.put(change.getKey(), key(change.getKey()).option().isLive());
             }
             assertThat(declared).isEqualTo(taken);
         } finally {
-            await(process.stop());
+            Waiting.result(process.stop());
         }
     }
 
@@ -190,9 +188,5 @@ final class DeferredChangePolicyIT {
 
     private static ConfigKey key(String name) {
         return ProgramOptionTable.KEYS.find(name).orElseThrow();
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(ChildProcess.MAX_WAIT_SECONDS, TimeUnit.SECONDS);
     }
 }

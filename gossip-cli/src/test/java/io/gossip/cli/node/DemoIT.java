@@ -3,7 +3,8 @@ package io.gossip.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cli.ChildProcess;
+import io.gossip.cli.GossipProcess;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -26,7 +27,7 @@ final class DemoIT {
         int gossip = freePorts(http + MEMBERS, 0);
         InProcessMemberRunner process = new InProcessMemberRunner();
         try {
-            List<String> lines = await(new DemoCluster(process, http, gossip, 10).start());
+            List<String> lines = Waiting.result(new DemoCluster(process, http, gossip, 10).start());
 
             for (int i = 0; i < MEMBERS; i++) {
                 assertThat(lines).contains("  http://127.0.0.1:" + (http + i) + "/members");
@@ -35,7 +36,7 @@ final class DemoIT {
                     .contains("http://127.0.0.1:" + http + "/update_service?service_type=")
                     .contains("http://127.0.0.1:" + http + "/dashboard");
         } finally {
-            await(process.stop());
+            Waiting.result(process.stop());
         }
     }
 
@@ -51,12 +52,12 @@ final class DemoIT {
                             .otherwise(Throwable::getMessage)
                             .toCompletionStage()
                             .toCompletableFuture()
-                            .get(ChildProcess.MAX_WAIT_SECONDS, TimeUnit.SECONDS))
+                            .get(GossipProcess.MAX_WAIT_SECONDS, TimeUnit.SECONDS))
                     .contains("127.0.0.1:" + taken.getLocalPort())
                     .contains("is in use")
                     .doesNotContain("--");
         } finally {
-            await(process.stop());
+            Waiting.result(process.stop());
         }
     }
 
@@ -76,9 +77,5 @@ final class DemoIT {
 
     private static InetSocketAddress loopback(int port) {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(ChildProcess.MAX_WAIT_SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -2,27 +2,30 @@
 package io.gossip.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.BufferedReader;
+import io.gossip.testkit.ChildProcess;
+import io.gossip.testkit.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The packaged program, running in a child JVM. Every wait times out after {@value #MAX_WAIT_SECONDS} seconds. */
-public final class ChildProcess implements AutoCloseable {
+public final class GossipProcess extends ChildProcess implements AutoCloseable {
     public static final int MAX_WAIT_SECONDS = 120;
 
+    private static final Duration TIMEOUT = Duration.ofSeconds(MAX_WAIT_SECONDS);
     private static final String END = "\0";
     private static final Pattern STALL = Pattern.compile(
             "(?m)^.* has been blocked for .*\\R(?:io\\.vertx\\.core\\.VertxException: .*\\R(?:\\tat .*\\R)*)?");
@@ -30,41 +33,43 @@ public final class ChildProcess implements AutoCloseable {
     /** A child inherits the signals that the build ignores, for example under {@code nohup}. GNU env can restore them. */
     private static final List<String> DEFAULT_SIGNALS = ifSupported("env", "--default-signal=HUP,INT");
 
-    private final Process process;
     private final BlockingQueue<String> outLines = new LinkedBlockingQueue<>();
-    private final StringBuilder errText = new StringBuilder(); // guarded by itself
-    private final CompletableFuture<Void> err;
+    private final Path log;
 
-    private ChildProcess(Process process) {
-        this.process = process;
-        this.err = CompletableFuture.runAsync(this::readErr, command -> thread(command, "err"));
-        thread(this::readLines, "out");
+    private GossipProcess(ProcessBuilder builder, Path log) {
+        super("gossip", builder.redirectError(log.toFile()), TIMEOUT);
+        this.log = log;
+        readLines(outLines::add, () -> outLines.add(END));
     }
 
-    /** Starts the program in the locale {@code C}. */
-    static ChildProcess start(String... args) {
-        return start(Map.of("LC_ALL", "C"), args);
-    }
-
-    /** Starts the program with some environment variables. */
-    static ChildProcess start(Map<String, String> environment, String... args) {
-        return start(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"), environment, args);
-    }
-
-    /** Starts the program with some options of the JVM. */
-    static ChildProcess start(List<String> jvmOptions, Map<String, String> environment, String... args) {
+    private static Path newLog() {
         try {
-            return new ChildProcess(builder(jvmOptions, environment, args).start());
+            return Files.createTempFile(Files.createDirectories(Path.of("target", "process")), "gossip-", ".log");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
+    /** Starts the program in the locale {@code C}. */
+    static GossipProcess start(String... args) {
+        return start(Map.of("LC_ALL", "C"), args);
+    }
+
+    /** Starts the program with some environment variables. */
+    static GossipProcess start(Map<String, String> environment, String... args) {
+        return start(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"), environment, args);
+    }
+
+    /** Starts the program with some options of the JVM. */
+    static GossipProcess start(List<String> jvmOptions, Map<String, String> environment, String... args) {
+        return new GossipProcess(builder(jvmOptions, environment, args), newLog());
+    }
+
     /** Starts the program with SIGHUP ignored. */
-    static ChildProcess startWithNohup(String... args) throws IOException {
+    static GossipProcess startWithNohup(String... args) {
         ProcessBuilder builder = builder(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"), Map.of(), args);
         builder.command().add(DEFAULT_SIGNALS.size(), "nohup");
-        return new ChildProcess(builder.start());
+        return new GossipProcess(builder, newLog());
     }
 
     /** {@return a prefix for commands, or none if it does not work on this machine} */
@@ -79,6 +84,10 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Returns a process builder, for tests that handle the process's streams themselves. */
     static ProcessBuilder builder(List<String> jvmOptions, Map<String, String> environment, String... args) {
+        assumeTrue(
+                "UTF-8".equals(System.getProperty("native.encoding"))
+                        || StandardCharsets.US_ASCII.newEncoder().canEncode(String.join("", args)),
+                "Only a JVM in a UTF-8 locale can pass these arguments");
         List<String> command = new ArrayList<>(DEFAULT_SIGNALS);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // The class archive speeds up the start. The JVM silently ignores a missing archive.
@@ -96,9 +105,9 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Runs the program to completion with the given standard input. */
     static CommandResult run(String input, String... args) {
-        try (ChildProcess child = start(args)) {
-            child.write(input);
-            int status = child.status();
+        try (GossipProcess child = start(args)) {
+            child.endInput(input);
+            int status = child.exitStatus();
             return new CommandResult(status, child.restOfOut(), child.err());
         }
     }
@@ -115,73 +124,24 @@ public final class ChildProcess implements AutoCloseable {
         throw new AssertionError("no line like '" + pattern + "', instead:\n" + err());
     }
 
-    boolean isAlive() {
-        return process.isAlive();
-    }
-
-    long pid() {
-        return process.pid();
-    }
-
-    /** Sends SIGTERM. */
-    void terminate() {
-        process.destroy();
-    }
-
-    /** Sends SIGINT. */
-    void interrupt() throws IOException, InterruptedException {
-        signal("INT");
-    }
-
-    void signal(String name) throws IOException, InterruptedException {
-        Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start();
-        assertThat(kill.waitFor(MAX_WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
-    }
-
-    /** Waits for the process to exit, and returns its exit status. */
-    int status() {
-        try {
-            assertThat(process.waitFor(MAX_WAIT_SECONDS, TimeUnit.SECONDS))
-                    .as("ended")
-                    .isTrue();
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
-        return process.exitValue();
-    }
-
     /**
-     * Returns all of standard error, without the blocked-thread warnings that Vert.x logs on a busy machine. Call this
-     * after the process has exited.
+     * Returns all of standard error, without the blocked-thread warnings that Vert.x logs on a busy machine. Kills the
+     * process if it still runs.
      */
     String err() {
-        process.destroy();
-        err.orTimeout(MAX_WAIT_SECONDS, TimeUnit.SECONDS).join();
+        kill();
         return STALL.matcher(errSoFar()).replaceAll("");
     }
 
     /** Waits until standard error contains the text. */
     void awaitErr(String wanted) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
-        while (!errSoFar().contains(wanted)) {
-            assertThat(System.nanoTime() - deadline)
-                    .as("'%s' in standard error:\n%s", wanted, errSoFar())
-                    .isNegative();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-        }
+        Waiting.untilAsserted(
+                TIMEOUT, Duration.ofMillis(50), () -> assertThat(errSoFar()).contains(wanted));
     }
 
     @Override
     public void close() {
-        process.destroyForcibly();
-    }
-
-    private void write(String input) {
-        try (var in = process.outputWriter(StandardCharsets.UTF_8)) {
-            in.write(input);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        kill();
     }
 
     private String restOfOut() {
@@ -201,37 +161,12 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    private void readLines() {
-        try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
-            reader.lines().forEach(outLines::add);
-        } catch (IOException | UncheckedIOException e) {
-            // The process has exited and closed its output.
-        }
-        outLines.add(END);
-    }
-
     private String errSoFar() {
-        synchronized (errText) {
-            return errText.toString();
-        }
-    }
-
-    private void readErr() {
-        char[] chunk = new char[1024];
-        try (BufferedReader reader = process.errorReader(StandardCharsets.UTF_8)) {
-            for (int length = reader.read(chunk); length >= 0; length = reader.read(chunk)) {
-                synchronized (errText) {
-                    errText.append(chunk, 0, length);
-                }
-            }
+        try {
+            // Files.readString would reject a character that is only half written.
+            return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            // The process has exited. Its output so far is kept.
+            throw new UncheckedIOException(e);
         }
-    }
-
-    private static void thread(Runnable task, String name) {
-        Thread thread = new Thread(task, "child-" + name);
-        thread.setDaemon(true);
-        thread.start();
     }
 }
