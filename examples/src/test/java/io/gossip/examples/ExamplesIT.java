@@ -211,7 +211,11 @@ final class ExamplesIT {
 
     private static GossipOptions options(String nodeId) {
         GossipOptions options = new GossipOptions();
-        options.getNode().setNodeId(nodeId).setListenAddress("127.0.0.1:0").setGossipIntervalMillis(50);
+        options.getNode()
+                .setNodeId(nodeId)
+                .setListenAddress("127.0.0.1:0")
+                .setGossipIntervalMillis(50)
+                .setPhiThreshold(1_000);
         return options;
     }
 

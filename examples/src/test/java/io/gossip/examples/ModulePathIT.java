@@ -29,6 +29,8 @@ class ModulePathIT {
         Path output = directory.resolve("output");
         Process application = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "--add-opens=io.vertx.core/io.vertx.core.eventbus.impl.clustered=io.gossip.cluster",
                         "--add-opens=io.vertx.web/io.vertx.ext.web.sstore.impl=io.gossip.common",
                         "--module-path=" + classes + File.pathSeparator + jars,

@@ -4,12 +4,10 @@ package io.gossip.cluster;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.core.engine.ProtocolChoice;
+import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.spi.cluster.ClusterManager;
-import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -36,7 +34,7 @@ public final class ClusterManagers {
     }
 
     private synchronized GossipNodeOptions nextOptions() {
-        String address = "127.0.0.1:" + freePort();
+        String address = "127.0.0.1:" + FreePorts.next();
         GossipNodeOptions options = new GossipNodeOptions()
                 .setProtocolVersion(ProtocolChoice.valueOf(System.getProperty("suite.protocol", "AUTO")))
                 .setClusterId(clusterId)
@@ -53,13 +51,5 @@ public final class ClusterManagers {
                 .extension(ClusterManagerStatusSupplier.class)
                 .orElseThrow()
                 .status();
-    }
-
-    public static int freePort() {
-        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

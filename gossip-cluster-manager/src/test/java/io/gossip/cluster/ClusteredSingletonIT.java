@@ -30,8 +30,10 @@ class ClusteredSingletonIT {
     }
 
     private static void runAndClose(Duration stopTimeout, Function<Vertx, Future<?>> stop) {
-        GossipClusterManager manager = new GossipClusterManager(
-                new GossipNodeOptions().setListenAddress("127.0.0.1:0").setExpectedMembers(1));
+        GossipClusterManager manager = new GossipClusterManager(new GossipNodeOptions()
+                .setListenAddress("127.0.0.1:0")
+                .setExpectedMembers(1)
+                .setLockLease(Duration.ofSeconds(60)));
         Vertx clustered = await(Vertx.builder().withClusterManager(manager).buildClustered());
         try {
             ConsistentData data = await(ConsistentData.join(Objects.requireNonNull(manager.node())));
@@ -71,8 +73,10 @@ class ClusteredSingletonIT {
 
     @Test
     void holdsTheLockUntilAnInterruptedStartHasEndedAndBeenStopped() {
-        GossipClusterManager manager = new GossipClusterManager(
-                new GossipNodeOptions().setListenAddress("127.0.0.1:0").setExpectedMembers(1));
+        GossipClusterManager manager = new GossipClusterManager(new GossipNodeOptions()
+                .setListenAddress("127.0.0.1:0")
+                .setExpectedMembers(1)
+                .setLockLease(Duration.ofSeconds(60)));
         Vertx clustered = await(Vertx.builder().withClusterManager(manager).buildClustered());
         Promise<Void> starting = Promise.promise();
         Promise<Void> mayStart = Promise.promise();
@@ -115,8 +119,10 @@ class ClusteredSingletonIT {
 
     @Test
     void stopsASingletonWhoseKeyedConsumerOutlastsTheStopTimeout() {
-        GossipClusterManager manager = new GossipClusterManager(
-                new GossipNodeOptions().setListenAddress("127.0.0.1:0").setExpectedMembers(1));
+        GossipClusterManager manager = new GossipClusterManager(new GossipNodeOptions()
+                .setListenAddress("127.0.0.1:0")
+                .setExpectedMembers(1)
+                .setLockLease(Duration.ofSeconds(60)));
         Vertx clustered = await(Vertx.builder().withClusterManager(manager).buildClustered());
         try {
             ConsistentData data = await(ConsistentData.join(Objects.requireNonNull(manager.node())));

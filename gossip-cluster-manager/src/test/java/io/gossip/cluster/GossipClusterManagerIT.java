@@ -4,6 +4,8 @@ package io.gossip.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.testkit.FreePorts;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -27,7 +29,7 @@ class GossipClusterManagerIT {
 
     @AfterEach
     void closeAll() {
-        running.forEach(vertx -> await(vertx.close()));
+        running.forEach(vertx -> Waiting.result(vertx.close()));
     }
 
     private Vertx start(String nodeId, int port, int seedPort) {
@@ -35,46 +37,39 @@ class GossipClusterManagerIT {
                 .setNodeId(nodeId)
                 .setListenAddress("127.0.0.1:" + port)
                 .addSeedNode("127.0.0.1:" + seedPort);
-        Vertx vertx = await(Vertx.builder()
+        Vertx vertx = Waiting.result(Vertx.builder()
                 .withClusterManager(new GossipClusterManager(options))
                 .buildClustered());
         running.add(vertx);
         return vertx;
     }
 
-    private static <T> T await(Future<T> future) {
-        try {
-            return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-        } catch (Exception failure) {
-            throw new AssertionError(failure);
-        }
-    }
-
     @Test
     void entriesSurviveARollingRestart() {
-        int[] ports = {ClusterManagers.freePort(), ClusterManagers.freePort(), ClusterManagers.freePort()};
+        int[] ports = {FreePorts.next(), FreePorts.next(), FreePorts.next()};
         List<Vertx> members = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             members.add(start("n" + i, ports[i], ports[0]));
         }
-        AsyncMap<String, String> first = await(members.get(0).sharedData().getAsyncMap("sessions"));
+        AsyncMap<String, String> first =
+                Waiting.result(members.get(0).sharedData().getAsyncMap("sessions"));
         List<Future<Void>> puts = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             puts.add(first.put("session" + i, "user" + i));
         }
-        await(Future.all(puts));
+        Waiting.result(Future.all(puts));
 
         for (int i = 0; i < 3; i++) {
             Vertx stopped = members.get(i);
             running.remove(stopped);
-            await(stopped.close());
+            Waiting.result(stopped.close());
             members.set(i, start("n" + i, ports[i], ports[(i + 1) % 3]));
         }
 
         for (Vertx member : members) {
-            AsyncMap<String, String> map = await(member.sharedData().getAsyncMap("sessions"));
-            assertThat(await(map.size())).isEqualTo(1_000);
-            assertThat(await(map.get("session999"))).isEqualTo("user999");
+            AsyncMap<String, String> map = Waiting.result(member.sharedData().getAsyncMap("sessions"));
+            assertThat(Waiting.result(map.size())).isEqualTo(1_000);
+            assertThat(Waiting.result(map.get("session999"))).isEqualTo("user999");
         }
     }
 
@@ -93,39 +88,40 @@ class GossipClusterManagerIT {
 
     @Test
     void replacesAValueThatCannotBeRead() {
-        int port = ClusterManagers.freePort();
-        AsyncMap<String, Object> map = await(start("n", port, port).sharedData().getAsyncMap("m"));
+        int port = FreePorts.next();
+        AsyncMap<String, Object> map =
+                Waiting.result(start("n", port, port).sharedData().getAsyncMap("m"));
         Unreadable.isGone = false;
-        await(map.put("a", new Unreadable()));
+        Waiting.result(map.put("a", new Unreadable()));
         Unreadable.isGone = true;
 
-        await(map.put("a", "new"));
+        Waiting.result(map.put("a", "new"));
 
-        assertThat(await(map.get("a"))).isEqualTo("new");
+        assertThat(Waiting.result(map.get("a"))).isEqualTo("new");
     }
 
     @Test
     void rejectsLocksAndConditionalWritesWithoutConsistentData() {
-        int port = ClusterManagers.freePort();
+        int port = FreePorts.next();
         Vertx vertx = start("n", port, port);
 
         assertThat(vertx.sharedData().getLock("l").toCompletionStage().toCompletableFuture())
-                .failsWithin(10, TimeUnit.SECONDS)
+                .failsWithin(Waiting.TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .withThrowableThat()
                 .withMessageContaining("Cannot use a lock: consistent data is not enabled");
-        AsyncMap<String, String> map = await(vertx.sharedData().getAsyncMap("m"));
+        AsyncMap<String, String> map = Waiting.result(vertx.sharedData().getAsyncMap("m"));
         assertThat(map.putIfAbsent("a", "b").toCompletionStage().toCompletableFuture())
-                .failsWithin(10, TimeUnit.SECONDS)
+                .failsWithin(Waiting.TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .withThrowableThat()
                 .withMessageContaining("Cannot use AsyncMap.putIfAbsent: this map is eventually consistent");
     }
 
     @Test
     void rejectsHighAvailabilityAtTheStart() {
-        int port = ClusterManagers.freePort();
+        int port = FreePorts.next();
         GossipNodeOptions options = new GossipNodeOptions().setListenAddress("127.0.0.1:" + port);
 
-        assertThatThrownBy(() -> await(Vertx.builder()
+        assertThatThrownBy(() -> Waiting.result(Vertx.builder()
                         .with(new VertxOptions().setHAEnabled(true))
                         .withClusterManager(new GossipClusterManager(options))
                         .buildClustered()))
@@ -140,13 +136,14 @@ class GossipClusterManagerIT {
         System.setProperty("gossip.config", file.toString());
         try {
             GossipClusterManager unused = new GossipClusterManager();
-            assertThatThrownBy(() ->
-                            await(Vertx.builder().withClusterManager(unused).buildClustered()))
+            assertThatThrownBy(() -> Waiting.result(
+                            Vertx.builder().withClusterManager(unused).buildClustered()))
                     .hasStackTraceContaining("cannot read " + file + ": no such file");
 
             Files.writeString(file, "node-id=filed\ngossip-addr=127.0.0.1:0\n");
             GossipClusterManager manager = new GossipClusterManager();
-            running.add(await(Vertx.builder().withClusterManager(manager).buildClustered()));
+            running.add(
+                    Waiting.result(Vertx.builder().withClusterManager(manager).buildClustered()));
             assertThat(manager.getNodeId()).startsWith("filed@");
         } finally {
             System.clearProperty("gossip.config");

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
+import io.gossip.testkit.FreePorts;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.FaultToleranceTest;
 import java.util.List;
@@ -9,7 +10,7 @@ import org.junit.experimental.categories.Category;
 /** The official fault tolerance suite, which kills processes. They find the cluster manager as a service provider. */
 @Category(SlowSuite.class)
 public class GossipFaultToleranceIT extends FaultToleranceTest {
-    private final String address = "127.0.0.1:" + ClusterManagers.freePort();
+    private final String address = "127.0.0.1:" + FreePorts.next();
 
     @Override
     protected ClusterManager getClusterManager() {
@@ -19,6 +20,10 @@ public class GossipFaultToleranceIT extends FaultToleranceTest {
 
     @Override
     protected List<String> getExternalNodeSystemProperties() {
-        return List.of("-Dgossip.gossip-addr=127.0.0.1:0", "-Dgossip.seed=" + address);
+        return List.of(
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Dgossip.gossip-addr=127.0.0.1:0",
+                "-Dgossip.seed=" + address);
     }
 }

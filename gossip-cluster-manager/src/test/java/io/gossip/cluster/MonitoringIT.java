@@ -9,6 +9,7 @@ import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.MapUsage;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -31,8 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -45,15 +44,15 @@ class MonitoringIT {
     private final GossipClusterManager manager = new GossipClusterManager(
             new GossipNodeOptions().setListenAddress("127.0.0.1:0").setMaxMapBytes(LIMIT_BYTES));
     private final Vertx vertx =
-            await(Vertx.builder().withClusterManager(manager).buildClustered());
+            Waiting.result(Vertx.builder().withClusterManager(manager).buildClustered());
     private final Vertx unclustered = Vertx.vertx();
     private final WebClient client = WebClient.create(unclustered);
     private final MeterRegistry registry = new SimpleMeterRegistry();
 
     @AfterEach
     void close() {
-        await(vertx.close());
-        await(unclustered.close());
+        Waiting.result(vertx.close());
+        Waiting.result(unclustered.close());
     }
 
     @Test
@@ -76,27 +75,27 @@ class MonitoringIT {
         int port = serveReadiness(vertx);
         assertThat(probe(port).statusCode()).isEqualTo(200);
         ClusterMetrics.register(vertx, registry);
-        AsyncMap<String, String> carts = await(vertx.sharedData().getAsyncMap("carts"));
+        AsyncMap<String, String> carts = Waiting.result(vertx.sharedData().getAsyncMap("carts"));
         String value = "secret".repeat(100_000);
 
-        await(carts.put("secret-1", value));
-        assertThat(await(carts.put("secret-2", value).map(true).otherwise(false)))
+        Waiting.result(carts.put("secret-1", value));
+        assertThat(Waiting.result(carts.put("secret-2", value).map(true).otherwise(false)))
                 .isFalse();
 
-        await(() -> probe(port).bodyAsString().contains("map_full"));
+        until(() -> probe(port).bodyAsString().contains("map_full"));
         HttpResponse<Buffer> response = probe(port);
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.bodyAsString()).doesNotContain("secret");
-        await(() ->
+        until(() ->
                 registry.get("gossip.maps.rejected.writes").functionCounter().count() == 1);
-        await(() -> registry.find("gossip.map.entries").tag("map", "carts").gauges().stream()
+        until(() -> registry.find("gossip.map.entries").tag("map", "carts").gauges().stream()
                 .anyMatch(gauge -> gauge.value() == 1));
         assertThat(registry.get("gossip.manager.degraded").gauge().value()).isEqualTo(1);
         assertThat(registry.get("gossip.maps.limit.bytes").gauge().value()).isEqualTo(LIMIT_BYTES);
         assertThat(registry.get("gossip.maps.used.bytes").gauge().value()).isBetween(600_000.0, 601_000.0);
 
-        await(carts.remove("secret-1"));
-        await(() -> !probe(port).bodyAsString().contains("map_full"));
+        Waiting.result(carts.remove("secret-1"));
+        until(() -> !probe(port).bodyAsString().contains("map_full"));
     }
 
     @Test
@@ -115,7 +114,7 @@ class MonitoringIT {
         ClusterHealthCheck check = ClusterHealthCheck.createProcedure(vertx);
         assertThat(run(check).isOk()).isTrue();
 
-        await(vertx.close());
+        Waiting.result(vertx.close());
 
         assertThat(run(check).isOk()).isFalse();
         assertThatIllegalStateException().isThrownBy(() -> ClusterMetrics.register(vertx, registry));
@@ -133,17 +132,17 @@ class MonitoringIT {
     @Test
     void metersOutliveTheVerticleThatRegisteredThemAndEndWithTheMember() {
         report(List.of(), List.of());
-        String verticle = await(
+        String verticle = Waiting.result(
                 vertx.deployVerticle(context -> Future.succeededFuture(ClusterMetrics.register(vertx, registry))));
         assertThat(registry.get("gossip.manager.up").gauge().value()).isEqualTo(1);
-        await(vertx.undeploy(verticle));
+        Waiting.result(vertx.undeploy(verticle));
 
         report(List.of(), List.of(new MapUsage("carts", 7, 2_000)));
 
-        await(() -> registry.find("gossip.map.entries").tag("map", "carts").gauges().stream()
+        until(() -> registry.find("gossip.map.entries").tag("map", "carts").gauges().stream()
                 .anyMatch(gauge -> gauge.value() == 7));
-        await(vertx.close());
-        await(() -> registry.getMeters().isEmpty());
+        Waiting.result(vertx.close());
+        until(() -> registry.getMeters().isEmpty());
     }
 
     /** Replaces the cluster manager's own status. */
@@ -160,12 +159,12 @@ class MonitoringIT {
                 .register("cluster-health", TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS), procedure);
         Router router = Router.router(vertx);
         router.get("/readiness").handler(HealthCheckHandler.createWithHealthChecks(checks));
-        return await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
+        return Waiting.result(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
                 .actualPort();
     }
 
     private HttpResponse<Buffer> probe(int port) {
-        return await(client.get(port, "127.0.0.1", "/readiness").send());
+        return Waiting.result(client.get(port, "127.0.0.1", "/readiness").send());
     }
 
     private static JsonObject data(HttpResponse<Buffer> response) {
@@ -176,22 +175,10 @@ class MonitoringIT {
     }
 
     private static Status run(ClusterHealthCheck check) {
-        return await(Future.future(check));
+        return Waiting.result(Future.future(check));
     }
 
-    private static <T> T await(Future<T> future) {
-        try {
-            return future.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (TimeoutException e) {
-            throw new AssertionError(e);
-        }
-    }
-
-    private static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-        while (!condition.getAsBoolean()) {
-            assertThat(deadline - System.nanoTime()).as("time left to wait").isPositive();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-        }
+    private static void until(BooleanSupplier condition) {
+        Waiting.until(condition, () -> "the condition does not hold");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.signature.TrustedSigner;
+import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.security.IdentityKeyFile;
@@ -53,7 +54,7 @@ final class SignedBusIT {
         List<String> signers = List.of(
                 TrustedSigner.of(IdentityKeyFile.read(key).key().getPublic()).publicKey());
         GossipNodeOptions signing = options().setIdentityKey(key.toString()).setTrustedSigners(signers);
-        String seedNode = "127.0.0.1:" + ClusterManagers.freePort();
+        String seedNode = "127.0.0.1:" + FreePorts.next();
         GossipClusterManager manager =
                 new GossipClusterManager(new GossipNodeOptions(signing).setListenAddress(seedNode));
         Vertx reader = start(manager);

@@ -12,6 +12,8 @@ import io.gossip.consistent.internal.simulation.TestSettings;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.signature.TrustedSigner;
+import io.gossip.testkit.FreePorts;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupStatus;
@@ -54,13 +56,15 @@ class ConsistentDataIT {
     private static <T> T await(Future<T> future) {
         return future.toCompletionStage()
                 .toCompletableFuture()
-                .orTimeout(60, TimeUnit.SECONDS)
+                .orTimeout(Waiting.TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 
     private GossipNodeOptions options() {
-        GossipNodeOptions options =
-                new GossipNodeOptions().setListenAddress("127.0.0.1:0").setGossipIntervalMillis(100);
+        GossipNodeOptions options = new GossipNodeOptions()
+                .setListenAddress("127.0.0.1:" + FreePorts.next())
+                .setGossipIntervalMillis(100)
+                .setPhiThreshold(1_000);
         if (!nodes.isEmpty()) {
             options.addSeedNode(nodes.get(0).listenAddress().toString());
         }
@@ -145,8 +149,10 @@ class ConsistentDataIT {
     @Tag("slow")
     void rejoinsTheExistingGroupWhenTheSeedlessMemberIsRestarted(boolean isGraceful) {
         // Gossip rounds are so rare that the restarted member cannot learn of the group from them.
-        UnaryOperator<GossipNodeOptions> singleExpected =
-                options -> options.setExpectedMembers(1).setLifeLine(isGraceful).setGossipIntervalMillis(3_000);
+        UnaryOperator<GossipNodeOptions> singleExpected = options -> options.setExpectedMembers(1)
+                .setLifeLine(isGraceful)
+                .setGossipIntervalMillis(3_000)
+                .setPhiThreshold(GossipNodeOptions.DEFAULT_PHI_THRESHOLD);
         GossipNodeOptions first = singleExpected.apply(options());
         await(join(first).counter("c").incrementAndGet());
         join(singleExpected.apply(options()));
@@ -169,7 +175,7 @@ class ConsistentDataIT {
     @Tag("slow")
     void bootstrapsOnlyWhenTheSilentLoopbackSeedHasClosedItsPort() throws IOException {
         ConsistentData first;
-        try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+        try (DatagramSocket silent = new DatagramSocket(FreePorts.next(), InetAddress.getLoopbackAddress())) {
             String seed = "127.0.0.1:" + silent.getLocalPort();
             first = join(options().addSeedNode(seed).setExpectedMembers(3));
             join(options().addSeedNode(seed).setExpectedMembers(3));
@@ -228,7 +234,6 @@ class ConsistentDataIT {
                 .map(nodeId -> join(options()
                         .setNodeId(nodeId)
                         .setExpectedMembers(4)
-                        .setPhiThreshold(1_000)
                         .setIdentityKey(key.toString())
                         .setTrustedSigners(List.of(signer))))
                 .toList();

@@ -9,6 +9,7 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
+import io.gossip.testkit.RandomSeed;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
@@ -95,7 +96,7 @@ class ClusterViewHandlersTest {
     @Test
     @Timeout(120)
     void handlersConvergeDespiteMissedPublications() throws Exception {
-        long randomSeed = Long.getLong("gossip.randomSeed", System.nanoTime());
+        long randomSeed = RandomSeed.get();
         ClusterView view = node.follow();
         EventReplica reported = new EventReplica(view.current());
         view.onMembers(reported::members);

@@ -6,6 +6,7 @@ import static io.gossip.eventbus.Samples.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.ClusterSnapshot;
+import io.gossip.testkit.RandomSeed;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -105,7 +106,7 @@ class ClusterViewUpdatesTest {
     @Test
     @Timeout(120)
     void convergesDespiteMissedPublications() {
-        long randomSeed = Long.getLong("gossip.randomSeed", System.nanoTime());
+        long randomSeed = RandomSeed.get();
         ClusterView view = node.follow();
         node.publishAtRandom(new Random(randomSeed), 500);
         Views.until(view, picture -> picture.sequence() == node.actual.sequence());

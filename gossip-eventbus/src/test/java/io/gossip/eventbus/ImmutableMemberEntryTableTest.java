@@ -8,6 +8,7 @@ import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
+import io.gossip.testkit.RandomSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ImmutableMemberEntryTableTest {
     @Test
     void equalsASortedMapAfterAnyChanges() {
-        long randomSeed = Long.getLong("gossip.randomSeed", System.nanoTime());
+        long randomSeed = RandomSeed.get();
         Random random = new Random(randomSeed);
         TreeMap<String, KeyMutation> model = new TreeMap<>(Utf8::compare);
         ImmutableMemberEntryTable table = ImmutableMemberEntryTable.EMPTY;

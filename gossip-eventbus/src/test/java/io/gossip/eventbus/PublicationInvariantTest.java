@@ -3,6 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.RandomSeed;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,7 +23,7 @@ class PublicationInvariantTest {
     @Test
     @Timeout(120)
     void viewEqualsSnapshotAtEverySequence() {
-        long randomSeed = Long.getLong("gossip.randomSeed", System.nanoTime());
+        long randomSeed = RandomSeed.get();
         Random random = new Random(randomSeed);
         try (InMemoryCluster cluster = new InMemoryCluster(randomSeed)) {
             cluster.network.loss(0.1).reordering(0.1);
@@ -30,11 +32,12 @@ class PublicationInvariantTest {
             String third = cluster.deploy(InMemoryCluster.shortTimeoutOptions("c", 7_003));
             ClusterView view = cluster.view("a");
             Map<Long, List<String>> followed = new ConcurrentHashMap<>();
-            followed.put(view.current().sequence(), Samples.describe(view.current()));
+            Consumer<ClusterPicture> record = picture -> followed.put(picture.sequence(), Samples.describe(picture));
+            record.accept(view.current());
             List<Integer> resets = new CopyOnWriteArrayList<>();
             view.onReset(picture -> resets.add(1));
-            view.onChange(picture -> followed.put(picture.sequence(), Samples.describe(picture)));
-            followed.put(view.current().sequence(), Samples.describe(view.current()));
+            view.onChange(record::accept);
+            record.accept(view.current());
 
             List<ClusterPicture> snapshots = new ArrayList<>();
             for (int i = 0; i < OPERATIONS; i++) {
@@ -50,9 +53,7 @@ class PublicationInvariantTest {
                 snapshots.add(Waiting.result(cluster.service("a").snapshot()));
             }
             long last = snapshots.get(OPERATIONS - 1).sequence();
-            while (followed.get(last) == null) {
-                Thread.onSpinWait(); // waits for the change handler above
-            }
+            Waiting.until(() -> followed.containsKey(last), () -> "the view has not reached " + last);
             for (ClusterPicture snapshot : snapshots) {
                 assertThat(followed.get(snapshot.sequence()))
                         .as("random seed %d, sequence %d", randomSeed, snapshot.sequence())

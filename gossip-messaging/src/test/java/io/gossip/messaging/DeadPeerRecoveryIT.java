@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a member that is partitioned, is declared dead, and recovers with the same identity. */
 class DeadPeerRecoveryIT {
-    private final MessagingCluster cluster = new MessagingCluster(GossipNodeOptions.DEFAULT_PHI_THRESHOLD);
+    private final MessagingCluster cluster = new MessagingCluster();
 
     @AfterEach
     void close() {
@@ -41,6 +41,7 @@ class DeadPeerRecoveryIT {
         b.incoming().fetch(200);
 
         cluster.partition("b");
+        cluster.setPhiThreshold(GossipNodeOptions.DEFAULT_PHI_THRESHOLD);
         Waiting.until(
                 () -> a.peers().current().isEmpty() && b.peers().current().isEmpty(),
                 () -> a.peers().current() + " " + b.peers().current());
@@ -49,6 +50,8 @@ class DeadPeerRecoveryIT {
         long confirmedInAbsence = sent.stream().filter(Future::isComplete).count();
         cluster.heal();
         Waiting.result(Future.join(sent));
+        cluster.setPhiThreshold(1_000);
+        cluster.awaitPeers(1);
         Waiting.result(a.direct("b", Buffer.buffer("1500")));
 
         assertThat(confirmedInAbsence).as("the rest was retransmitted").isLessThan(1_600);

@@ -9,6 +9,7 @@ import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.frame.Role;
 import io.gossip.testkit.FreePorts;
+import io.gossip.testkit.RandomSeed;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -93,9 +94,7 @@ class FaultyNetworkIT {
 
     @Test
     void survivesGarbageOnItsPort() throws IOException {
-        long randomSeed = new Random().nextLong();
-        System.out.println("FaultyNetworkIT: random seed " + randomSeed);
-        Random random = new Random(randomSeed);
+        Random random = new Random(RandomSeed.get());
         MessageNode a = cluster.start("a");
         RelayedMember b = startRelayed(
                 "b", MessagingCluster.shortSilenceOptions()); // some garbage looks like an incomplete frame

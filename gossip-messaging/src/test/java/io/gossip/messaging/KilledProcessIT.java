@@ -64,6 +64,7 @@ class KilledProcessIT {
                     again.add(a.direct("victim", Buffer.buffer("again" + i)));
                 }
                 Waiting.result(Future.join(again));
+                latter.kill(); // an acknowledgement may overtake the line in its output
 
                 assertThat(deliveredToB)
                         .containsExactlyElementsOf(Stream.iterate(0, i -> i + 1)

@@ -2,65 +2,41 @@
 package io.gossip.messaging;
 
 import io.gossip.eventbus.GossipOptions;
+import io.gossip.testkit.ChildProcess;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
-import java.io.BufferedReader;
 import java.io.File;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
  * A member in a separate JVM, which a test can kill. It prints each received message on one line. Micrometer is removed
  * from its class path, which verifies that the dependency is optional.
  */
-final class MessageNodeProcess implements AutoCloseable {
-    private final Process process;
+final class MessageNodeProcess extends ChildProcess implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(Waiting.TIMEOUT_SECONDS);
+
+    private final CompletableFuture<Void> outputEnded = new CompletableFuture<>();
     private final List<String> lines = Collections.synchronizedList(new ArrayList<>());
 
     MessageNodeProcess(String nodeId, String seedNode, int gossipPort) {
+        super(nodeId, command(nodeId, seedNode, gossipPort), ProcessBuilder.Redirect.INHERIT, TIMEOUT);
+        readLines(lines::add, () -> outputEnded.complete(null));
+    }
+
+    private static List<String> command(String nodeId, String seedNode, int gossipPort) {
         String classPath = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !entry.contains("micrometer"))
                 .collect(Collectors.joining(File.pathSeparator));
-        try {
-            process = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-Xmx128m",
-                            "-XX:+UseSerialGC",
-                            "-XX:TieredStopAtLevel=1",
-                            "-cp",
-                            classPath,
-                            MessageNodeProcess.class.getName(),
-                            nodeId,
-                            seedNode,
-                            Integer.toString(gossipPort))
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        Thread reader = new Thread(this::read);
-        reader.setDaemon(true);
-        reader.start();
-    }
-
-    private void read() {
-        try (BufferedReader output =
-                new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
-            for (String line = output.readLine(); line != null; line = output.readLine()) {
-                lines.add(line);
-            }
-        } catch (IOException killed) {
-            // the process was killed, so there is no more output
-        }
+        return java(
+                List.of("-Xmx128m", "-XX:TieredStopAtLevel=1", "-cp", classPath),
+                MessageNodeProcess.class,
+                List.of(nodeId, seedNode, Integer.toString(gossipPort)));
     }
 
     /** Returns the lines printed so far. The last one may be truncated if the process was killed. */
@@ -68,10 +44,11 @@ final class MessageNodeProcess implements AutoCloseable {
         return List.copyOf(lines);
     }
 
-    /** Kills the process without running shutdown hooks or flushing output. */
-    void kill() {
-        process.destroyForcibly();
-        Waiting.until(() -> !process.isAlive(), () -> "still alive");
+    /** Kills the process, and waits until everything that it has printed is {@link #delivered}. */
+    @Override
+    public void kill() {
+        super.kill();
+        Waiting.result(TIMEOUT, "the output of " + name(), outputEnded);
     }
 
     @Override
@@ -86,7 +63,8 @@ final class MessageNodeProcess implements AutoCloseable {
                 .setClusterId("processes")
                 .setListenAddress("127.0.0.1:" + port)
                 .setSeedNodes(List.of(seedNode))
-                .setGossipIntervalMillis(100);
+                .setGossipIntervalMillis(100)
+                .setPhiThreshold(1_000);
         return gossip;
     }
 

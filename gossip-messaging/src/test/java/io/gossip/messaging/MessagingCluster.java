@@ -35,18 +35,8 @@ final class MessagingCluster implements AutoCloseable {
     private final Map<String, MessageProxy> proxies = new LinkedHashMap<>();
     private final Map<String, String> gossipDeployments = new LinkedHashMap<>();
     private final Map<String, Integer> ports = new LinkedHashMap<>();
-    private final double phiThreshold;
+    private final Map<String, GossipNode> gossipNodes = new LinkedHashMap<>();
     private long generation;
-
-    /** Creates a cluster in which a machine stall cannot cause a false positive of the failure detector. */
-    MessagingCluster() {
-        this(1_000);
-    }
-
-    /** Creates a cluster with the given phi threshold, for tests in which members are declared dead. */
-    MessagingCluster(double phiThreshold) {
-        this.phiThreshold = phiThreshold;
-    }
 
     /**
      * Returns options with which a machine stall causes no reconnection or retransmission, for tests that count them.
@@ -120,12 +110,20 @@ final class MessagingCluster implements AutoCloseable {
                 .setGossipIntervalMillis(100)
                 .setInitialIntervalMillis(500)
                 .setMaxIntervalMillis(2_000)
-                .setPhiThreshold(phiThreshold);
+                .setPhiThreshold(1_000);
         more.accept(gossip);
         GossipOptions bus = new GossipOptions().setAddressPrefix(name).setNode(gossip);
         GossipVerticle verticle = new GossipVerticle(bus, network.transport());
         gossipDeployments.put(name, Waiting.result(vertx.deployVerticle(verticle)));
+        gossipNodes.put(name, verticle.node());
         return verticle.node();
+    }
+
+    /** Changes the threshold of all members. They start with 1,000, so that a stalled machine causes no false positive. */
+    void setPhiThreshold(double threshold) {
+        gossipNodes
+                .values()
+                .forEach(node -> Waiting.result(node.reconfigure(node.options().setPhiThreshold(threshold))));
     }
 
     MessageProxy startProxy(String name) {

@@ -3,6 +3,7 @@ package io.gossip.persistence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.RandomSeed;
 import io.gossip.transport.store.MemberMemory;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -37,7 +39,7 @@ class KilledMemberIT {
 
     private static final String DELETED = "deleted";
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
     /** The last acknowledged value of each key. */
@@ -48,10 +50,9 @@ class KilledMemberIT {
 
     @Test
     void losesNoKeyThatWasAcknowledged() throws Exception {
-        long randomSeed = Long.getLong("gossip.randomSeed", new SplittableRandom().nextLong());
-        System.out.println("random seed " + randomSeed);
-        SplittableRandom random = new SplittableRandom(randomSeed);
+        SplittableRandom random = new SplittableRandom(RandomSeed.get());
         Path data = directory.resolve("data");
+        System.out.println("data directory, which a failure keeps: " + data);
         for (int round = 1; round <= ROUNDS; round++) {
             long first = round * STRIDE;
             List<String> lines = runAndKill(data, first, random.nextLong(TimeUnit.MILLISECONDS.toNanos(150)));
@@ -97,6 +98,7 @@ class KilledMemberIT {
                 }
             }
             killed.join();
+            process.onExit().join(); // its output ends before its lock on the directory does
             return lines;
         } finally {
             process.destroyForcibly();

@@ -8,6 +8,7 @@ import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
+import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
@@ -40,10 +41,11 @@ final class PersistentCluster implements AutoCloseable {
     GossipNodeOptions options(String name) {
         return new GossipNodeOptions()
                 .setNodeId(name)
-                .setListenAddress(addresses.getOrDefault(name, "127.0.0.1:0"))
+                .setListenAddress(addresses.computeIfAbsent(name, first -> "127.0.0.1:" + FreePorts.next()))
                 .setGossipIntervalMillis(50)
                 .setInitialIntervalMillis(100)
-                .setMaxIntervalMillis(1_000);
+                .setMaxIntervalMillis(1_000)
+                .setPhiThreshold(1_000);
     }
 
     /** Starts a member, or restarts it on its previous port. */
@@ -52,7 +54,6 @@ final class PersistentCluster implements AutoCloseable {
         GossipNode node = Waiting.result(GossipNode.start(
                 vertx, options, self -> Map.of(), new UdpTransport(), new FileMemberStore(directory.resolve(name))));
         running.put(name, node);
-        addresses.put(name, node.listenAddress().toString());
         return node;
     }
 

@@ -2,6 +2,7 @@
 package io.gossip.persistence;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.testkit.RandomSeed;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberRecord;
 import java.time.Instant;
@@ -28,12 +29,8 @@ final class RandomRecords {
 
     private final RandomGenerator random;
 
-    /** Prints the random seed, which {@code -Dgossip.randomSeed=N} overrides. */
     RandomRecords() {
-        Long given = Long.getLong("gossip.randomSeed");
-        long randomSeed = given == null ? new SplittableRandom().nextLong() : given;
-        System.out.println("random seed " + randomSeed);
-        random = new SplittableRandom(randomSeed);
+        random = new SplittableRandom(RandomSeed.get());
     }
 
     MemberRecord next() {

@@ -81,11 +81,12 @@ abstract class ClusterContract {
 
     @Test
     void abortingIsSilentUntilTheDetectorNotices() {
-        GossipNode a = fixture.start(fixture.detectingOptions("a"));
+        GossipNode a = fixture.start("a");
         GossipNode b = fixture.start("b", a);
         fixture.untilAllSeeAll(a, b);
         List<ClusterEvent> events = NodeFixture.events(a);
         Waiting.result(b.abort());
+        NodeFixture.detectFailures(a);
         fixture.untilSees(a, b.self(), MemberState.DEAD);
         assertThat(events)
                 .contains(new ClusterEvent.MemberDead(b.self()))

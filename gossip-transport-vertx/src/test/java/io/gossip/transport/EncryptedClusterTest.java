@@ -199,7 +199,7 @@ class EncryptedClusterTest {
                 ReservedKeys.SECRETS,
                 Optional.of(SharedSecret.of(NEW).name()));
         long atRemoval = heartbeat(former, former);
-        Waiting.result(one.reconfigure(one.options().setPhiThreshold(GossipNodeOptions.DEFAULT_PHI_THRESHOLD)));
+        NodeFixture.detectFailures(one);
 
         fixture.untilSees(one, former.self(), MemberState.DEAD);
         Waiting.until(

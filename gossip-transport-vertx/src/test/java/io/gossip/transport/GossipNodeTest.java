@@ -22,6 +22,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -148,8 +149,12 @@ class GossipNodeTest {
         assertThat(Waiting.failure(udp.tryStart(
                         udp.options("b").setListenAddress(node.listenAddress().toString()))))
                 .isInstanceOf(BindException.class)
-                .hasMessage("cannot listen on UDP " + node.listenAddress()
-                        + ": Address already in use; stop the process that uses the port, or set listenAddress"
+                // The reason in between is in the language of the system.
+                .hasMessageStartingWith("cannot listen on UDP " + node.listenAddress() + ": ")
+                .satisfies(failure -> assertThat(failure)
+                        .hasMessageContaining(
+                                Objects.requireNonNull(failure.getCause()).getMessage()))
+                .hasMessageEndingWith("; stop the process that uses the port, or set listenAddress"
                         + " (GOSSIP_GOSSIP_ADDR) to HOST:PORT with a free port and an address of this machine");
     }
 

@@ -42,9 +42,9 @@ final class NodeFixture implements AutoCloseable {
                 .setPhiThreshold(1_000);
     }
 
-    /** Returns options with the default phi threshold, for tests that wait for a member to be declared dead. */
-    GossipNodeOptions detectingOptions(String nodeId, GossipNode... seedNodes) {
-        return options(nodeId, seedNodes).setPhiThreshold(GossipNodeOptions.DEFAULT_PHI_THRESHOLD);
+    /** Lowers the phi threshold to the default. Call it after the fault, so that no stall is mistaken for it. */
+    static void detectFailures(GossipNode node) {
+        Waiting.result(node.reconfigure(node.options().setPhiThreshold(GossipNodeOptions.DEFAULT_PHI_THRESHOLD)));
     }
 
     GossipNode start(String nodeId, GossipNode... seedNodes) {

@@ -4,6 +4,7 @@ package io.gossip.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.GossipOptions;
+import io.gossip.testkit.RandomSeed;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
 import io.vertx.core.Vertx;
@@ -78,7 +79,7 @@ class ApiFuzzTest {
             "W/\"7-0-state\"",
             "1-2");
 
-    private final long seed = Long.getLong("gossip.randomSeed", new Random().nextLong());
+    private final long seed = RandomSeed.get();
     private final Random random = new Random(seed);
     private final Vertx vertx = Vertx.vertx();
     private final WebClient client = WebClient.create(vertx);

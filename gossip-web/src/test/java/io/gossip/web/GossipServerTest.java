@@ -9,6 +9,7 @@ import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.ServiceInfo;
 import io.gossip.eventbus.ServiceOffer;
+import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
@@ -19,9 +20,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -62,8 +60,8 @@ class GossipServerTest {
     }
 
     @Test
-    void listensOnTheGossipHostAndPortByDefault() throws IOException {
-        int free = freePort();
+    void listensOnTheGossipHostAndPortByDefault() {
+        int free = FreePorts.next();
         GossipServerOptions options = options("a", free, 0).setWeb(new GossipWebOptions());
 
         GossipServer server = WebFixture.await(GossipServer.start(vertx, options, network.transport()));
@@ -74,12 +72,6 @@ class GossipServerTest {
         assertThat(WebFixture.await(server.reconfigure(options)).needRestart()).isEmpty();
         assertThat(options("a", free, 7).toJson().getJsonObject("web").getInteger("port"))
                 .isEqualTo(7);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private HttpResponse<Buffer> get(GossipServer server, String uri) {

@@ -3,6 +3,7 @@ package io.gossip.cluster.consistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.RandomSeed;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -15,9 +16,9 @@ class FaultsIT {
 
     @Test
     void staysLinearizableUnderOverlappingFaults() {
-        long randomSeed = Long.getLong("gossip.randomSeed", new Random().nextLong());
+        long randomSeed = RandomSeed.get();
         try (ProcessCluster cluster = new ProcessCluster("faults", 5)) {
-            cluster.report("random seed " + randomSeed);
+            cluster.report("logs in " + cluster.directory());
             String group = cluster.bootstrap().group();
             Workload workload = new Workload(cluster, randomSeed);
             SingletonHistory singleton = new SingletonHistory(cluster, "job");

@@ -48,7 +48,7 @@ public final class BusProcess {
     /**
      * Runs a member until it receives the command to leave.
      *
-     * @param args the name in replies, the node id, the listen address, the advertised address, and the seed nodes
+     * @param args the name in replies, the node id, the listen address, the advertised address, the phi threshold, and the seed nodes
      * @throws IOException if the standard input cannot be read
      */
     public static void main(String[] args) throws IOException {
@@ -56,7 +56,8 @@ public final class BusProcess {
                 .setNodeId(args[1])
                 .setListenAddress(args[2])
                 .setAdvertiseAddress(args[3])
-                .setSeedNodes(Arrays.asList(args).subList(4, args.length))
+                .setPhiThreshold(Double.parseDouble(args[4]))
+                .setSeedNodes(Arrays.asList(args).subList(5, args.length))
                 .setGossipIntervalMillis(200);
         GossipClusterManager manager = new GossipClusterManager(options);
         Vertx vertx = MemberProgram.join(manager);

@@ -17,10 +17,12 @@ final class BusProcessHandle extends MemberJvm {
     }
 
     /** Starts a member, and waits until it is ready. */
-    static BusProcessHandle start(Cluster<BusProcessHandle> cluster, String nodeId, UdpRelay relay) {
+    static BusProcessHandle start(
+            Cluster<BusProcessHandle> cluster, String nodeId, UdpRelay relay, double phiThreshold) {
         String name = nodeId + "-" + cluster.all().size();
         List<String> arguments =
                 new ArrayList<>(List.of(name, nodeId, relay.listenAddress(nodeId), relay.address(nodeId)));
+        arguments.add(Double.toString(phiThreshold));
         arguments.addAll(relay.addresses());
         List<String> command =
                 command(List.of("-Xmx96m"), System.getProperty("java.class.path"), BusProcess.class, arguments);

@@ -4,6 +4,8 @@ package io.gossip.cluster.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.testkit.Cluster;
+import io.gossip.testkit.RandomSeed;
+import io.gossip.transport.GossipNodeOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Test;
 class RandomKillsIT {
     private static final List<String> NODE_IDS = List.of("a", "b", "c", "d");
     private static final int SHARE = 3;
+    private static final double PHI_THRESHOLD = GossipNodeOptions.DEFAULT_PHI_THRESHOLD;
     private static final int ROUNDS = Integer.getInteger("gossip.killRounds", 4);
 
     /** A member that receives no gossip suspects its own network, and takes up to this many detection timeouts. */
@@ -62,9 +65,8 @@ class RandomKillsIT {
 
     @Test
     void routesRequestsOnlyToPresentMembers() {
-        long randomSeed = Long.getLong("gossip.randomSeed", new Random().nextLong());
-        System.out.println("random seed " + randomSeed);
-        Random random = new Random(randomSeed);
+        Random random = new Random(RandomSeed.get());
+        cluster.report("logs in " + cluster.directory());
         start(NODE_IDS);
         awaitShares(NODE_IDS, Duration.ZERO);
 
@@ -125,7 +127,8 @@ class RandomKillsIT {
     }
 
     private void start(List<String> nodeIds) {
-        nodeIds.parallelStream().forEach(nodeId -> members.put(nodeId, BusProcessHandle.start(cluster, nodeId, relay)));
+        nodeIds.parallelStream()
+                .forEach(nodeId -> members.put(nodeId, BusProcessHandle.start(cluster, nodeId, relay, PHI_THRESHOLD)));
     }
 
     /** Waits until the requests of each given member reach exactly the given members, in equal shares. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.process;
 
+import io.gossip.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,9 +35,9 @@ final class UdpRelay implements AutoCloseable {
         for (String nodeId : nodeIds) {
             DatagramChannel channel = bind();
             channel.configureBlocking(false);
-            try (DatagramChannel free = bind()) {
-                ports.put(nodeId, new Port(channel, (InetSocketAddress) free.getLocalAddress()));
-            }
+            ports.put(
+                    nodeId,
+                    new Port(channel, new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.next())));
             channel.register(selector, SelectionKey.OP_READ, nodeId);
         }
         Thread forwarder = new Thread(this::forward, "relay");

@@ -7,6 +7,7 @@ import io.gossip.cluster.GossipClusterManager;
 import io.gossip.cluster.KeyedBus;
 import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
+import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Deployable;
@@ -54,6 +55,12 @@ class VertxVersionsIT {
                     .await();
         }
 
+        void detectFailures() {
+            GossipNode node = Objects.requireNonNull(manager.node());
+            node.reconfigure(node.options().setPhiThreshold(GossipNodeOptions.DEFAULT_PHI_THRESHOLD))
+                    .await();
+        }
+
         AsyncMap<String, String> map() {
             return vertx.sharedData().<String, String>getAsyncMap("map").await();
         }
@@ -89,6 +96,7 @@ class VertxVersionsIT {
                     .isNotNull();
 
             relay.partition(Set.of("b"));
+            members.forEach(Member::detectFailures);
             until(() -> a.manager.getNodes().size() == 1 && b.manager.getNodes().size() == 1);
             a.map().put("key", "written during the partition").await();
             relay.heal();
@@ -152,6 +160,7 @@ class VertxVersionsIT {
                         .setAdvertiseAddress(relay.address(name))
                         .setSeedNodes(seeds)
                         .setGossipIntervalMillis(200)
+                        .setPhiThreshold(1_000)
                         .setExpectedMembers(1)
                         .setSecretFile(secret.toString()))
                 .setEventualMaps(Set.of("map"));

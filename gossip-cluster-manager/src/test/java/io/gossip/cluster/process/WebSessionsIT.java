@@ -27,6 +27,9 @@ class WebSessionsIT {
     private static final List<String> NODE_IDS = List.of("a", "b", "c");
     private static final int SESSIONS = Integer.getInteger("gossip.sessions", 1_000);
 
+    /** A member that is declared dead during a stall of the machine would miss writes. */
+    private static final double PHI_THRESHOLD = 1_000;
+
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient browser = vertx.createHttpClient();
     private final List<BusProcessHandle> members = new ArrayList<>();
@@ -47,8 +50,7 @@ class WebSessionsIT {
     private <T> Future<T> get(int member, String path, String cookie, Function<HttpClientResponse, Future<T>> reader) {
         int port = members.get(member % members.size()).httpPort();
         return browser.request(HttpMethod.GET, port, "127.0.0.1", path)
-                .compose(request -> request.putHeader("Cookie", cookie).send())
-                .compose(reader);
+                .compose(request -> request.putHeader("Cookie", cookie).send().compose(reader));
     }
 
     private static <T> List<T> all(IntFunction<Future<T>> request) throws Exception {
@@ -66,7 +68,7 @@ class WebSessionsIT {
     @Test
     void sessionsSurviveARollingRestart() throws Exception {
         for (String nodeId : NODE_IDS) {
-            members.add(BusProcessHandle.start(cluster, nodeId, relay));
+            members.add(BusProcessHandle.start(cluster, nodeId, relay, PHI_THRESHOLD));
         }
         List<String> cookies = all(i -> get(
                 i,
@@ -83,7 +85,7 @@ class WebSessionsIT {
             } else {
                 members.get(i).leave();
             }
-            members.set(i, BusProcessHandle.start(cluster, NODE_IDS.get(i), relay));
+            members.set(i, BusProcessHandle.start(cluster, NODE_IDS.get(i), relay, PHI_THRESHOLD));
         }
 
         assertThat(users(cookies, 2)).isEqualTo(users);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.gossip.testkit.Cluster;
 import io.gossip.testkit.MemberJvm;
 import io.gossip.testkit.Network;
+import io.gossip.testkit.RandomSeed;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +30,7 @@ final class ProcessCluster extends Cluster<MemberHandle> {
 
     private final @Nullable Network network;
     private final int heapMiB;
-    private final long randomSeed =
-            Long.getLong("gossip.randomSeed", ThreadLocalRandom.current().nextLong());
+    private final long randomSeed = RandomSeed.get();
     // Keeps out the members of other tests, which may get a port that a member of this test had before.
     private final String clusterId = UUID.randomUUID().toString();
     private final Map<MemberHandle, Release> started = new LinkedHashMap<>();
@@ -46,7 +45,7 @@ final class ProcessCluster extends Cluster<MemberHandle> {
         super("sessions", name);
         this.network = network;
         this.heapMiB = heapMiB;
-        report("-Dgossip.randomSeed=" + randomSeed + ", logs in " + directory());
+        report("logs in " + directory());
     }
 
     /** Creates a network in which each member has its own address, or skips the test if this user or this system cannot. */

@@ -10,6 +10,7 @@ import io.gossip.messaging.frame.Frame.Data;
 import io.gossip.messaging.frame.Frame.Goodbye;
 import io.gossip.messaging.frame.Frame.Hello;
 import io.gossip.messaging.frame.Frame.Kind;
+import io.gossip.testkit.RandomSeed;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -101,7 +102,7 @@ class FrameCodecTest {
 
     @Test
     void decodesOrRejectsRandomBytes() {
-        long randomSeed = new Random().nextLong();
+        long randomSeed = RandomSeed.get();
         Random random = new Random(randomSeed);
         for (int i = 0; i < 200_000; i++) {
             byte[] bytes = new byte[random.nextInt(80)];

@@ -10,6 +10,7 @@ import io.gossip.messaging.frame.Frame.Data;
 import io.gossip.messaging.frame.Frame.Goodbye;
 import io.gossip.messaging.frame.Frame.Hello;
 import io.gossip.messaging.frame.Frame.Kind;
+import io.gossip.testkit.RandomSeed;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,8 +51,7 @@ class FrameReaderTest {
 
     @Test
     void readsManyFramesOfAllSizesInRandomPieces() throws FrameException {
-        long randomSeed = new Random().nextLong();
-        System.out.println("FrameReaderTest: random seed " + randomSeed);
+        long randomSeed = RandomSeed.get();
         Random random = new Random(randomSeed);
         for (int round = 0; round < 50; round++) {
             List<Frame> frames = new ArrayList<>();

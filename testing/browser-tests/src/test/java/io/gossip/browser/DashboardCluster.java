@@ -73,6 +73,7 @@ final class DashboardCluster implements AutoCloseable {
                 .setListenAddress("127.0.0.1:0")
                 .setGossipIntervalMillis(INTERVAL_MILLIS)
                 .setInitialIntervalMillis(INTERVAL_MILLIS)
+                .setPhiThreshold(1_000)
                 .setClusterId("shop");
         if (number > 0) {
             node.addSeedNode(gossipAddressOf(members.get(0)));
@@ -93,6 +94,16 @@ final class DashboardCluster implements AutoCloseable {
 
     Member member(int index) {
         return members.get(index);
+    }
+
+    /** Cuts a member off. Only now is the phi threshold lowered, so that an earlier stall of the machine causes no death. */
+    void unplug(int index) {
+        member(index).transport().unplug();
+        for (Member member : members) {
+            GossipServerOptions options = member.server().options();
+            options.getGossip().getNode().setPhiThreshold(50);
+            await(member.server().reconfigure(options));
+        }
     }
 
     /** Returns a future with the time of a member's first matching membership publication. */

@@ -375,7 +375,7 @@ class DashboardIT {
             browser.openDashboard(shards.member(0).httpPort());
             browser.awaitText("#service-list", "shard 9");
 
-            shards.member(2).transport().unplug();
+            shards.unplug(2);
 
             browser.awaitText("#services-tally", "1 shard without a provider");
             browser.awaitText("#service-list li:first-child .chip:first-child", "shard 9 · no provider");
@@ -393,7 +393,7 @@ class DashboardIT {
                     mortals.member(0),
                     change -> change.dead().stream().anyMatch(id -> id.nodeId().equals("mortal")));
 
-            mortals.member(1).transport().unplug();
+            mortals.unplug(1);
 
             long at = published.orTimeout(60, SECONDS).join();
             browser.await(

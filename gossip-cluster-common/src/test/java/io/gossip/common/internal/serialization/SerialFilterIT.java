@@ -40,6 +40,8 @@ class SerialFilterIT {
         Path output = directory.resolve("output");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         option,
                         "-cp",
                         System.getProperty("java.class.path"),

@@ -12,6 +12,7 @@ import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.engine.ReservedKeys;
+import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
@@ -207,7 +208,7 @@ class MapReplicationRuntimeIT {
 
     @Test
     void theFirstMemberIsUpAndReportsThatItIsAlone() {
-        Member first = start(options().addSeedNode("127.0.0.1:" + ClusterManagers.freePort()));
+        Member first = start(options().addSeedNode("127.0.0.1:" + FreePorts.next()));
 
         assertThat(first.problems()).containsExactly(Kind.ALONE);
         assertThat(first.status().isUp()).isTrue();

@@ -3,8 +3,8 @@ package io.gossip.cluster.internal.vertx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cluster.ClusterManagers;
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -28,7 +28,7 @@ class EventBusOptionsAccessorIT {
 
     @Test
     void listensOnTheBusPortWithoutChangingTheApplicationsOptions() {
-        int port = ClusterManagers.freePort();
+        int port = FreePorts.next();
         EventBusOptions bus = new EventBusOptions();
 
         assertThat(info(start(new GossipNodeOptions().setBusPort(port), bus)).port())
@@ -38,7 +38,7 @@ class EventBusOptionsAccessorIT {
 
     @Test
     void aPortInTheEventBusOptionsWins() {
-        int port = ClusterManagers.freePort();
+        int port = FreePorts.next();
 
         assertThat(info(start(new GossipNodeOptions().setBusPort(1), new EventBusOptions().setPort(port)))
                         .port())

@@ -3,6 +3,7 @@ package io.gossip.messaging.internal.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.RandomSeed;
 import io.gossip.transport.HostPort;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -105,9 +106,7 @@ class MessagingAdvertisementTest {
 
     @Test
     void neverThrowsOnMutatedInput() {
-        long randomSeed = new Random().nextLong();
-        System.out.println("MessagingAdvertisementTest: random seed " + randomSeed);
-        Random random = new Random(randomSeed);
+        Random random = new Random(RandomSeed.get());
         String good = "{\"address\":\"10.0.0.1:1\",\"run\":12,\"proxy\":true,\"proxies\":[\"a.b:2\",\"[::1]:3\"],"
                 + "\"maxPayload\":100}";
         for (int i = 0; i < 20_000; i++) {

@@ -43,6 +43,8 @@ class CacheBypassingHostResolverTest {
         Path output = directory.resolve("output");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-D" + CacheBypassingHostResolver.HOSTS_FILE + "=" + directory.resolve("hosts"),
                         "-cp",
                         System.getProperty("java.class.path"),
