@@ -2,6 +2,7 @@
 package io.gossip.web;
 
 import io.gossip.transport.HostPort;
+import io.gossip.transport.internal.vertx.UnsharedAddress;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.RequestBodyReader;
 import io.gossip.web.internal.security.CertificateReloader;
@@ -106,11 +107,12 @@ final class WebHttpServer {
     }
 
     private Future<HttpServer> listen(HttpServerOptions serverOptions, Handler<HttpServerRequest> handler) {
-        return vertx.createHttpServer(serverOptions)
+        HttpServer server = vertx.createHttpServer(serverOptions)
                 .connectionHandler(connections::opened)
                 .requestHandler(handler)
-                .invalidRequestHandler(this::rejectInvalid)
-                .listen(options.getPort(), options.getHost())
+                .invalidRequestHandler(this::rejectInvalid);
+        return UnsharedAddress.of(vertx, options.getHost(), options.getPort())
+                .compose(server::listen)
                 .recover(failure -> Future.failedFuture(cannotListen(failure)));
     }
 

@@ -9,14 +9,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.core.event.MemberState;
 import io.gossip.testkit.FreePorts;
 import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
+import java.net.BindException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GossipWebVerticleTest {
     private final WebFixture web = new WebFixture();
@@ -41,6 +47,24 @@ class GossipWebVerticleTest {
                 .hasMessageContaining("in use")
                 .message()
                 .doesNotContain("\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "localhost"})
+    void doesNotShareThePortOfTheApplicationInEitherOrder(String host) {
+        int port = FreePorts.next();
+        web.options.setHost(host).setPort(port);
+        Supplier<Future<HttpServer>> application = () -> web.vertx
+                .createHttpServer()
+                .requestHandler(request -> request.response().end())
+                .listen(port, host);
+        HttpServer first = WebFixture.await(application.get());
+
+        assertThatThrownBy(web::startWebOnly).hasCauseInstanceOf(BindException.class);
+
+        WebFixture.await(first.close());
+        web.startWebOnly();
+        assertThatThrownBy(() -> WebFixture.await(application.get())).isInstanceOf(BindException.class);
     }
 
     @Test

@@ -4,6 +4,7 @@ package io.gossip.messaging.internal.connection;
 import io.gossip.transport.ByteStream;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.security.FailureReportingSslEngineOptions;
+import io.gossip.transport.internal.vertx.UnsharedAddress;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class TcpStreamProvider implements ByteStreamProvider {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
+    private final Vertx vertx;
     private final NetServer server;
     private final NetClient client;
     private final ConnectionSecurity security;
@@ -26,6 +28,7 @@ public final class TcpStreamProvider implements ByteStreamProvider {
     /** Uses mutual TLS with the given keys. Without keys, secures streams like the member's other connections. */
     public TcpStreamProvider(
             Vertx vertx, @Nullable Keys keys, ConnectionSecurity memberSecurity, RejectedConnectionLog rejections) {
+        this.vertx = vertx;
         security = keys == null ? memberSecurity : ConnectionSecurity.NONE;
         NetServerOptions options = serverOptions(keys);
         if (keys != null) { // otherwise memberSecurity logs its own rejections
@@ -41,8 +44,9 @@ public final class TcpStreamProvider implements ByteStreamProvider {
 
     @Override
     public Future<Integer> listen(HostPort address, Handler<ByteStream> handler) {
-        return server.connectHandler(socket -> handler.handle(new TcpStream(security.incoming(socket))))
-                .listen(address.port(), address.host())
+        server.connectHandler(socket -> handler.handle(new TcpStream(security.incoming(socket))));
+        return UnsharedAddress.of(vertx, address.host(), address.port())
+                .compose(server::listen)
                 .map(NetServer::actualPort);
     }
 
