@@ -3,6 +3,7 @@ package io.gossip.web;
 
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.internal.lifecycle.ExclusiveTcpPortClaim;
+import io.gossip.eventbus.internal.vertx.VertxMeterRegistry;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.web.internal.openapi.WriteSchemaConstraints;
@@ -55,7 +56,10 @@ public class GossipWebVerticle extends VerticleBase {
     private Future<Reconfiguration> pendingChange = Future.succeededFuture(Reconfiguration.NOTHING);
     private volatile @Nullable WebApiRuntime api;
 
-    /** Creates a verticle that reads its options from the deployment configuration. */
+    /**
+     * Creates a verticle that reads its options from the deployment configuration. Unless it is given a
+     * {@link #meterRegistry}, it uses that of vertx-micrometer-metrics, if the Vert.x instance has one.
+     */
     public GossipWebVerticle() {
         givenOptions = null;
     }
@@ -164,6 +168,9 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private Future<?> start(GossipWebOptions options) {
+        if (registry == null && givenOptions == null) {
+            registry = (MeterRegistry) VertxMeterRegistry.find(vertx);
+        }
         WebApiRuntime webApi = new WebApiRuntime(
                 vertx,
                 options,
@@ -173,7 +180,8 @@ public class GossipWebVerticle extends VerticleBase {
         WebHttpServer listening =
                 new WebHttpServer(vertx, options, (request, status) -> webApi.count(request, Optional.empty(), status));
         listener = listening;
-        return listening.listen(webApi.router(listening.connections())).compose(bound -> {
+        Future<HttpServer> binding = listening.listen(webApi.router(listening.connections()));
+        return binding.onFailure(failure -> webApi.close()).compose(bound -> {
             server = bound;
             actualPort = bound.actualPort();
             currentOptions = new GossipWebOptions(options);

@@ -85,6 +85,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
     private final MemberResources members;
     private final HttpAddressAdvertiser announcement;
     private final @Nullable HttpMeters meters;
+    private final IntSupplier streamCount = this::openStreams;
     private final ResourceRouter resources =
             new ResourceRouter((context, required) -> accessPolicy().check(context, required));
     private RequestAccessPolicy accessPolicy; // replaced as a whole on reconfiguration
@@ -118,7 +119,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
         announcement =
                 new HttpAddressAdvertiser(service, options.getHost(), options.getAdvertiseAddress(), security.isTls());
         MeterRegistry registry = integration.registry();
-        meters = registry == null ? null : new HttpMeters(registry, streams::size);
+        meters = registry == null ? null : HttpMeters.acquire(vertx, registry, options.getAddressPrefix(), streamCount);
 
         ConditionalLongPollHandler reads = new ConditionalLongPollHandler(cluster, longPolls, writers);
         KeyWritePreconditions preconditions = new KeyWritePreconditions(cluster, service);
@@ -269,7 +270,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
     /** Withdraws the advertised HTTP address, ends long polls and streams, and stops tracking the node. */
     Future<Void> close() {
         if (meters != null) {
-            meters.close();
+            meters.release(streamCount);
         }
         // Unsubscribing while the node publishes the withdrawal would make Vert.x warn about a discarded message.
         return announcement.withdraw().eventually(() -> {

@@ -2,11 +2,13 @@
 package io.gossip.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.GossipVerticle;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
 import io.gossip.transport.internal.node.NodeInternals;
@@ -29,8 +31,10 @@ import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
 import io.vertx.ext.web.client.WebClientOptions;
 import java.io.IOException;
+import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -216,6 +220,38 @@ class MetricsTest {
         GossipServer server = start(new SimpleMeterRegistry());
 
         WriteRoutesTest.assertProblem(get(server, "/metrics"), 404, "Not Found");
+    }
+
+    @Test
+    void severalVerticlesOfAMemberAddUpUntilTheLastIsUndeployed() {
+        WebFixture.await(
+                vertx.deployVerticle(new GossipVerticle(options("one", 7001).getGossip(), network.transport())));
+        List<GossipWebVerticle> verticles = List.of(deployWeb(0), deployWeb(0));
+        List<EventReader> readers = new ArrayList<>();
+        for (GossipWebVerticle verticle : verticles) {
+            WebFixture.await(client.get(verticle.actualPort(), "127.0.0.1", "/members").send());
+            readers.add(EventReader.open(vertx, verticle.actualPort(), "/api/v1/events", Map.of()));
+        }
+        assertThatThrownBy(() -> deployWeb(verticles.get(0).actualPort())).hasCauseInstanceOf(BindException.class);
+        String bothRequests = "route=\"/members\",status=\"200\"} 2.0";
+
+        assertThat(prometheus.get("gossip.http.streams").gauge().value()).isEqualTo(2);
+        WebFixture.await("both requests are counted", () -> prometheus.scrape().contains(bothRequests));
+
+        WebFixture.await(vertx.undeploy(verticles.get(0).deploymentID()));
+        assertThat(prometheus.get("gossip.http.streams").gauge().value()).isEqualTo(1);
+        assertThat(prometheus.scrape()).contains(bothRequests);
+
+        WebFixture.await(vertx.undeploy(verticles.get(1).deploymentID()));
+        assertThat(prometheus.getMeters()).isEmpty();
+        readers.forEach(EventReader::close);
+    }
+
+    private GossipWebVerticle deployWeb(int port) {
+        GossipWebOptions options = new GossipWebOptions().setAddressPrefix("one").setPort(port);
+        GossipWebVerticle verticle = new GossipWebVerticle(options).meterRegistry(prometheus);
+        WebFixture.await(vertx.deployVerticle(verticle));
+        return verticle;
     }
 
     @Test

@@ -7,13 +7,17 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.shareddata.LocalMap;
+import io.vertx.core.shareddata.Shareable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +27,13 @@ import org.jspecify.annotations.Nullable;
  * include earlier requests. Requests are tagged with method, route pattern and status, so clients cannot increase the
  * cardinality without bound.
  *
- * <p><b>Threads:</b> confined to one context; meters are read on any thread.
+ * <p>All web verticles of a member that have the same registry share one instance, so the meters are their sums.
+ *
+ * <p><b>Threads:</b> thread-safe. Reading a meter takes no lock.
  */
-public final class HttpMeters {
+public final class HttpMeters implements Shareable {
     private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(HttpMeters.class);
+    private static final String INSTANCES = "io.gossip.web.meters";
     private static final String STREAMS = "gossip.http.streams";
     private static final Set<HttpMethod> METHODS = Set.of(
             HttpMethod.GET,
@@ -38,18 +45,44 @@ public final class HttpMeters {
             HttpMethod.OPTIONS);
 
     private final MeterRegistry registry;
-    private final IntSupplier streams;
+    private final LocalMap<Owner, HttpMeters> instances;
+    private final Owner owner;
+    private final List<IntSupplier> streams = new CopyOnWriteArrayList<>(); // one for each verticle
     private final Map<Tags, LongAdder> requests = new HashMap<>();
     private final List<Meter> meters = new ArrayList<>();
     private @Nullable String clusterId; // set while the meters are registered
 
-    public HttpMeters(MeterRegistry registry, IntSupplier streams) {
-        this.registry = registry;
-        this.streams = streams;
+    private record Owner(MeterRegistry registry, String addressPrefix) implements Shareable {}
+
+    private HttpMeters(LocalMap<Owner, HttpMeters> instances, Owner owner) {
+        this.instances = instances;
+        this.owner = owner;
+        registry = owner.registry();
+    }
+
+    /** Returns the meters of a member, which include the caller's open streams until it calls {@link #release}. */
+    public static HttpMeters acquire(Vertx vertx, MeterRegistry registry, String addressPrefix, IntSupplier open) {
+        LocalMap<Owner, HttpMeters> instances = vertx.sharedData().getLocalMap(INSTANCES);
+        return instances.compute(new Owner(registry, addressPrefix), (owner, existing) -> {
+            HttpMeters shared = existing != null ? existing : new HttpMeters(instances, owner);
+            shared.streams.add(open);
+            return shared;
+        });
+    }
+
+    /** Undoes the {@link #acquire} that had the same supplier. The last release removes the meters. */
+    public void release(IntSupplier open) {
+        instances.computeIfPresent(owner, (key, shared) -> {
+            if (streams.remove(open) && streams.isEmpty()) {
+                unregister();
+                return null;
+            }
+            return shared;
+        });
     }
 
     /** Counts a response. {@code route} is the path pattern, or empty if no resource matched. */
-    public void countResponse(HttpMethod method, Optional<String> route, int status) {
+    public synchronized void countResponse(HttpMethod method, Optional<String> route, int status) {
         Tags kind = Tags.of(
                 "method",
                 METHODS.contains(method) ? method.name() : "OTHER",
@@ -66,28 +99,32 @@ public final class HttpMeters {
         count.increment();
     }
 
-    public void register(String cluster) {
-        if (cluster.equals(clusterId)) {
+    public synchronized void register(String cluster) {
+        if (cluster.equals(clusterId) || streams.isEmpty()) {
             return;
         }
-        close();
+        unregister();
         Tags tags = Tags.of("cluster", cluster);
         if (registry.find(STREAMS).tags(tags).meter() != null) {
             LOGGER.log(
                     System.Logger.Level.WARNING,
                     "HTTP meters not registered: the registry already has them for cluster '" + cluster
-                            + "'; give each web interface its own registry");
+                            + "'; give each member its own registry");
             return;
         }
         clusterId = cluster;
-        meters.add(Gauge.builder(STREAMS, streams, IntSupplier::getAsInt)
+        meters.add(Gauge.builder(STREAMS, streams, HttpMeters::sum)
                 .description("Open event streams")
                 .tags(tags)
                 .register(registry));
         requests.forEach(this::add);
     }
 
-    public void close() {
+    private static double sum(List<IntSupplier> counts) {
+        return counts.stream().mapToInt(IntSupplier::getAsInt).sum();
+    }
+
+    private synchronized void unregister() {
         clusterId = null;
         meters.forEach(registry::remove);
         meters.clear();
