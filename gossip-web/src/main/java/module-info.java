@@ -2,6 +2,7 @@
 /** The HTTP API and the dashboard. */
 module io.gossip.web {
     requires transitive io.gossip.eventbus;
+    requires transitive io.vertx.auth.common;
     requires transitive io.vertx.web;
     requires com.fasterxml.jackson.core;
     requires io.gossip.common;

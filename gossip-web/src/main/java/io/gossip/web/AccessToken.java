@@ -21,6 +21,10 @@ public record AccessToken(String token, TokenRole role) {
      *     includes the token
      */
     public AccessToken {
+        checkFormat(token);
+    }
+
+    static void checkFormat(String token) {
         if (token.length() < MIN_LENGTH || !FORMAT.matcher(token).matches()) {
             throw new IllegalArgumentException("a token must have at least " + MIN_LENGTH
                     + " characters, and may contain only letters, digits, -._~+/ and a trailing =; this one "

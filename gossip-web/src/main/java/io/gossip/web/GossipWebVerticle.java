@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * While that verticle is not running, reads get status 503. When deployed by class name, this verticle reads
  * {@link GossipWebOptions} from the deployment configuration.
  *
+ * <p>The verticle needs a port of its own. To use the application's server instead, mount a {@link GossipRouter}.
+ *
  * <p>A response is rendered once per change of the node's snapshot and is shared by all clients. Regardless of the
  * number of clients, the node is queried at most once per gossip interval for the seed nodes and heartbeats in
  * {@code GET /}, and at most ten times per second for its status, which the health checks and vitals use.

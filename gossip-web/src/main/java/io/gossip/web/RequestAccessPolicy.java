@@ -2,6 +2,7 @@
 package io.gossip.web;
 
 import io.gossip.web.internal.routing.AccessLevel;
+import io.gossip.web.internal.routing.Feature;
 import io.gossip.web.internal.security.BearerTokenAuthenticator;
 import io.gossip.web.internal.security.CorsPolicy;
 import io.gossip.web.internal.security.CsrfGuard;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
  * The access checks for requests: allowed hosts, origins and bearer tokens. A policy is immutable and is replaced as a
  * whole, so that no request is checked against a mix of old and new settings.
  */
-final class RequestAccessPolicy {
+final class RequestAccessPolicy implements AccessPolicy {
     private final HostHeaderCheck hosts;
     private final CsrfGuard csrfGuard;
     private final CorsPolicy cors;
@@ -39,18 +40,25 @@ final class RequestAccessPolicy {
                 : Optional.of(new BearerTokenAuthenticator(accessLevels(configured)));
     }
 
-    /** Throws a {@code HttpProblemException} if the request does not have the required access. */
-    void check(RoutingContext context, AccessLevel required) {
+    @Override
+    public void check(RoutingContext context, AccessLevel required) {
         csrfGuard.check(context, required);
         hosts.check(context, required);
         tokens.ifPresent(authenticator -> authenticator.check(context, required));
     }
 
-    boolean needsTokens() {
-        return tokens.isPresent();
+    @Override
+    public Set<AccessLevel> tokenLevels() {
+        return tokens.isPresent() ? Set.of(AccessLevel.READ, AccessLevel.WRITE) : Set.of();
     }
 
-    void cors(RoutingContext context) {
+    @Override
+    public Set<Feature> omitted() {
+        return Set.of();
+    }
+
+    @Override
+    public void cors(RoutingContext context) {
         cors.handle(context);
     }
 

@@ -2,6 +2,7 @@
 package io.gossip.web;
 
 import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.transport.group.GroupStatus;
@@ -37,9 +38,11 @@ import io.gossip.web.internal.openapi.OpenApiResources;
 import io.gossip.web.internal.openapi.OpenApiSecurityCustomizer;
 import io.gossip.web.internal.openapi.WriteSchemaConstraints;
 import io.gossip.web.internal.rendering.EntityTagCondition;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.SlowClientEvictingBodySender;
 import io.gossip.web.internal.routing.AccessLevel;
 import io.gossip.web.internal.routing.DateHeaderSetter;
+import io.gossip.web.internal.routing.Feature;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.ResourceRouter;
@@ -52,12 +55,14 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxException;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +93,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
     private final IntSupplier streamCount = this::openStreams;
     private final ResourceRouter resources =
             new ResourceRouter((context, required) -> accessPolicy().check(context, required));
-    private RequestAccessPolicy accessPolicy; // replaced as a whole on reconfiguration
+    private AccessPolicy accessPolicy; // replaced as a whole on reconfiguration
     private WriteSchemaConstraints constraints;
 
     /**
@@ -98,9 +103,19 @@ final class WebApiRuntime implements LocalNodeViewListener {
      * @param integration the settings that the embedding application provides
      */
     WebApiRuntime(Vertx vertx, GossipWebOptions options, IntSupplier port, Integration integration) {
+        this(vertx, options, port, integration, new RequestAccessPolicy(options));
+    }
+
+    /** Creates the resources for a mount on the application's router, which has no port of its own. */
+    WebApiRuntime(Vertx vertx, GossipWebOptions options, MountAccessPolicy policy) {
+        this(vertx, options, () -> -1, Integration.none(), policy);
+    }
+
+    private WebApiRuntime(
+            Vertx vertx, GossipWebOptions options, IntSupplier port, Integration integration, AccessPolicy policy) {
         this.vertx = vertx;
         this.port = port;
-        accessPolicy = new RequestAccessPolicy(options);
+        accessPolicy = policy;
         constraints = integration.constraints();
         GossipService service = GossipService.create(vertx, options.getAddressPrefix());
         CachedNodeQuery<NodeStatus> statuses = new CachedNodeQuery<>(service::status, STATUS_MAX_AGE, System::nanoTime);
@@ -141,8 +156,10 @@ final class WebApiRuntime implements LocalNodeViewListener {
         new LeaveResource(service, integration.afterLeave()).addTo(resources);
         new ConfigReloadResource(integration.reloader()).addTo(resources);
         new EventStreamResource(cluster, streams).addTo(resources);
-        new PeerViewDiffResource(vertx, cluster, options.isCompareMembers()).addTo(resources);
-        new DashboardResources().addTo(resources);
+        if (has(Feature.COMPARISON)) {
+            new PeerViewDiffResource(vertx, cluster, options.isCompareMembers()).addTo(resources);
+        }
+        new DashboardResources().addTo(resources, policy.omitted());
         health.addTo(resources);
         CachedNodeQuery<Optional<GroupStatus>> groups =
                 new CachedNodeQuery<>(service::group, STATUS_MAX_AGE, System::nanoTime);
@@ -151,8 +168,15 @@ final class WebApiRuntime implements LocalNodeViewListener {
         new ConsistentDataResources(service).addTo(resources);
         new SingletonsResource(new CachedNodeQuery<>(service::singletons, STATUS_MAX_AGE, System::nanoTime))
                 .addTo(resources);
-        new PrometheusMetricsResource(vertx, registry).addTo(resources);
+        if (has(Feature.METRICS)) {
+            new PrometheusMetricsResource(vertx, registry).addTo(resources);
+        }
+        resources.removeWrites(method -> !has(method.equals(HttpMethod.GET) ? Feature.WRITES_BY_GET : Feature.WRITES));
         updateOpenApi();
+    }
+
+    private boolean has(Feature feature) {
+        return !accessPolicy.omitted().contains(feature);
     }
 
     /**
@@ -167,7 +191,11 @@ final class WebApiRuntime implements LocalNodeViewListener {
             WriteSchemaConstraints constraints,
             @Nullable MeterRegistry registry,
             @Nullable Supplier<Future<JsonObject>> reloader,
-            Runnable afterLeave) {}
+            Runnable afterLeave) {
+        static Integration none() {
+            return new Integration(WriteSchemaConstraints.of(new GossipOptions()), null, null, () -> {});
+        }
+    }
 
     /** Creates the request router, which reports every request to {@code connections}. */
     Router router(HttpConnectionLimiter connections) {
@@ -185,6 +213,21 @@ final class WebApiRuntime implements LocalNodeViewListener {
         router.errorHandler(500, WebApiRuntime::sendFailure);
         router.route().handler(context -> accessPolicy.cors(context));
         resources.addTo(router);
+        return router;
+    }
+
+    /** Creates a router for the application to mount. {@code own} runs tasks on the context of this runtime. */
+    Router subRouter(Executor own) {
+        Router router = Router.router(vertx);
+        router.route().handler(DateHeaderSetter::handle);
+        router.route().failureHandler(context -> {
+            if (HttpResource.pattern(context).isPresent() && context.statusCode() < 500) {
+                sendFailure(context); // the body was rejected
+            } else {
+                context.next(); // the application's own failure, such as a rejected login
+            }
+        });
+        resources.mountOn(router, own, FailureResponder::send);
         return router;
     }
 
@@ -239,10 +282,10 @@ final class WebApiRuntime implements LocalNodeViewListener {
     }
 
     private void updateOpenApi() {
-        OpenApiResources.addTo(resources, constraints, new OpenApiSecurityCustomizer(accessPolicy.needsTokens()));
+        OpenApiResources.addTo(resources, constraints, new OpenApiSecurityCustomizer(accessPolicy.tokenLevels()));
     }
 
-    private RequestAccessPolicy accessPolicy() {
+    private AccessPolicy accessPolicy() {
         return accessPolicy;
     }
 
@@ -261,7 +304,9 @@ final class WebApiRuntime implements LocalNodeViewListener {
 
     @Override
     public void onSnapshot(ClusterPicture picture) {
-        announcement.announce(picture.self(), port.getAsInt());
+        if (has(Feature.ADVERTISING)) {
+            announcement.announce(picture.self(), port.getAsInt());
+        }
         if (meters != null) {
             meters.register(picture.clusterId());
         }

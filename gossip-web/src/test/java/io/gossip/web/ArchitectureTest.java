@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -89,13 +90,24 @@ class ArchitectureTest {
         assertThat(offered)
                 .containsExactlyInAnyOrder(
                         "AccessToken",
+                        "GossipRouter",
                         "GossipServer",
                         "GossipServerOptions",
                         "GossipWebOptions",
                         "GossipWebVerticle",
                         "TokenRole",
+                        "WebAccess",
                         "WebOptionTable", // for the command line
                         "WebSecurityOptions");
+    }
+
+    @Test
+    void passesNoFailureToTheHandlersOfTheApplication() {
+        assertThat(WEB.stream().flatMap(type -> type.getAccessesFromSelf().stream()))
+                .filteredOn(access -> access.getTargetOwner().isEquivalentTo(RoutingContext.class))
+                .isNotEmpty()
+                .as("use FailureResponder")
+                .noneMatch(access -> access.getName().equals("fail"));
     }
 
     @Test

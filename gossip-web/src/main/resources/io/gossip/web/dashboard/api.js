@@ -16,10 +16,20 @@ export class ApiError extends Error {
   }
 }
 
-/** The bearer token of this tab, or an empty string. */
+/** @param {string} feature @returns {boolean} false if the dashboard is mounted in an application, and lacks it there */
+export const has = (feature) => !document.documentElement.dataset.without.split(' ').includes(feature);
+
+let currentToken = has('TOKEN_STORAGE') ? (sessionStorage.getItem(TOKEN) ?? '') : '';
+
+/** The bearer token of this tab, or an empty string. A mount does not store it, because the application's pages could read it. */
 export const token = {
-  get: () => sessionStorage.getItem(TOKEN) ?? '',
-  set: (value) => (value ? sessionStorage.setItem(TOKEN, value) : sessionStorage.removeItem(TOKEN)),
+  get: () => currentToken,
+  set: (value) => {
+    currentToken = value;
+    if (!has('TOKEN_STORAGE')) return;
+    if (value) sessionStorage.setItem(TOKEN, value);
+    else sessionStorage.removeItem(TOKEN);
+  },
 };
 
 /**

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Shows the connection status, and manages the dialog for the bearer token. */
 
-import { token } from './api.js';
+import { has, token } from './api.js';
 import { byId, setText } from './dom.js';
 import { clock } from './format.js';
 
@@ -37,7 +37,8 @@ export class Connection {
   lost(failure) {
     this.#since ??= new Date();
     if (failure.status === 401 || failure.status === 403) {
-      const hint = failure.status === 401 ? ' Click Token to enter a bearer token.' : ''; // a 403 names its own remedy
+      const remedy = has('TOKENS') ? ' Click Token to enter a bearer token.' : ' Reload the page to log in.';
+      const hint = failure.status === 401 ? remedy : ''; // a 403 names its own remedy
       this.#show('lost', 'Access denied', `The node denied access: ${failure.message}.${hint}`);
       return;
     }

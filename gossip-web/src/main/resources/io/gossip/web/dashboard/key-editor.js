@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Sets and deletes keys of this member, and shows the result. */
 
-import { api } from './api.js';
+import { api, has } from './api.js';
 import { byId, setText } from './dom.js';
 import { shorten } from './format.js';
 
 const HINTS = {
-  401: 'click Token to enter a bearer token',
+  401: has('TOKENS') ? 'click Token to enter a bearer token' : 'reload the page to log in',
   403: 'permission denied',
   413: 'key and value are too large',
 };

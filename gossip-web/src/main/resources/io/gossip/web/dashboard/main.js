@@ -7,7 +7,7 @@
  */
 
 import { Agreement } from './agreement.js';
-import { ApiError, api } from './api.js';
+import { ApiError, api, has } from './api.js';
 import { BusPanel } from './bus-panel.js';
 import { ClusterModel } from './cluster-model.js';
 import { ComparePanel } from './compare-panel.js';
@@ -195,4 +195,4 @@ suggest('key-member', 'member-names', () => true);
 suggest('compare-member', 'live-names', (member) => member.state === 'live' && !model.isSelf(member.id));
 syncWithUrl();
 followVitals();
-agreement.start();
+if (has('COMPARISON')) agreement.start();

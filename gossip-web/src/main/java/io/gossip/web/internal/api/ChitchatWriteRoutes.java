@@ -3,6 +3,7 @@ package io.gossip.web.internal.api;
 
 import io.gossip.eventbus.WriteReply;
 import io.gossip.web.internal.cluster.KeyWritePreconditions;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.FormBodyReader;
 import io.gossip.web.internal.routing.HttpProblemException;
@@ -62,7 +63,7 @@ public final class ChitchatWriteRoutes {
                 .map(reply -> preconditions.addEntityTag(context, reply))
                 .onComplete(
                         reply -> UncachedJsonResponder.send(context, new JsonObject().put("status", true)),
-                        context::fail);
+                        FailureResponder.to(context));
     }
 
     private void updateService(RoutingContext context) {
@@ -98,7 +99,7 @@ public final class ChitchatWriteRoutes {
             context.response().setStatusCode(400);
             UncachedJsonResponder.send(context, status(false, problem.detail()));
         } else {
-            context.fail(failure);
+            FailureResponder.send(context, failure);
         }
     }
 

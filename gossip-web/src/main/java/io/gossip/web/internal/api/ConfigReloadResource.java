@@ -3,6 +3,7 @@ package io.gossip.web.internal.api;
 
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.store.NotStoredException;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
@@ -51,7 +52,7 @@ public final class ConfigReloadResource {
                 .onComplete(done -> inProgress = false)
                 .onComplete(
                         changes -> UncachedJsonResponder.send(context, changes),
-                        failure -> context.fail(problem(failure)));
+                        failure -> FailureResponder.send(context, problem(failure)));
     }
 
     private static Future<JsonObject> reload(Supplier<Future<JsonObject>> reloader) {

@@ -5,6 +5,7 @@ import io.gossip.common.status.ConsistentDirectory;
 import io.gossip.common.status.ConsistentDirectory.Page;
 import io.gossip.common.status.ConsistentDirectory.Replica;
 import io.gossip.eventbus.GossipService;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
@@ -123,7 +124,7 @@ public final class ConsistentDataResources {
                                         request.apply(directory.get()).toCompletionStage(), own)
                                 .recover(failure -> Future.failedFuture(problem(failure)))
                                 .map(json))
-                .onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
+                .onComplete(body -> UncachedJsonResponder.send(context, body), FailureResponder.to(context));
     }
 
     private static Throwable problem(Throwable failure) {

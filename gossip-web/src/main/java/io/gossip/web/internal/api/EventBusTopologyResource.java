@@ -6,6 +6,7 @@ import io.gossip.core.identity.Utf8;
 import io.gossip.eventbus.BusPicture;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.RequestParameters;
@@ -49,7 +50,7 @@ public final class EventBusTopologyResource {
         snapshots
                 .get()
                 .map(picture -> page(picture, isWanted, after, limit))
-                .onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
+                .onComplete(body -> UncachedJsonResponder.send(context, body), FailureResponder.to(context));
     }
 
     private static JsonObject page(BusPicture picture, Predicate<String> isWanted, Optional<String> after, int limit) {

@@ -5,6 +5,7 @@ import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.internal.json.NodeStatusJsonWriter;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
 import io.gossip.web.internal.rendering.CoalescingRenderer;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.rendering.Utf8JsonWriter;
 import io.gossip.web.internal.routing.HttpResource;
@@ -35,7 +36,7 @@ public final class FailureDetectorStatusResource {
 
     private void respond(RoutingContext context) {
         RequestParameters.of(context);
-        statuses.get().compose(vitals::of).onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
+        statuses.get().compose(vitals::of).onComplete(body -> UncachedJsonResponder.send(context, body), FailureResponder.to(context));
     }
 
     private static Buffer render(NodeStatus status) {

@@ -12,6 +12,7 @@ import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
 import io.gossip.web.internal.cluster.KeyWritePreconditions;
 import io.gossip.web.internal.rendering.EntityTag;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.QueryDocumentCache;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
@@ -171,7 +172,7 @@ public final class KeyResources {
                         : preconditions
                                 .awaitAcknowledgements(reply, Duration.ofMillis(waitMillis))
                                 .map(missing -> respond(context, reply).mergeIn(JsonFieldCodec.unconfirmed(missing))))
-                .onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
+                .onComplete(body -> UncachedJsonResponder.send(context, body), FailureResponder.to(context));
     }
 
     private static JsonObject respond(RoutingContext context, WriteReply reply) {

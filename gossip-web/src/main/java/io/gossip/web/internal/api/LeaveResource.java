@@ -4,6 +4,7 @@ package io.gossip.web.internal.api;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
@@ -42,7 +43,7 @@ public final class LeaveResource {
         service.status()
                 .compose(status -> leave(status.self(), requestedNodeId))
                 .onSuccess(self -> exchangeEnded.future().onComplete(ended -> afterLeave.run()))
-                .onComplete(self -> respond(context, self), context::fail);
+                .onComplete(self -> respond(context, self), FailureResponder.to(context));
     }
 
     // Requiring the node id keeps a wrong address, or a tool that tries every route, from stopping a process.

@@ -6,6 +6,7 @@ import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.MapUsage;
 import io.gossip.core.identity.Utf8;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.RequestParameters;
@@ -42,7 +43,7 @@ public final class MapStatusResource {
         statuses.get()
                 .map(found -> found.map(status -> json(status, limit))
                         .orElseGet(() -> JsonObject.of("cluster_manager", false)))
-                .onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
+                .onComplete(body -> UncachedJsonResponder.send(context, body), FailureResponder.to(context));
     }
 
     private static JsonObject json(ClusterManagerStatus status, int limit) {

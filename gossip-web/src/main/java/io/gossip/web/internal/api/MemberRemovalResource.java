@@ -10,6 +10,7 @@ import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.EntityTagCondition;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.RequestParameters;
@@ -41,7 +42,7 @@ public final class MemberRemovalResource {
         rejectLive(member);
         EntityTagCondition.requireForChange(context, EntityTag.of(picture, MemberSummaryRenderer.ONE));
         service.remove(member.identity())
-                .onComplete(removed -> UncachedJsonResponder.send(context, body(member.identity())), context::fail);
+                .onComplete(removed -> UncachedJsonResponder.send(context, body(member.identity())), FailureResponder.to(context));
     }
 
     // The snapshot can lag behind, so the node checks again and rejects a member that has become live.

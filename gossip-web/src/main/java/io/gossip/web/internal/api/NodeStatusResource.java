@@ -9,6 +9,7 @@ import io.gossip.eventbus.internal.json.NodeStatusJsonWriter;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.RequestParameters;
@@ -42,7 +43,7 @@ public final class NodeStatusResource {
 
     private void respond(RoutingContext context) {
         RequestParameters.of(context);
-        statuses.get().map(this::render).onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
+        statuses.get().map(this::render).onComplete(body -> UncachedJsonResponder.send(context, body), FailureResponder.to(context));
     }
 
     private JsonObject render(NodeStatus status) {

@@ -7,6 +7,7 @@ import io.gossip.eventbus.MemberPicture;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
 import io.gossip.web.internal.cluster.LocalNodeViewTracker;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
@@ -45,7 +46,7 @@ public final class RaftGroupResources {
         RequestParameters.of(context);
         statuses.get()
                 .map(status -> status.map(this::json).orElseGet(() -> JsonObject.of("takes_part", false)))
-                .onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
+                .onComplete(body -> UncachedJsonResponder.send(context, body), FailureResponder.to(context));
     }
 
     private JsonObject json(GroupStatus status) {
@@ -88,6 +89,6 @@ public final class RaftGroupResources {
                     return service.restartGroup(allowEmpty);
                 })
                 .onComplete(
-                        kept -> UncachedJsonResponder.send(context, JsonObject.of("data_kept", kept)), context::fail);
+                        kept -> UncachedJsonResponder.send(context, JsonObject.of("data_kept", kept)), FailureResponder.to(context));
     }
 }

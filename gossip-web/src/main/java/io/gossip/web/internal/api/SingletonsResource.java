@@ -3,6 +3,7 @@ package io.gossip.web.internal.api;
 
 import io.gossip.transport.group.SingletonStatus;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.RequestParameters;
@@ -34,7 +35,7 @@ public final class SingletonsResource {
                 .map(all -> JsonObject.of(
                         "singletons",
                         new JsonArray(all.stream().map(SingletonsResource::json).toList())))
-                .onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
+                .onComplete(body -> UncachedJsonResponder.send(context, body), FailureResponder.to(context));
     }
 
     private static JsonObject json(SingletonStatus status) {

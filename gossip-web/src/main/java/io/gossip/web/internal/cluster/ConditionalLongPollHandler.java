@@ -4,6 +4,7 @@ package io.gossip.web.internal.cluster;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.EntityTagCondition;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
 import io.gossip.web.internal.rendering.SlowClientEvictingBodySender;
 import io.gossip.web.internal.routing.HttpProblemException;
@@ -35,7 +36,7 @@ public final class ConditionalLongPollHandler {
 
     /** Serves a request whose response includes the seed nodes or the protocol version, which are refreshed first. */
     public void respondWithSettings(RoutingContext context, long waitMillis, Selector selector) {
-        cluster.refreshSettings().onComplete(refreshed -> respond(context, waitMillis, selector), context::fail);
+        cluster.refreshSettings().onComplete(refreshed -> respond(context, waitMillis, selector), FailureResponder.to(context));
     }
 
     /**
@@ -53,10 +54,10 @@ public final class ConditionalLongPollHandler {
                 longPolls.hold(
                         context, waitMillis, () -> isUnchanged(tag, selector), () -> respond(context, 0, selector));
             } else if (!respondedWithoutBody(context, tag)) {
-                selected.document().get().onComplete(document -> send(context, document), context::fail);
+                selected.document().get().onComplete(document -> send(context, document), FailureResponder.to(context));
             }
         } catch (RuntimeException failure) {
-            context.fail(failure);
+            FailureResponder.send(context, failure);
         }
     }
 
@@ -105,8 +106,8 @@ public final class ConditionalLongPollHandler {
     }
 
     private static HttpServerResponse headers(HttpServerResponse response, EntityTag tag) {
+        response.headers().add("Vary", "Accept"); // keeps the value of the application's CorsHandler
         return response.putHeader("ETag", tag.text())
-                .putHeader("Vary", "Accept")
                 .putHeader("Cache-Control", "no-cache"); // cacheable, but must be revalidated
     }
 

@@ -5,6 +5,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
+import io.gossip.web.internal.routing.CallerContext;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
@@ -59,7 +60,7 @@ public final class LongPollRegistry implements LocalNodeViewListener {
             poll.timedOut = true;
             poll.completeIfDue();
         });
-        context.response().exceptionHandler(broken -> poll.cancel()).closeHandler(gone -> poll.cancel());
+        CallerContext.onDisconnect(context.response(), poll::cancel);
     }
 
     /** Responds to all polls whose data has changed. */

@@ -6,6 +6,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.cluster.LocalNodeViewTracker;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
@@ -65,7 +66,7 @@ public final class PeerViewDiffResource {
         }
         RequestParameters parameters = RequestParameters.of(context, "node_id", "keys_of");
         compare(new DiffRequest(parameters.required("node_id"), parameters.get("keys_of")))
-                .onComplete(diff -> UncachedJsonResponder.send(context, diff), context::fail);
+                .onComplete(diff -> UncachedJsonResponder.send(context, diff), FailureResponder.to(context));
     }
 
     /** {@return the differences; fails with a {@link HttpProblemException}} */

@@ -2,14 +2,18 @@
 package io.gossip.web.internal.dashboard;
 
 import io.gossip.web.internal.routing.AcceptHeaderCheck;
+import io.gossip.web.internal.routing.Feature;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
+import io.gossip.web.internal.routing.MountPath;
 import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -60,9 +64,12 @@ public final class DashboardResources {
             "url-state.js",
             "virtual-table.js");
 
-    public void addTo(ResourceRouter resources) {
+    /** Adds the page and its files. The page's scripts and styles find the omitted features in {@code data-without}. */
+    public void addTo(ResourceRouter resources, Set<Feature> omitted) {
+        String without = omitted.stream().sorted().map(Feature::name).collect(Collectors.joining(" "));
+        String html = ETaggedStaticResponse.load("dashboard/index.html").toString();
         ETaggedStaticResponse page = new ETaggedStaticResponse(
-                ETaggedStaticResponse.load("dashboard/index.html"),
+                Buffer.buffer(html.replace("data-without=\"\"", "data-without=\"" + without + "\"")),
                 Map.of(
                         "Content-Type", "text/html; charset=utf-8",
                         "Content-Security-Policy", CONTENT_POLICY,
@@ -89,9 +96,15 @@ public final class DashboardResources {
     /**
      * Redirects a browser from the root to the dashboard. The location is relative, because a proxy may add a path
      * prefix. If the browser's URL lacks a trailing slash, a relative location is wrong, so {@code X-Forwarded-Prefix}
-     * takes precedence.
+     * takes precedence. A mount does not need that header, because it knows the last segment of its path.
      */
     public static void redirect(RoutingContext context) {
+        String mount = MountPath.prefix(context);
+        if (!mount.isEmpty()) {
+            String directory = context.request().path().equals(mount) ? mount.substring(mount.lastIndexOf('/')) : "";
+            ETaggedStaticResponse.redirect(context, "." + directory + PATH);
+            return;
+        }
         String forwardedPrefix = Objects.requireNonNullElse(context.request().getHeader("X-Forwarded-Prefix"), "");
         Matcher prefix = PREFIX.matcher(forwardedPrefix);
         ETaggedStaticResponse.redirect(context, prefix.matches() ? prefix.group(1) + PATH : PATH.substring(1));

@@ -69,10 +69,10 @@ public final class ETaggedStaticResponse {
     /** Redirects to another path. The query is kept, because it holds the filters of the page. */
     static void redirect(RoutingContext context, String path) {
         String query = context.request().query();
+        context.response().headers().add("Vary", "Accept");
         context.response()
                 .setStatusCode(303)
                 .putHeader("Location", query == null ? path : path + "?" + query)
-                .putHeader("Vary", "Accept")
                 .end();
     }
 
@@ -81,9 +81,9 @@ public final class ETaggedStaticResponse {
         EntityTagCondition.requireMatch(context, tag);
         HttpServerResponse response = context.response()
                 .putHeader("ETag", tag.text())
-                .putHeader("Vary", "Accept")
                 .putHeader("Cache-Control", "no-cache")
                 .putHeader("X-Content-Type-Options", "nosniff");
+        response.headers().add("Vary", "Accept");
         if (EntityTagCondition.isNotModified(context, tag)) {
             response.setStatusCode(304).end();
             return;

@@ -10,6 +10,7 @@ import io.gossip.eventbus.Readiness;
 import io.gossip.eventbus.internal.lifecycle.NoNodeException;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.AccessLevel;
 import io.gossip.web.internal.routing.HttpResource;
@@ -95,7 +96,7 @@ public final class HealthResources {
         RequestParameters.of(context);
         problems.get()
                 .map(found -> JsonObject.of("problems", ClusterManagerProblemsJson.problems(found)))
-                .onComplete(body -> UncachedJsonResponder.send(context, body), context::fail);
+                .onComplete(body -> UncachedJsonResponder.send(context, body), FailureResponder.to(context));
     }
 
     /** Waits until a blocked loop runs again or counts as stopped. It has no timeout, which a pause could trigger. */

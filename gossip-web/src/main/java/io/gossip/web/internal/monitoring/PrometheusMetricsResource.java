@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.monitoring;
 
+import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.ResourceRouter;
@@ -46,7 +47,7 @@ public final class PrometheusMetricsResource {
                                 .putHeader("Cache-Control", "no-store")
                                 .putHeader("X-Content-Type-Options", "nosniff")
                                 .end(body),
-                        context::fail);
+                        FailureResponder.to(context));
     }
 
     private Future<Buffer> shared(Supplier<String> scrape) {

@@ -5,19 +5,20 @@ import io.gossip.web.internal.routing.AccessLevel;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * Adds the authentication requirements to the OpenAPI document.
  *
- * @param tokens whether bearer tokens are required
+ * @param tokens the access levels that require a bearer token
  */
-public record OpenApiSecurityCustomizer(boolean tokens) {
+public record OpenApiSecurityCustomizer(Set<AccessLevel> tokens) {
     private static final String SCHEME = "bearer";
 
     /** Declares the bearer scheme if tokens are required, and otherwise removes the 401 response. */
     void describeIn(JsonObject document) {
         JsonObject components = document.getJsonObject("components");
-        if (!tokens) {
+        if (tokens.isEmpty()) {
             components.getJsonObject("responses").remove("Unauthorized");
             return;
         }
@@ -36,11 +37,11 @@ public record OpenApiSecurityCustomizer(boolean tokens) {
         if (requiredAccess != AccessLevel.ANYONE) {
             responses.put("403", response("Forbidden"));
         }
-        if (!tokens) {
+        if (tokens.isEmpty()) {
             return;
         }
         JsonArray security = new JsonArray();
-        if (requiredAccess != AccessLevel.ANYONE) {
+        if (tokens.contains(requiredAccess)) {
             String role = requiredAccess.name().toLowerCase(Locale.ROOT);
             security.add(new JsonObject().put(SCHEME, new JsonArray().add(role)));
             responses.put("401", response("Unauthorized"));

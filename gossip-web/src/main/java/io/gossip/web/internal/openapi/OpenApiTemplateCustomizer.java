@@ -53,12 +53,17 @@ final class OpenApiTemplateCustomizer {
         JsonObject paths = template.getJsonObject("paths");
         for (String path : List.copyOf(paths.fieldNames())) {
             HttpResource resource = byPath.get(path);
-            if (resource == null) {
+            if (resource == null || resource.methods().isEmpty()) {
                 paths.remove(path);
             } else {
                 complete(path, paths.getJsonObject(path), resource);
             }
         }
+        String remaining = paths.encode(); // an unused link may name an operation that was removed
+        template.getJsonObject("components")
+                .getJsonObject("links")
+                .fieldNames()
+                .removeIf(name -> !remaining.contains("#/components/links/" + name + "\""));
         return template;
     }
 

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.rendering;
 
+import io.gossip.web.internal.routing.CallerContext;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -24,6 +26,7 @@ public final class PerResponseWriteThrottle {
     private final Consumer<Runnable> scheduler;
     private final HttpServerResponse response;
     private final Runnable drainHandler;
+    private final Executor own = CallerContext.executor();
     private long queuedBytes;
     private long bytesSincePause;
     private boolean blocked;
@@ -57,10 +60,10 @@ public final class PerResponseWriteThrottle {
                 resume();
             });
         }
-        response.write(bytes).onComplete(written -> {
+        response.write(bytes).onComplete(written -> own.execute(() -> {
             queuedBytes -= length;
             resume();
-        });
+        }));
     }
 
     private void resume() {

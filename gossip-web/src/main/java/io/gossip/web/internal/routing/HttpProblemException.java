@@ -8,6 +8,7 @@ import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Set;
@@ -98,7 +99,7 @@ public final class HttpProblemException extends RuntimeException {
         if (status == 429 || status == 503) {
             response.putHeader("Retry-After", "1");
         }
-        if (status == 413) {
+        if (status == 413 && request.version() == HttpVersion.HTTP_1_1) { // HTTP/2 forbids this header
             response.putHeader("Connection", "close"); // the rest of the body is not read
         }
         response.end(toJson().toBuffer());

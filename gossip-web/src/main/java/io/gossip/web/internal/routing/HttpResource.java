@@ -85,6 +85,11 @@ public final class HttpResource {
         return this;
     }
 
+    /** Removes the handlers that write with one of the given methods. */
+    void removeWrites(Predicate<HttpMethod> methods) {
+        actions.keySet().removeIf(method -> requiredAccess(method) == AccessLevel.WRITE && methods.test(method));
+    }
+
     public PathPattern path() {
         return path;
     }

@@ -14,12 +14,15 @@ public final class RequestBodyReader {
     /**
      * Returns the whole body, or an empty buffer if there is none.
      *
-     * @throws HttpProblemException 400 if the request is a partial write
+     * @throws HttpProblemException 400 if the request is a partial write, or 413 if the body is too large
      */
     static Buffer read(RoutingContext context) {
         if (context.request().headers().contains("Content-Range")) { // RFC 9110 §14.5: reject partial writes
             throw new HttpProblemException(
                     400, "partial writes are not supported: send the whole value, without Content-Range");
+        }
+        if (context.body().length() > MAX_BYTES) { // the application's handler has read it, with its own limit
+            throw HttpProblemException.of(null, 413);
         }
         Buffer body = context.body().buffer();
         return body == null ? Buffer.buffer() : body;

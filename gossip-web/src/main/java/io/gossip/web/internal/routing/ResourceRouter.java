@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.routing;
 
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
@@ -8,7 +10,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * Routes requests to resources by path, and responds to unknown paths with 404. Extra slashes are ignored; see
@@ -16,7 +20,8 @@ import java.util.function.BiConsumer;
  *
  * <p>The router of Vert.x normalizes a path before matching it, which would lose a key such as {@code ..}.
  *
- * <p><b>Threads:</b> confined to one context.
+ * <p><b>Threads:</b> confined to one context. A mount also looks up resources on the threads of its requests, and never
+ * changes them.
  */
 public final class ResourceRouter {
     private final BiConsumer<RoutingContext, AccessLevel> accessCheck;
@@ -41,6 +46,11 @@ public final class ResourceRouter {
         return this;
     }
 
+    /** Removes the writes that use one of the given methods from the resources added so far. They then get status 405. */
+    public void removeWrites(Predicate<HttpMethod> methods) {
+        all().forEach(resource -> resource.removeWrites(methods));
+    }
+
     /** Returns all resources, in no particular order. */
     public List<HttpResource> all() {
         List<HttpResource> all = new ArrayList<>(fixed.values());
@@ -52,8 +62,39 @@ public final class ResourceRouter {
     public void addTo(Router router) {
         router.route()
                 .handler(context -> find(context, context.request().path()).authorize(context, accessCheck));
-        router.route().handler(BodyHandler.create(false).setBodyLimit(RequestBodyReader.MAX_BYTES));
+        router.route().handler(bodyHandler());
         router.route().handler(HttpResource::dispatch);
+    }
+
+    /**
+     * Installs these resources on a sub-router of the application, whose handlers may pass on a request from any thread.
+     *
+     * @param own runs the resources on their context
+     * @param onFailure responds to a failure, which the application's failure handlers then do not see
+     */
+    public void mountOn(Router router, Executor own, BiConsumer<RoutingContext, Throwable> onFailure) {
+        Handler<RoutingContext> authorize =
+                context -> find(context, MountPath.rest(context)).authorize(context, accessCheck);
+        router.route().handler(context -> attempt(authorize, context, onFailure));
+        // Reads skip it: over HTTP/2, it fails if the request has ended while an earlier handler was waiting.
+        router.route()
+                .method(HttpMethod.POST)
+                .method(HttpMethod.PUT)
+                .handler(bodyHandler());
+        router.route().handler(context -> own.execute(() -> attempt(HttpResource::dispatch, context, onFailure)));
+    }
+
+    private static BodyHandler bodyHandler() {
+        return BodyHandler.create(false).setBodyLimit(RequestBodyReader.MAX_BYTES);
+    }
+
+    private static void attempt(
+            Handler<RoutingContext> step, RoutingContext context, BiConsumer<RoutingContext, Throwable> onFailure) {
+        try {
+            step.handle(context);
+        } catch (RuntimeException failure) {
+            onFailure.accept(context, failure);
+        }
     }
 
     private HttpResource find(RoutingContext context, String rawPath) {
@@ -71,6 +112,6 @@ public final class ResourceRouter {
             return normalized;
         }
         PercentDecoder.ofPath(rawPath); // a malformed path gets 400 rather than 404
-        throw new HttpProblemException(404, "no resource at this path; see /docs for the available routes");
+        throw new HttpProblemException(404, "no resource at this path; see " + MountPath.prefix(context) + "/docs for the available routes");
     }
 }

@@ -60,7 +60,7 @@ public final class HostHeaderCheck {
     }
 
     /** Returns whether the {@code Host} header of a request is allowed. */
-    boolean allowsHostOf(HttpServerRequest request) {
+    public boolean allowsHostOf(HttpServerRequest request) {
         HostAndPort host = request.authority();
         return host != null && contains(host.host());
     }

@@ -2,6 +2,7 @@
 package io.gossip.web.internal.security;
 
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.HostAndPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,10 @@ final class RequestTargetOriginResolver {
     /** Returns the candidates for {@code HOST} or {@code HOST:PORT} in the browser's URL, including the Host header. */
     List<String> authorities() {
         List<String> hosts = new ArrayList<>(request.headers().getAll("Host"));
+        HostAndPort authority = request.authority();
+        if (hosts.isEmpty() && authority != null) { // HTTP/2 has no Host header
+            hosts.add(authority.port() < 0 ? authority.host() : authority.host() + ":" + authority.port());
+        }
         Stream.of(first("X-Forwarded-Host"), forwarded("host"))
                 .flatMap(Optional::stream)
                 .forEach(hosts::add);

@@ -6,6 +6,7 @@ import io.gossip.eventbus.ClusterPublication;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.web.internal.cluster.LocalNodeViewListener;
 import io.gossip.web.internal.rendering.SharedResponseChunks;
+import io.gossip.web.internal.routing.CallerContext;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
@@ -67,7 +68,7 @@ public final class EventStreamBroadcaster implements LocalNodeViewListener {
         ClientEventStream stream =
                 new ClientEventStream(vertx, response, log, after, this::encodeFrames, streams::remove);
         streams.add(stream);
-        response.exceptionHandler(broken -> remove(stream)).closeHandler(gone -> remove(stream));
+        CallerContext.onDisconnect(response, () -> remove(stream));
         response.write(SseEventEncoder.preamble(log.generation(), after));
         if (!known) {
             stream.reset("cannot resume from Last-Event-ID: the event is unknown or no longer buffered");
