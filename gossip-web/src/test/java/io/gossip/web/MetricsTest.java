@@ -9,6 +9,7 @@ import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
+import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
 import io.gossip.transport.internal.node.NodeInternals;
@@ -20,8 +21,10 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.json.JsonArray;
@@ -30,6 +33,8 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
 import io.vertx.ext.web.client.WebClientOptions;
+import io.vertx.micrometer.MicrometerMetricsFactory;
+import io.vertx.micrometer.MicrometerMetricsOptions;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
@@ -245,6 +250,28 @@ class MetricsTest {
         WebFixture.await(vertx.undeploy(verticles.get(1).deploymentID()));
         assertThat(prometheus.getMeters()).isEmpty();
         readers.forEach(EventReader::close);
+    }
+
+    @Test
+    void instancesThatAreDeployedByNameUseTheRegistryOfVertx() {
+        Vertx measured = Vertx.builder()
+                .with(new VertxOptions().setMetricsOptions(new MicrometerMetricsOptions().setEnabled(true)))
+                .withMetrics(new MicrometerMetricsFactory(prometheus))
+                .build();
+        int port = FreePorts.next();
+        DeploymentOptions twice = new DeploymentOptions().setInstances(2).setConfig(JsonObject.of("port", port, "addressPrefix", "one"));
+        try {
+            WebFixture.await(measured.deployVerticle(new GossipVerticle(options("one", 7001).getGossip(), network.transport())));
+            WebFixture.await(measured.deployVerticle(GossipWebVerticle.class.getName(), twice));
+
+            for (int i = 0; i < 4; i++) { // the instances take new connections in turn
+                WebFixture.await(client.get(port, "127.0.0.1", "/metrics").putHeader("Connection", "close").send());
+            }
+
+            WebFixture.await("all requests are counted", () -> prometheus.scrape().contains("route=\"/metrics\",status=\"200\"} 4.0"));
+        } finally {
+            WebFixture.await(measured.close());
+        }
     }
 
     private GossipWebVerticle deployWeb(int port) {
