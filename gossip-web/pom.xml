@@ -29,6 +29,10 @@
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-auth-common</artifactId>
+    </dependency>
     <!-- For the metrics of the admin server. Everything else works if an application excludes it. -->
     <dependency>
       <groupId>io.micrometer</groupId>

@@ -55,20 +55,22 @@ final class MountAccessPolicy implements AccessPolicy {
             throw new HttpProblemException(
                     403, "the name in the Host header is not allowed; add it to allowedHosts of the GossipRouter");
         }
-        checkOrigin(context, required);
+        if (required == AccessLevel.WRITE) {
+            checkOrigin(context);
+        }
         if (required != AccessLevel.ANYONE) {
             checkClient(context, required);
         }
     }
 
-    private void checkOrigin(RoutingContext context, AccessLevel required) {
+    private void checkOrigin(RoutingContext context) {
         try {
-            csrfGuard.check(context, required);
+            csrfGuard.checkWriteBehindForeignCors(context);
         } catch (HttpProblemException rejected) { // its advice names settings that a mount does not have
             throw new HttpProblemException(
                     rejected.status(),
                     "cross-origin write rejected: a browser may write only from a page of the same origin, whose host"
-                            + " is in allowedHosts of the GossipRouter; a proxy must forward that host and its port");
+                            + " is in allowedHosts of the GossipRouter; a proxy must keep the Host header");
         }
     }
 
@@ -77,7 +79,7 @@ final class MountAccessPolicy implements AccessPolicy {
                 || (required == AccessLevel.READ && writers.admitsWithoutToken(context))) {
             return;
         }
-        if (tokenLevels.contains(required) || tokenLevels.contains(AccessLevel.WRITE)) {
+        if (tokenLevels.contains(required) || (required == AccessLevel.READ && tokens.recognizes(context))) {
             tokens.check(context, required);
             return;
         }

@@ -220,6 +220,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
     Router subRouter(Executor own) {
         Router router = Router.router(vertx);
         router.route().handler(DateHeaderSetter::handle);
+        router.route().handler(WebApiRuntime::forbidSharedCaching);
         router.route().failureHandler(context -> {
             if (HttpResource.pattern(context).isPresent() && context.statusCode() < 500) {
                 sendFailure(context); // the body was rejected
@@ -229,6 +230,16 @@ final class WebApiRuntime implements LocalNodeViewListener {
         });
         resources.mountOn(router, own, FailureResponder::send);
         return router;
+    }
+
+    // Unlike an Authorization header, the cookie of a login does not keep a response out of shared caches.
+    private static void forbidSharedCaching(RoutingContext context) {
+        context.addHeadersEndHandler(end -> {
+            if (context.response().headers().contains("Cache-Control", "no-cache", false)) {
+                context.response().putHeader("Cache-Control", "private, no-cache");
+            }
+        });
+        context.next();
     }
 
     private static void sendFailure(RoutingContext context) {

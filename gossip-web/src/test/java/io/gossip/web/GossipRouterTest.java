@@ -46,12 +46,14 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A real member behind the router and the handlers of an application. */
+@Tag("slow")
 class GossipRouterTest {
     private static final String READER = "reader-0123456789";
     private static final String WRITER = "writer-0123456789";
@@ -149,8 +151,7 @@ class GossipRouterTest {
 
     @Test
     void admitsTheUsersOfTheApplication() {
-        application.route().handler(BasicAuthHandler.create(credentials ->
-                vertx.timer(1).map(User.fromName(credentials.toJson().getString("username")))));
+        requireLogin();
         mount.readers(WebAccess.users(user -> "bob".equals(user.subject())))
                 .writers(WebAccess.users(user -> "ada".equals(user.subject())));
         serve();
@@ -203,10 +204,46 @@ class GossipRouterTest {
             assertThat(read.statusCode()).isEqualTo(200);
             assertThat(read.headers().getAll("Access-Control-Allow-Origin")).containsExactly(PARTNER);
             assertThat(read.headers().getAll("Vary")).containsExactly("origin", "Accept");
+            assertThat(read.getHeader("Cache-Control")).isEqualTo("private, no-cache");
         }
         assertThat(status(OPTIONS, KEY, "Origin", PARTNER, "Access-Control-Request-Method", "PUT")).isEqualTo(204);
         assertThat(put(KEY, "red", AUTH, AS_WRITER, "Origin", PARTNER)).isEqualTo(403);
         assertThat(put(KEY, "blue", AUTH, AS_WRITER, "Origin", "http://shop.example", "Host", "shop.example")).isEqualTo(201);
+    }
+
+    @Test
+    void forwardingHeadersDoNotLetAnotherOriginWriteAsTheUser() {
+        String other = "http://shop.example:9000";
+        application.route().handler(CorsHandler.create().addOrigin(other).allowCredentials(true));
+        requireLogin();
+        mount.writers(WebAccess.users(user -> true));
+        serve();
+        String ada = login("ada");
+
+        assertThat(put(KEY, "red", AUTH, ada, "Origin", other, "X-Forwarded-Host", "shop.example:9000")).isEqualTo(403);
+        assertThat(put(KEY, "red", AUTH, ada, "Origin", other, "Host", "shop.example", "X-Forwarded-Port", "9000")).isEqualTo(403);
+        assertThat(put(KEY, "red", AUTH, ada, "Origin", other, "Sec-Fetch-Site", "same-site")).isEqualTo(403);
+        assertThat(put(KEY, "blue", AUTH, ada, "Origin", other, "Sec-Fetch-Site", "same-origin")).isEqualTo(201);
+    }
+
+    @Test
+    void combinesUsersWhoReadWithTokensThatWrite() {
+        mount.readers(WebAccess.users(user -> true)).writers(WebAccess.tokens(WRITER));
+        serve();
+
+        assertThat(status(GET, MEMBERS)).isEqualTo(403);
+        assertThat(status(GET, MEMBERS, AUTH, AS_WRITER)).isEqualTo(200);
+        assertThat(put(KEY, "blue")).isEqualTo(401);
+    }
+
+    @Test
+    void writesNothingIfAHandlerOfTheApplicationLosesTheFirstChunk() {
+        application.put().handler(context -> context.request().handler(lost -> context.next()));
+        mount.writers(WebAccess.tokens(WRITER));
+        serve();
+
+        assertThat(put(KEY, "x".repeat(20_000), AUTH, AS_WRITER)).isEqualTo(500);
+        assertThat(status(GET, KEY)).isEqualTo(404);
     }
 
     @Test
@@ -305,6 +342,11 @@ class GossipRouterTest {
 
     private Future<HttpServer> server() {
         return vertx.createHttpServer().requestHandler(application).listen(0, "127.0.0.1");
+    }
+
+    private void requireLogin() {
+        application.route().handler(BasicAuthHandler.create(credentials ->
+                vertx.timer(1).map(User.fromName(credentials.toJson().getString("username")))));
     }
 
     private static String login(String user) {

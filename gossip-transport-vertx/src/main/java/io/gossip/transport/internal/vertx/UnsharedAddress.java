@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.SocketAddress;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -23,16 +24,19 @@ public final class UnsharedAddress {
 
     /** Returns the address to listen at. A host name is resolved as Vert.x resolves it for a server. */
     public static Future<SocketAddress> of(Vertx vertx, String host, int port) {
-        byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);
-        Future<byte[]> resolved = literal != null
+        InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
+        Future<InetAddress> resolved = literal != null
                 ? Future.succeededFuture(literal)
-                : ((VertxInternal) vertx).nameResolver().resolve(host).map(InetAddress::getAddress);
+                : ((VertxInternal) vertx).nameResolver().resolve(host);
         return resolved.map(ip -> SocketAddress.inetSocketAddress(new InetSocketAddress(named(host, ip), port)));
     }
 
-    private static InetAddress named(String host, byte[] ip) {
+    private static InetAddress named(String host, InetAddress ip) {
+        String name = "gossip-" + host;
         try {
-            return InetAddress.getByAddress("gossip-" + host, ip);
+            return ip instanceof Inet6Address scoped && scoped.getScopeId() != 0
+                    ? Inet6Address.getByAddress(name, ip.getAddress(), scoped.getScopeId())
+                    : InetAddress.getByAddress(name, ip.getAddress());
         } catch (UnknownHostException onlyForAnInvalidLength) {
             throw new AssertionError(onlyForAnInvalidLength);
         }

@@ -4,6 +4,8 @@ package io.gossip.web.internal.routing;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
+import java.util.Locale;
+import java.util.Objects;
 
 /** Reads the bytes of a request body that a {@link BodyHandler} has buffered. */
 public final class RequestBodyReader {
@@ -14,7 +16,8 @@ public final class RequestBodyReader {
     /**
      * Returns the whole body, or an empty buffer if there is none.
      *
-     * @throws HttpProblemException 400 if the request is a partial write, or 413 if the body is too large
+     * @throws HttpProblemException 400 if the request is a partial write, 413 if the body is too large, or 500 if a
+     *     handler of the application has lost a part of it
      */
     static Buffer read(RoutingContext context) {
         if (context.request().headers().contains("Content-Range")) { // RFC 9110 §14.5: reject partial writes
@@ -24,7 +27,19 @@ public final class RequestBodyReader {
         if (context.body().length() > MAX_BYTES) { // the application's handler has read it, with its own limit
             throw HttpProblemException.of(null, 413);
         }
-        Buffer body = context.body().buffer();
-        return body == null ? Buffer.buffer() : body;
+        Buffer body = Objects.requireNonNullElseGet(context.body().buffer(), Buffer::buffer);
+        if (body.length() < context.request().bytesRead() && !isMultipart(context)) {
+            throw new HttpProblemException(
+                    500,
+                    "a part of the body was lost before it reached the GossipRouter, so nothing was written;"
+                            + " the application must put a BodyHandler before its asynchronous handlers");
+        }
+        return body;
+    }
+
+    // A BodyHandler never buffers such a body.
+    private static boolean isMultipart(RoutingContext context) {
+        String type = context.request().getHeader("Content-Type");
+        return type != null && type.toLowerCase(Locale.ROOT).startsWith("multipart/");
     }
 }

@@ -62,6 +62,12 @@ public final class BearerTokenAuthenticator {
         }
     }
 
+    /** Returns whether a request has one of the tokens. */
+    public boolean recognizes(RoutingContext context) {
+        String given = context.request().getHeader("Authorization");
+        return given != null && accessLevelOf(given) != null;
+    }
+
     private @Nullable AccessLevel accessLevelOf(String header) {
         if (!header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             return null;

@@ -39,6 +39,22 @@ public final class CsrfGuard {
         }
     }
 
+    /**
+     * Checks a write behind a CORS policy that may let other origins send forwarding headers. Those headers then prove
+     * nothing, so without {@code Sec-Fetch-Site}, which browsers omit over plain HTTP, the origin must match {@code Host}.
+     */
+    public void checkWriteBehindForeignCors(RoutingContext context) {
+        checkWrite(context);
+        HttpServerRequest request = context.request();
+        List<String> direct = new RequestTargetOriginResolver(request).directAuthorities();
+        boolean matchesHost = request.headers().getAll("Origin").stream()
+                .flatMap(origin -> WebOrigin.parse(origin).stream())
+                .allMatch(page -> direct.stream().anyMatch(page::hasAuthority));
+        if (!matchesHost && !request.headers().contains("Sec-Fetch-Site")) {
+            throw forbidden("Origin does not match Host");
+        }
+    }
+
     private void checkWrite(RoutingContext context) {
         HttpServerRequest request = context.request();
         List<WebOrigin> origins = new ArrayList<>();

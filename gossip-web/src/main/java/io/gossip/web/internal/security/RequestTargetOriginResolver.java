@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 /**
  * Resolves the origin (scheme, host and port) to which a browser sent a request, even behind reverse proxies. It reads
  * {@code Host}, {@code Forwarded} (RFC 7239), {@code X-Forwarded-Host}, {@code X-Forwarded-Port} and
- * {@code X-Forwarded-Proto}. A cross-origin page cannot make a browser send the forwarding headers.
+ * {@code X-Forwarded-Proto}. A cross-origin page cannot make a browser send the forwarding headers, unless a CORS policy
+ * allows them.
  */
 final class RequestTargetOriginResolver {
     private static final Pattern PARAMETER = Pattern.compile("([\\w-]+)=(?:\"([^\"]*)\"|([^\",;\\s]*))");
@@ -24,13 +25,19 @@ final class RequestTargetOriginResolver {
         this.request = request;
     }
 
-    /** Returns the candidates for {@code HOST} or {@code HOST:PORT} in the browser's URL, including the Host header. */
-    List<String> authorities() {
-        List<String> hosts = new ArrayList<>(request.headers().getAll("Host"));
+    /** Returns the {@code HOST} or {@code HOST:PORT} of the request itself, which no page can choose. */
+    List<String> directAuthorities() {
+        List<String> hosts = request.headers().getAll("Host");
         HostAndPort authority = request.authority();
         if (hosts.isEmpty() && authority != null) { // HTTP/2 has no Host header
-            hosts.add(authority.port() < 0 ? authority.host() : authority.host() + ":" + authority.port());
+            return List.of(authority.port() < 0 ? authority.host() : authority.host() + ":" + authority.port());
         }
+        return hosts;
+    }
+
+    /** Returns the candidates for {@code HOST} or {@code HOST:PORT} in the browser's URL, including the Host header. */
+    List<String> authorities() {
+        List<String> hosts = new ArrayList<>(directAuthorities());
         Stream.of(first("X-Forwarded-Host"), forwarded("host"))
                 .flatMap(Optional::stream)
                 .forEach(hosts::add);
