@@ -60,7 +60,8 @@ public class GossipWebVerticle extends VerticleBase {
 
     /**
      * Creates a verticle that reads its options from the deployment configuration. Unless it is given a
-     * {@link #meterRegistry}, it uses that of vertx-micrometer-metrics, if the Vert.x instance has one.
+     * {@link #meterRegistry}, it uses that of vertx-micrometer-metrics, if the Vert.x instance has one. It does not
+     * serve that registry at {@code /metrics}, because the application has not chosen to expose its meters there.
      */
     public GossipWebVerticle() {
         givenOptions = null;
@@ -170,14 +171,12 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private Future<?> start(GossipWebOptions options) {
-        if (registry == null && givenOptions == null) {
-            registry = (MeterRegistry) VertxMeterRegistry.find(vertx);
-        }
+        MeterRegistry measured = registry == null && givenOptions == null ? (MeterRegistry) VertxMeterRegistry.find(vertx) : registry;
         WebApiRuntime webApi = new WebApiRuntime(
                 vertx,
                 options,
                 this::actualPort,
-                new WebApiRuntime.Integration(constraints, registry, reloader, afterLeave));
+                new WebApiRuntime.Integration(constraints, measured, registry, reloader, afterLeave));
         api = webApi;
         WebHttpServer listening =
                 new WebHttpServer(vertx, options, (request, status) -> webApi.count(request, Optional.empty(), status));

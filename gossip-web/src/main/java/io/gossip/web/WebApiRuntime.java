@@ -169,7 +169,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
         new SingletonsResource(new CachedNodeQuery<>(service::singletons, STATUS_MAX_AGE, System::nanoTime))
                 .addTo(resources);
         if (has(Feature.METRICS)) {
-            new PrometheusMetricsResource(vertx, registry).addTo(resources);
+            new PrometheusMetricsResource(vertx, integration.exposed()).addTo(resources);
         }
         resources.removeWrites(method -> !has(method.equals(HttpMethod.GET) ? Feature.WRITES_BY_GET : Feature.WRITES));
         updateOpenApi();
@@ -184,16 +184,18 @@ final class WebApiRuntime implements LocalNodeViewListener {
      *
      * @param constraints the node's constraints on writes
      * @param registry the meter registry, or null for no meters
+     * @param exposed the registry that {@code /metrics} serves, or null for none
      * @param reloader reloads the configuration; null if reloading is not supported
      * @param afterLeave runs after the member has left
      */
     record Integration(
             WriteSchemaConstraints constraints,
             @Nullable MeterRegistry registry,
+            @Nullable MeterRegistry exposed,
             @Nullable Supplier<Future<JsonObject>> reloader,
             Runnable afterLeave) {
         static Integration none() {
-            return new Integration(WriteSchemaConstraints.of(new GossipOptions()), null, null, () -> {});
+            return new Integration(WriteSchemaConstraints.of(new GossipOptions()), null, null, null, () -> {});
         }
     }
 

@@ -253,7 +253,7 @@ class MetricsTest {
     }
 
     @Test
-    void instancesThatAreDeployedByNameUseTheRegistryOfVertx() {
+    void instancesThatAreDeployedByNameUseTheRegistryOfVertxWithoutServingIt() {
         Vertx measured = Vertx.builder()
                 .with(new VertxOptions().setMetricsOptions(new MicrometerMetricsOptions().setEnabled(true)))
                 .withMetrics(new MicrometerMetricsFactory(prometheus))
@@ -268,7 +268,7 @@ class MetricsTest {
                 WebFixture.await(client.get(port, "127.0.0.1", "/metrics").putHeader("Connection", "close").send());
             }
 
-            WebFixture.await("all requests are counted", () -> prometheus.scrape().contains("route=\"/metrics\",status=\"200\"} 4.0"));
+            WebFixture.await("all requests are counted", () -> prometheus.scrape().contains("route=\"/metrics\",status=\"404\"} 4.0"));
         } finally {
             WebFixture.await(measured.close());
         }
