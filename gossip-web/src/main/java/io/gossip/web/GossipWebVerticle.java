@@ -171,7 +171,8 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private Future<?> start(GossipWebOptions options) {
-        MeterRegistry measured = registry == null && givenOptions == null ? (MeterRegistry) VertxMeterRegistry.find(vertx) : registry;
+        MeterRegistry measured =
+                registry == null && givenOptions == null ? (MeterRegistry) VertxMeterRegistry.find(vertx) : registry;
         WebApiRuntime webApi = new WebApiRuntime(
                 vertx,
                 options,

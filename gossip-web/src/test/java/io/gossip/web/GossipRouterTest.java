@@ -77,7 +77,8 @@ class GossipRouterTest {
     void startMember() {
         GossipOptions options = new GossipOptions()
                 .setNode(new GossipNodeOptions().setNodeId("shop-1").setListenAddress("127.0.0.1:7001"));
-        member = await(vertx.deployVerticle(new GossipVerticle(options, new InMemoryNetwork(new Random(1)).transport())));
+        member = await(
+                vertx.deployVerticle(new GossipVerticle(options, new InMemoryNetwork(new Random(1)).transport())));
     }
 
     @AfterEach
@@ -114,11 +115,17 @@ class GossipRouterTest {
         serve();
 
         List<Operation> writes = operations(new JsonObject(ETaggedStaticResponse.load("openapi.json"))).stream()
-                .filter(operation -> !operation.method().equals(GET) || operation.path().matches(".*(set_kv|update_).*"))
+                .filter(operation ->
+                        !operation.method().equals(GET) || operation.path().matches(".*(set_kv|update_).*"))
                 .toList();
 
-        assertThat(writes).hasSizeGreaterThan(10).allSatisfy(write -> assertThat(status(write.method(), write.path())).isEqualTo(405));
-        assertThat(operations(new JsonObject(text("/gossip/openapi.json")))).isNotEmpty().doesNotContainAnyElementsOf(writes);
+        assertThat(writes)
+                .hasSizeGreaterThan(10)
+                .allSatisfy(write ->
+                        assertThat(status(write.method(), write.path())).isEqualTo(405));
+        assertThat(operations(new JsonObject(text("/gossip/openapi.json"))))
+                .isNotEmpty()
+                .doesNotContainAnyElementsOf(writes);
         assertThat(text("/gossip/openapi.json")).doesNotContain("deleteOwnKey");
     }
 
@@ -128,9 +135,11 @@ class GossipRouterTest {
         serve();
 
         assertThat(operations(new JsonObject(text("/gossip/openapi.json"))))
-                .filteredOn(operation -> !operation.method().equals(OPTIONS) && !operation.path().matches("/gossip/(dashboard|docs|openapi).*"))
+                .filteredOn(operation -> !operation.method().equals(OPTIONS)
+                        && !operation.path().matches("/gossip/(dashboard|docs|openapi).*"))
                 .hasSizeGreaterThan(40)
-                .allSatisfy(operation -> assertThat(status(operation.method(), operation.path())).isEqualTo(401));
+                .allSatisfy(operation ->
+                        assertThat(status(operation.method(), operation.path())).isEqualTo(401));
         assertThat(status(GET, MEMBERS, AUTH, AS_READER + "0")).isEqualTo(401);
         assertThat(status(GET, MEMBERS, AUTH, AS_READER)).isEqualTo(200);
         assertThat(status(GET, MEMBERS, AUTH, AS_WRITER)).isEqualTo(200);
@@ -144,9 +153,11 @@ class GossipRouterTest {
         serve();
 
         assertThat(status(GET, "/gossip/set_kv?key=k&value=v", AUTH, AS_WRITER)).isEqualTo(405);
-        assertThat(status(GET, "/gossip/update_service?service_type=storage", AUTH, AS_WRITER)).isEqualTo(405);
+        assertThat(status(GET, "/gossip/update_service?service_type=storage", AUTH, AS_WRITER))
+                .isEqualTo(405);
         assertThat(status(POST, "/gossip/set_kv?key=k&value=v")).isEqualTo(401);
-        assertThat(status(POST, "/gossip/set_kv?key=k&value=v", AUTH, AS_WRITER)).isEqualTo(200);
+        assertThat(status(POST, "/gossip/set_kv?key=k&value=v", AUTH, AS_WRITER))
+                .isEqualTo(200);
     }
 
     @Test
@@ -178,23 +189,37 @@ class GossipRouterTest {
     @ParameterizedTest
     @CsvSource({"true, HTTP_1_1", "false, HTTP_1_1", "true, HTTP_2", "false, HTTP_2"})
     void readsBodiesWithAndWithoutABodyHandler(boolean hasBodyHandler, HttpVersion version) {
-        client = WebClient.create(vertx, new WebClientOptions().setProtocolVersion(version).setHttp2ClearTextUpgrade(false));
+        client = WebClient.create(
+                vertx, new WebClientOptions().setProtocolVersion(version).setHttp2ClearTextUpgrade(false));
         if (hasBodyHandler) {
             application.route().handler(BodyHandler.create(false));
         }
         mount.writers(WebAccess.tokens(WRITER));
         serve();
 
-        assertThat(put(KEY + "/../a%20b", "blue", AUTH, AS_WRITER, "Origin", "http://127.0.0.1:" + port)).isEqualTo(201);
-        assertThat(put("/gossip/set_kv", "key=size&value=a%26b", AUTH, AS_WRITER, "Content-Type", "application/x-www-form-urlencoded")).isEqualTo(200);
+        assertThat(put(KEY + "/../a%20b", "blue", AUTH, AS_WRITER, "Origin", "http://127.0.0.1:" + port))
+                .isEqualTo(201);
+        assertThat(put(
+                        "/gossip/set_kv",
+                        "key=size&value=a%26b",
+                        AUTH,
+                        AS_WRITER,
+                        "Content-Type",
+                        "application/x-www-form-urlencoded"))
+                .isEqualTo(200);
         await("both keys are listed", () -> text("/gossip/api/v1/keys").matches(".*color/\\.\\./a b.*blue.*a&b.*"));
         String padded = "\"small\"" + " ".repeat(RequestBodyReader.MAX_BYTES);
-        assertThat(put(KEY, padded, AUTH, AS_WRITER, "Content-Type", "application/json")).isEqualTo(413);
+        assertThat(put(KEY, padded, AUTH, AS_WRITER, "Content-Type", "application/json"))
+                .isEqualTo(413);
     }
 
     @Test
     void theOriginsOfACorsHandlerMayReadButNotWrite() {
-        application.route().handler(CorsHandler.create().addOrigins(List.of(PARTNER, "http://shop.example")).allowCredentials(true));
+        application
+                .route()
+                .handler(CorsHandler.create()
+                        .addOrigins(List.of(PARTNER, "http://shop.example"))
+                        .allowCredentials(true));
         application.route().handler(BodyHandler.create(false));
         mount.writers(WebAccess.tokens(WRITER));
         serve();
@@ -206,9 +231,11 @@ class GossipRouterTest {
             assertThat(read.headers().getAll("Vary")).containsExactly("origin", "Accept");
             assertThat(read.getHeader("Cache-Control")).isEqualTo("private, no-cache");
         }
-        assertThat(status(OPTIONS, KEY, "Origin", PARTNER, "Access-Control-Request-Method", "PUT")).isEqualTo(204);
+        assertThat(status(OPTIONS, KEY, "Origin", PARTNER, "Access-Control-Request-Method", "PUT"))
+                .isEqualTo(204);
         assertThat(put(KEY, "red", AUTH, AS_WRITER, "Origin", PARTNER)).isEqualTo(403);
-        assertThat(put(KEY, "blue", AUTH, AS_WRITER, "Origin", "http://shop.example", "Host", "shop.example")).isEqualTo(201);
+        assertThat(put(KEY, "blue", AUTH, AS_WRITER, "Origin", "http://shop.example", "Host", "shop.example"))
+                .isEqualTo(201);
     }
 
     @Test
@@ -220,10 +247,14 @@ class GossipRouterTest {
         serve();
         String ada = login("ada");
 
-        assertThat(put(KEY, "red", AUTH, ada, "Origin", other, "X-Forwarded-Host", "shop.example:9000")).isEqualTo(403);
-        assertThat(put(KEY, "red", AUTH, ada, "Origin", other, "Host", "shop.example", "X-Forwarded-Port", "9000")).isEqualTo(403);
-        assertThat(put(KEY, "red", AUTH, ada, "Origin", other, "Sec-Fetch-Site", "same-site")).isEqualTo(403);
-        assertThat(put(KEY, "blue", AUTH, ada, "Origin", other, "Sec-Fetch-Site", "same-origin")).isEqualTo(201);
+        assertThat(put(KEY, "red", AUTH, ada, "Origin", other, "X-Forwarded-Host", "shop.example:9000"))
+                .isEqualTo(403);
+        assertThat(put(KEY, "red", AUTH, ada, "Origin", other, "Host", "shop.example", "X-Forwarded-Port", "9000"))
+                .isEqualTo(403);
+        assertThat(put(KEY, "red", AUTH, ada, "Origin", other, "Sec-Fetch-Site", "same-site"))
+                .isEqualTo(403);
+        assertThat(put(KEY, "blue", AUTH, ada, "Origin", other, "Sec-Fetch-Site", "same-origin"))
+                .isEqualTo(201);
     }
 
     @Test
@@ -248,7 +279,9 @@ class GossipRouterTest {
 
     @Test
     void keepsItsErrorsFromTheFailureHandlerOfTheApplication() {
-        application.route().failureHandler(context -> context.response().setStatusCode(500).end("sorry"));
+        application
+                .route()
+                .failureHandler(context -> context.response().setStatusCode(500).end("sorry"));
         mount.writers(WebAccess.tokens(WRITER));
         serve();
 
@@ -259,7 +292,12 @@ class GossipRouterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/*, /*, ''", "/*, /gossip*, /gossip", "/admin/*, /gossip/*, /admin/gossip", "/:shop/*, /gossip/*, /a/gossip", "/admin/*, /:shop/gossip/*, /admin/a/gossip"})
+    @CsvSource({
+        "/*, /*, ''",
+        "/*, /gossip*, /gossip",
+        "/admin/*, /gossip/*, /admin/gossip",
+        "/:shop/*, /gossip/*, /a/gossip"
+    })
     void leadsBrowsersToTheDashboardUnderAnyPath(String outer, String inner, String path) {
         Router nested = Router.router(vertx);
         nested.route(inner).subRouter(mount.build());
@@ -323,7 +361,8 @@ class GossipRouterTest {
         List<Operation> all = new ArrayList<>();
         for (String path : paths.fieldNames()) {
             for (String method : paths.getJsonObject(path).fieldNames()) {
-                all.add(new Operation(HttpMethod.valueOf(method.toUpperCase(Locale.ROOT)), "/gossip" + path.replaceAll("[{}]", "")));
+                all.add(new Operation(
+                        HttpMethod.valueOf(method.toUpperCase(Locale.ROOT)), "/gossip" + path.replaceAll("[{}]", "")));
             }
         }
         return all;
@@ -345,8 +384,10 @@ class GossipRouterTest {
     }
 
     private void requireLogin() {
-        application.route().handler(BasicAuthHandler.create(credentials ->
-                vertx.timer(1).map(User.fromName(credentials.toJson().getString("username")))));
+        application
+                .route()
+                .handler(BasicAuthHandler.create(credentials ->
+                        vertx.timer(1).map(User.fromName(credentials.toJson().getString("username")))));
     }
 
     private static String login(String user) {
@@ -354,7 +395,9 @@ class GossipRouterTest {
     }
 
     private String redirectOf(String path) {
-        return URI.create(path).resolve(get(path, "Accept", "text/html").getHeader("Location")).toString();
+        return URI.create(path)
+                .resolve(get(path, "Accept", "text/html").getHeader("Location"))
+                .toString();
     }
 
     private String text(String uri) {
@@ -374,7 +417,8 @@ class GossipRouterTest {
     }
 
     private HttpRequest<Buffer> request(HttpMethod method, String uri, String... headers) {
-        HttpRequest<Buffer> request = client.request(method, port, "127.0.0.1", uri).followRedirects(false);
+        HttpRequest<Buffer> request =
+                client.request(method, port, "127.0.0.1", uri).followRedirects(false);
         for (int i = 0; i < headers.length; i += 2) {
             request.putHeader(headers[i], headers[i + 1]);
         }

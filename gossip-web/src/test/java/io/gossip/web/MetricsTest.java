@@ -234,7 +234,8 @@ class MetricsTest {
         List<GossipWebVerticle> verticles = List.of(deployWeb(0), deployWeb(0));
         List<EventReader> readers = new ArrayList<>();
         for (GossipWebVerticle verticle : verticles) {
-            WebFixture.await(client.get(verticle.actualPort(), "127.0.0.1", "/members").send());
+            WebFixture.await(
+                    client.get(verticle.actualPort(), "127.0.0.1", "/members").send());
             readers.add(EventReader.open(vertx, verticle.actualPort(), "/api/v1/events", Map.of()));
         }
         assertThatThrownBy(() -> deployWeb(verticles.get(0).actualPort())).hasCauseInstanceOf(BindException.class);
@@ -259,23 +260,30 @@ class MetricsTest {
                 .withMetrics(new MicrometerMetricsFactory(prometheus))
                 .build();
         int port = FreePorts.next();
-        DeploymentOptions twice = new DeploymentOptions().setInstances(2).setConfig(JsonObject.of("port", port, "addressPrefix", "one"));
+        DeploymentOptions twice =
+                new DeploymentOptions().setInstances(2).setConfig(JsonObject.of("port", port, "addressPrefix", "one"));
         try {
-            WebFixture.await(measured.deployVerticle(new GossipVerticle(options("one", 7001).getGossip(), network.transport())));
+            WebFixture.await(measured.deployVerticle(
+                    new GossipVerticle(options("one", 7001).getGossip(), network.transport())));
             WebFixture.await(measured.deployVerticle(GossipWebVerticle.class.getName(), twice));
 
             for (int i = 0; i < 4; i++) { // the instances take new connections in turn
-                WebFixture.await(client.get(port, "127.0.0.1", "/metrics").putHeader("Connection", "close").send());
+                WebFixture.await(client.get(port, "127.0.0.1", "/metrics")
+                        .putHeader("Connection", "close")
+                        .send());
             }
 
-            WebFixture.await("all requests are counted", () -> prometheus.scrape().contains("route=\"/metrics\",status=\"404\"} 4.0"));
+            WebFixture.await(
+                    "all requests are counted",
+                    () -> prometheus.scrape().contains("route=\"/metrics\",status=\"404\"} 4.0"));
         } finally {
             WebFixture.await(measured.close());
         }
     }
 
     private GossipWebVerticle deployWeb(int port) {
-        GossipWebOptions options = new GossipWebOptions().setAddressPrefix("one").setPort(port);
+        GossipWebOptions options =
+                new GossipWebOptions().setAddressPrefix("one").setPort(port);
         GossipWebVerticle verticle = new GossipWebVerticle(options).meterRegistry(prometheus);
         WebFixture.await(vertx.deployVerticle(verticle));
         return verticle;

@@ -25,7 +25,8 @@ class MountedDashboardIT {
     private static final String TOKEN = "writer-0123456789";
 
     private final Applications applications = new Applications();
-    private final Applications.Member first = applications.start(options -> options.setNodeId("shop-1").setAdminAddress(null));
+    private final Applications.Member first =
+            applications.start(options -> options.setNodeId("shop-1").setAdminAddress(null));
     private final Vertx vertx = first.vertx();
     private final Browser browser = Browser.open();
 
@@ -73,7 +74,8 @@ class MountedDashboardIT {
         browser.type("#new-value", "green" + Keys.ENTER);
 
         browser.awaitText("#key-view", "green");
-        assertThat(browser.run("return sessionStorage.length + localStorage.length + document.cookie.length")).isEqualTo(0L);
+        assertThat(browser.run("return sessionStorage.length + localStorage.length + document.cookie.length"))
+                .isEqualTo(0L);
         browser.go(url);
         browser.awaitText("#connection-text", "Access denied");
     }
@@ -83,11 +85,13 @@ class MountedDashboardIT {
         GossipOptions options = new GossipOptions().setInitialKeyValues(Map.of("region", "north"));
         await(vertx.deployVerticle(new GossipVerticle(options, first.node())));
         Router router = Router.router(vertx);
-        HttpServer server = await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
+        HttpServer server =
+                await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
         String origin = "http://127.0.0.1:" + server.actualPort();
         router.route().handler(CorsHandler.create().addOrigin(origin));
         router.route().handler(BodyHandler.create(false));
-        router.route("/admin/gossip/*").subRouter(mount.allowedHosts("localhost").build());
+        router.route("/admin/gossip/*")
+                .subRouter(mount.allowedHosts("localhost").build());
         return origin + "/admin/gossip";
     }
 }

@@ -36,7 +36,9 @@ public final class FailureDetectorStatusResource {
 
     private void respond(RoutingContext context) {
         RequestParameters.of(context);
-        statuses.get().compose(vitals::of).onComplete(body -> UncachedJsonResponder.send(context, body), FailureResponder.to(context));
+        statuses.get()
+                .compose(vitals::of)
+                .onComplete(body -> UncachedJsonResponder.send(context, body), FailureResponder.to(context));
     }
 
     private static Buffer render(NodeStatus status) {

@@ -42,7 +42,9 @@ public final class MemberRemovalResource {
         rejectLive(member);
         EntityTagCondition.requireForChange(context, EntityTag.of(picture, MemberSummaryRenderer.ONE));
         service.remove(member.identity())
-                .onComplete(removed -> UncachedJsonResponder.send(context, body(member.identity())), FailureResponder.to(context));
+                .onComplete(
+                        removed -> UncachedJsonResponder.send(context, body(member.identity())),
+                        FailureResponder.to(context));
     }
 
     // The snapshot can lag behind, so the node checks again and rejects a member that has become live.

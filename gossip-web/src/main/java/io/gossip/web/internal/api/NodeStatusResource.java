@@ -43,7 +43,9 @@ public final class NodeStatusResource {
 
     private void respond(RoutingContext context) {
         RequestParameters.of(context);
-        statuses.get().map(this::render).onComplete(body -> UncachedJsonResponder.send(context, body), FailureResponder.to(context));
+        statuses.get()
+                .map(this::render)
+                .onComplete(body -> UncachedJsonResponder.send(context, body), FailureResponder.to(context));
     }
 
     private JsonObject render(NodeStatus status) {

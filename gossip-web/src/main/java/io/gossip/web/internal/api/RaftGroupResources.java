@@ -89,6 +89,7 @@ public final class RaftGroupResources {
                     return service.restartGroup(allowEmpty);
                 })
                 .onComplete(
-                        kept -> UncachedJsonResponder.send(context, JsonObject.of("data_kept", kept)), FailureResponder.to(context));
+                        kept -> UncachedJsonResponder.send(context, JsonObject.of("data_kept", kept)),
+                        FailureResponder.to(context));
     }
 }

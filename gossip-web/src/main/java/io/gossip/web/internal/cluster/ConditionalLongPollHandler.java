@@ -36,7 +36,8 @@ public final class ConditionalLongPollHandler {
 
     /** Serves a request whose response includes the seed nodes or the protocol version, which are refreshed first. */
     public void respondWithSettings(RoutingContext context, long waitMillis, Selector selector) {
-        cluster.refreshSettings().onComplete(refreshed -> respond(context, waitMillis, selector), FailureResponder.to(context));
+        cluster.refreshSettings()
+                .onComplete(refreshed -> respond(context, waitMillis, selector), FailureResponder.to(context));
     }
 
     /**

@@ -60,10 +60,11 @@ public final class PerResponseWriteThrottle {
                 resume();
             });
         }
-        response.write(bytes).onComplete(written -> own.execute(() -> {
-            queuedBytes -= length;
-            resume();
-        }));
+        response.write(bytes)
+                .onComplete(written -> own.execute(() -> {
+                    queuedBytes -= length;
+                    resume();
+                }));
     }
 
     private void resume() {

@@ -77,10 +77,7 @@ public final class ResourceRouter {
                 context -> find(context, MountPath.rest(context)).authorize(context, accessCheck);
         router.route().handler(context -> attempt(authorize, context, onFailure));
         // Reads skip it: over HTTP/2, it fails if the request has ended while an earlier handler was waiting.
-        router.route()
-                .method(HttpMethod.POST)
-                .method(HttpMethod.PUT)
-                .handler(bodyHandler());
+        router.route().method(HttpMethod.POST).method(HttpMethod.PUT).handler(bodyHandler());
         router.route().handler(context -> own.execute(() -> attempt(HttpResource::dispatch, context, onFailure)));
     }
 
@@ -112,6 +109,7 @@ public final class ResourceRouter {
             return normalized;
         }
         PercentDecoder.ofPath(rawPath); // a malformed path gets 400 rather than 404
-        throw new HttpProblemException(404, "no resource at this path; see " + MountPath.prefix(context) + "/docs for the available routes");
+        throw new HttpProblemException(
+                404, "no resource at this path; see " + MountPath.prefix(context) + "/docs for the available routes");
     }
 }
