@@ -60,7 +60,8 @@ public interface ClusterView {
 
     /**
      * Adds a handler for membership changes. After a {@linkplain #onReset reset}, it receives the difference between
-     * the two snapshots as one publication with the sequence number of the new snapshot.
+     * the two snapshots as one publication with the sequence number of the new snapshot. A live member that the new
+     * snapshot no longer lists is reported as both dead and removed.
      *
      * @param handler runs on the view's context
      * @return a registration that removes the handler when it is closed

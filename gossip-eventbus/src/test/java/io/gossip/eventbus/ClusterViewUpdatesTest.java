@@ -83,6 +83,38 @@ class ClusterViewUpdatesTest {
     }
 
     @Test
+    void reportsALiveMemberAsDeadIfTheViewSkippedItsEnd() {
+        ClusterView view = node.follow();
+        node.publish(Samples.joined(1, B));
+        node.assertCatchesUp(view);
+        Promise<MembersPublication> reported = Promise.promise();
+        view.onMembers(reported::tryComplete);
+
+        node.miss(Samples.removed(2, B));
+        node.publish(Samples.keys(3, A, Samples.set("x", "1", 2)));
+
+        MembersPublication change = Waiting.result(reported.future());
+        assertThat(change.dead()).containsExactly(B);
+        assertThat(change.removed()).containsExactly(B);
+    }
+
+    @Test
+    void ignoresLateUpdatesOfAReplacedMember() {
+        ClusterView view = node.follow();
+        List<Long> sequences = Collections.synchronizedList(new ArrayList<>());
+        view.onChange(picture -> sequences.add(picture.sequence()));
+        List<Runnable> late = node.delayNotifications();
+        node.publish(Samples.joined(1, B));
+        node.restart(Samples.alone(10));
+
+        late.forEach(Runnable::run);
+        node.publish(Samples.keys(11, A, Samples.set("x", "1", 2)));
+
+        node.assertCatchesUp(view);
+        assertThat(sequences).containsExactly(10L, 11L);
+    }
+
+    @Test
     void stopsUpdatingWhenClosed() {
         ClusterView view = node.follow();
         ClusterPicture last = view.current();

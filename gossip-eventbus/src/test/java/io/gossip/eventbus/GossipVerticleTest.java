@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -195,6 +196,22 @@ class GossipVerticleTest {
 
         ClusterPicture after = Views.until(view, picture -> !picture.self().equals(before));
         assertThat(after.self().nodeId()).isEqualTo("replacement");
+    }
+
+    @Test
+    void reportsTheEndOfMembersThatARedeployedNodeDoesNotKnow() {
+        String a = cluster.deploy(InMemoryCluster.options("a", 7_001));
+        String b = cluster.deploy(InMemoryCluster.options("b", 7_002));
+        cluster.awaitAllLive("a", "b");
+        ClusterView view = cluster.view("a");
+        Set<NodeIdentity> live = Views.liveByEvents(view);
+
+        Waiting.result(cluster.vertx.undeploy(a));
+        Waiting.result(cluster.vertx.undeploy(b));
+        cluster.deploy(InMemoryCluster.options("replacement", 7_003).setAddressPrefix("a"));
+
+        ClusterPicture after = Views.until(view, picture -> isLive(picture, "replacement"));
+        assertThat(live).containsExactly(after.self());
     }
 
     private static MemberPicture self(ClusterPicture picture) {

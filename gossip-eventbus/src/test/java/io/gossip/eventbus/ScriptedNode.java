@@ -7,6 +7,8 @@ import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 
 /** A member whose publications the test supplies. */
@@ -60,6 +62,13 @@ final class ScriptedNode implements AutoCloseable {
             }
         }
         publish(Samples.keys(actual.sequence() + 1, Samples.A, Samples.set("last", "", 1)));
+    }
+
+    /** Holds back the notifications of the present member until the test runs them. */
+    List<Runnable> delayNotifications() {
+        List<Runnable> delayed = new ArrayList<>();
+        member.snapshots().setNotificationExecutor(delayed::add);
+        return delayed;
     }
 
     /** Replaces the member with a new one at the same prefix. */

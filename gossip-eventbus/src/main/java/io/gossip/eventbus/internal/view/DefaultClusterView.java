@@ -109,7 +109,7 @@ public final class DefaultClusterView implements ClusterView {
 
     private void onUpdate(SnapshotUpdate next) {
         SnapshotUpdate before = latest;
-        if (closed || (before != null && next.isCoveredBy(before))) {
+        if (closed || (before != null && (next.isCoveredBy(before) || isFromReplacedMember(next, before)))) {
             return;
         }
         latest = next;
@@ -125,6 +125,14 @@ public final class DefaultClusterView implements ClusterView {
         }
         changes.call(next.picture());
         conditions.check(next.picture());
+    }
+
+    /** The last updates of a stopped member can arrive after the view has switched to the one that has the prefix now. */
+    private boolean isFromReplacedMember(SnapshotUpdate next, SnapshotUpdate seen) {
+        return next.member() != seen.member()
+                && VertxLocalMemberRegistry.latest(vertx, addresses)
+                        .filter(running -> running.member() == seen.member())
+                        .isPresent();
     }
 
     /** Notifies the handlers of a publication that directly follows the previous snapshot. */

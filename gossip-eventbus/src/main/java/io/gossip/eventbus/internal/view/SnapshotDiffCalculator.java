@@ -25,7 +25,10 @@ final class SnapshotDiffCalculator {
 
     private SnapshotDiffCalculator() {}
 
-    /** Returns the membership changes with the later snapshot's sequence number, or empty if there are none. */
+    /**
+     * Returns the membership changes with the later snapshot's sequence number, or empty if there are none. As in the
+     * node's own events, a live member is never just removed. The snapshots do not tell how it ended, so it counts as dead.
+     */
     static Optional<MembersPublication> members(ClusterPicture before, ClusterPicture after) {
         List<NodeIdentity> joined = new ArrayList<>();
         List<NodeIdentity> alive = new ArrayList<>();
@@ -45,10 +48,15 @@ final class SnapshotDiffCalculator {
                 }
             }
         }
-        List<NodeIdentity> removed = before.members().stream()
-                .map(MemberPicture::identity)
-                .filter(identity -> after.member(identity).isEmpty())
-                .toList();
+        List<NodeIdentity> removed = new ArrayList<>();
+        for (MemberPicture member : before.members()) {
+            if (after.member(member.identity()).isEmpty()) {
+                removed.add(member.identity());
+                if (member.isLive()) {
+                    dead.add(member.identity());
+                }
+            }
+        }
         if (joined.isEmpty() && alive.isEmpty() && dead.isEmpty() && left.isEmpty() && removed.isEmpty()) {
             return Optional.empty();
         }
