@@ -59,6 +59,11 @@
       <artifactId>vertx-web-client</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-micrometer-metrics</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

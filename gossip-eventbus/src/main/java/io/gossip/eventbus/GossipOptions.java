@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * {@link GossipNodeOptions} of its node.
  *
  * <p>The JSON form is {@code {"addressPrefix","node":{…},"initialKeyValues":{…},"service":{"type","shard","host"},
- * "serviceTypes":{NAME:SHARDED…},"requiredKeys":[KEY…],"jsonPublications","readyTimeoutMillis"}}. Every field is
- * optional, and {@code node} has the format of {@link GossipNodeOptions}.
+ * "serviceTypes":{NAME:SHARDED…},"requiredKeys":[KEY…],"jsonPublications","readyTimeoutMillis","useManagerNode"}}.
+ * Every field is optional, and {@code node} has the format of {@link GossipNodeOptions}.
  *
  * <p><b>Threads:</b> not thread-safe.
  */
@@ -34,6 +34,9 @@ public class GossipOptions {
 
     /** The default of {@link #setReadyTimeoutMillis}, which means no limit. */
     public static final long DEFAULT_READY_TIMEOUT_MILLIS = 0;
+
+    /** The default of {@link #setUseManagerNode}. */
+    public static final boolean DEFAULT_USE_MANAGER_NODE = false;
 
     private static final OptionTable OPTIONS = new OptionTable();
 
@@ -68,6 +71,11 @@ public class GossipOptions {
             "the service that the member offers");
     private static final Option<Map<String, Boolean>> SERVICE_TYPES = OPTIONS.fixed(
             "serviceTypes", mapOf(Form.truth()), Map.of(), "additional service types, and whether each is sharded");
+    private static final Option<Boolean> USE_MANAGER_NODE = OPTIONS.fixed(
+            "useManagerNode",
+            Form.truth(),
+            DEFAULT_USE_MANAGER_NODE,
+            "whether the verticle uses the cluster manager's node instead of starting one");
 
     private final OptionValueStore values;
 
@@ -98,7 +106,12 @@ public class GossipOptions {
 
     /** {@return the options as JSON} */
     public JsonObject toJson() {
-        return values.toJson();
+        JsonObject json = values.toJson();
+        if (!isUseManagerNode()) {
+            json.remove(
+                    USE_MANAGER_NODE.name()); // earlier releases reject the name, so saved JSON would stop a rollback
+        }
+        return json;
     }
 
     /** Returns the options whose values differ, except for the node options, which the node compares itself. */
@@ -163,6 +176,23 @@ public class GossipOptions {
     /** Sets the node's options, such as its addresses, seed nodes and intervals. They are not copied. */
     public GossipOptions setNode(GossipNodeOptions value) {
         values.set(NODE, value);
+        return this;
+    }
+
+    /** {@return whether the verticle uses the node of the cluster manager} */
+    public boolean isUseManagerNode() {
+        return values.get(USE_MANAGER_NODE);
+    }
+
+    /**
+     * Sets whether the verticle uses the node of its Vert.x instance's {@code GossipClusterManager} instead of starting
+     * a second member. It then gossips with that node's options and transport, as if the node had been
+     * {@linkplain GossipVerticle#GossipVerticle(GossipOptions, io.gossip.transport.GossipNode) passed to its constructor}.
+     * The deployment fails if no such node is running. A node that is passed to the constructor takes precedence. The
+     * default is false.
+     */
+    public GossipOptions setUseManagerNode(boolean value) {
+        values.set(USE_MANAGER_NODE, value);
         return this;
     }
 

@@ -15,12 +15,14 @@ import io.gossip.eventbus.internal.publication.ClusterChangePublisher;
 import io.gossip.eventbus.internal.publication.JsonRepublisher;
 import io.gossip.eventbus.internal.service.JsonServiceRequestDispatcher;
 import io.gossip.eventbus.internal.service.LocalGossipService;
+import io.gossip.eventbus.internal.vertx.VertxMeterRegistry;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.Subscription;
 import io.gossip.transport.Transport;
 import io.gossip.transport.UdpTransport;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.store.MemberStore;
@@ -34,6 +36,8 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -58,6 +62,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("exports") // Micrometer is optional, so it is not required transitively
 public class GossipVerticle extends VerticleBase {
+    private static final Logger LOG = VertxAwareLoggerFactory.of(GossipVerticle.class);
     private static final String NOT_RUNNING = "the member is not running: deploy the verticle first";
 
     private final @Nullable GossipOptions givenOptions;
@@ -73,7 +78,11 @@ public class GossipVerticle extends VerticleBase {
      * Creates a verticle that reads its options from the deployment configuration. If that has no {@code node} field,
      * the node uses the {@linkplain GossipNodeOptions#ofProcess settings of the process}, such as {@code GOSSIP_SEED}.
      * In a Vert.x instance that is clustered by {@code GossipClusterManager}, those settings belong to the cluster
-     * manager, and the node uses the defaults.
+     * manager. Set {@link GossipOptions#setUseManagerNode useManagerNode} to use its node. Otherwise, the verticle
+     * starts a separate member with the defaults, and logs a warning.
+     *
+     * <p>Unless {@link #meterRegistry} is called, the meters go to the registry of vertx-micrometer-metrics, if the
+     * Vert.x instance has one.
      */
     public GossipVerticle() {
         this(null, null, null);
@@ -179,7 +188,7 @@ public class GossipVerticle extends VerticleBase {
             return startWith(givenOptions);
         }
         GossipOptions configured = new GossipOptions(config());
-        return readsProcessSettings(vertx, config())
+        return !configured.isUseManagerNode() && readsProcessSettings(vertx, config())
                 ? vertx.executeBlocking(GossipNodeOptions::ofProcess, false) // may read a file
                         .compose(node -> startWith(configured.setNode(node)))
                 : startWith(configured);
@@ -194,7 +203,8 @@ public class GossipVerticle extends VerticleBase {
         GossipAddresses addresses = new GossipAddresses(options.getAddressPrefix());
         ServiceTypes types = ServiceTypes.KNOWN.with(options.getServiceTypes());
         validateOffer(options.getService(), types);
-        if (givenNode != null && store != null) {
+        GossipNode shared = givenNode == null && options.isUseManagerNode() ? managerNode() : givenNode;
+        if (shared != null && store != null) {
             throw new IllegalStateException(
                     "cannot use memberStore with a node that is already running: remove the memberStore call."
                             + " If you start the node yourself, pass the store to GossipNode.start");
@@ -202,18 +212,50 @@ public class GossipVerticle extends VerticleBase {
         Transport transport = givenTransport != null ? givenTransport : UdpTransport.of(options.getNode());
         Future<?> awaited = serviceGate(options);
         LocalMemberRegistryEntry member = claim(addresses); // must come last: only later failures release the claim
+        if (shared == null) {
+            warnIfIsolated(options);
+        }
         transport.streams().ifPresent(member::setStreamTransport);
         return Future.<Void>succeededFuture()
-                .compose(nothing -> givenNode != null
-                        ? Future.succeededFuture(givenNode)
+                .compose(nothing -> shared != null
+                        ? Future.succeededFuture(shared)
                         : GossipNode.start(
                                 vertx,
                                 options.getNode(),
                                 self -> configuredKeys(self, options, types),
                                 awaited == null ? transport : new GossipStartupGateTransport(transport, awaited),
                                 store))
-                .compose(started -> serve(started, member, addresses, options, types))
+                .compose(started -> serve(started, shared == null, member, addresses, options, types))
                 .recover(failure -> stop().transform(done -> Future.failedFuture(failure)));
+    }
+
+    private GossipNode managerNode() {
+        if (!ClusteredVertxMarker.isIn(vertx)) {
+            throw new IllegalStateException(
+                    "useManagerNode is set, but this Vert.x instance is not clustered by GossipClusterManager. "
+                            + ClusteredVertxMarker.ADVICE);
+        }
+        return ClusteredVertxMarker.node(vertx, GossipNode.class)
+                .orElseThrow(
+                        () -> new IllegalStateException(
+                                "useManagerNode is set, but the node of the cluster"
+                                        + " manager is not running: deploy the verticle after Vert.x is clustered and before it closes"));
+    }
+
+    /** Seed nodes or a cluster id show that a second member is intended. */
+    private void warnIfIsolated(GossipOptions options) {
+        GossipNodeOptions node = options.getNode();
+        if (ClusteredVertxMarker.isIn(vertx)
+                && node.getSeedNodes().isEmpty()
+                && node.getSeedSource() == null
+                && node.getClusterId().equals(GossipNodeOptions.DEFAULT_CLUSTER_ID)) {
+            LOG.log(
+                    Level.WARNING,
+                    "The GossipVerticle '" + options.getAddressPrefix() + "' starts a second member without seed nodes,"
+                            + " which does not see the cluster of this Vert.x instance. To use the cluster manager's"
+                            + " node, set useManagerNode to true in the verticle's configuration. For a separate"
+                            + " member, set node.clusterId or node.seedNodes");
+        }
     }
 
     /**
@@ -312,6 +354,7 @@ public class GossipVerticle extends VerticleBase {
 
     private Future<?> serve(
             GossipNode node,
+            boolean ownsNode,
             LocalMemberRegistryEntry member,
             GossipAddresses addresses,
             GossipOptions options,
@@ -319,7 +362,7 @@ public class GossipVerticle extends VerticleBase {
         HostlessServiceAddressUpdater host = new HostlessServiceAddressUpdater(
                 node.self().gossipAddress(), node.formerConfiguration(), httpStarted != null);
         ReconfigurableMember serving = new ReconfigurableMember(
-                node, givenNode == null, types, host, new GossipOptions(options), GossipOptions::differences);
+                node, ownsNode, types, host, new GossipOptions(options), GossipOptions::differences);
         LocalGossipService service = new LocalGossipService(vertx, serving, member);
         JsonServiceRequestDispatcher requests = new JsonServiceRequestDispatcher(vertx, service);
         MessageConsumer<Object> consumer = vertx.eventBus().localConsumer(addresses.service(), requests::handle);
@@ -327,7 +370,7 @@ public class GossipVerticle extends VerticleBase {
         cleanup.push(() -> {
             requests.close();
             member.leave();
-            return givenNode == null ? node.close() : serving.withdraw();
+            return ownsNode ? node.close() : serving.withdraw();
         });
         node.termination().onComplete(ended -> member.leave()); // also if the node is closed from outside
         member.setSecurity(node.connectionSecurity());
@@ -340,7 +383,7 @@ public class GossipVerticle extends VerticleBase {
                 node.clusterId(), publicationSink(member, addresses, publishing, options.isJsonPublications()));
         return consumer.completion()
                 .compose(registered -> node.configure(host.toPersist(Optional.empty()), access -> {
-                    if (givenNode != null) {
+                    if (!ownsNode) {
                         Map<String, String> keys = configuredKeys(node.self(), options, types);
                         node.preview(node.options(), keys); // validates all keys before the first write
                         Future<?> awaited = serviceGate(options);
@@ -367,7 +410,7 @@ public class GossipVerticle extends VerticleBase {
                         },
                         publisher::publish))
                 .compose(observing -> {
-                    if (givenNode != null) {
+                    if (!ownsNode) {
                         cleanup.push(observing::cancel);
                     }
                     return startMeters(node, service);
@@ -401,14 +444,28 @@ public class GossipVerticle extends VerticleBase {
     }
 
     private Future<?> startMeters(GossipNode node, LocalGossipService service) {
-        MeterRegistry meters = registry;
-        return meters == null
-                ? Future.succeededFuture()
-                : NodeMeters.start(vertx, node, service::sample, meters)
-                        .onSuccess(stop -> cleanup.push(() -> {
-                            stop.run();
-                            return Future.succeededFuture();
-                        }));
+        if (registry != null) {
+            return startMeters(node, service, registry);
+        }
+        MeterRegistry ofVertx = givenOptions == null ? (MeterRegistry) VertxMeterRegistry.find(vertx) : null;
+        if (ofVertx == null) {
+            return Future.succeededFuture();
+        }
+        // The application has not asked for these meters, so they must not fail its deployment.
+        return startMeters(node, service, ofVertx)
+                .onFailure(refused -> LOG.log(
+                        Level.WARNING,
+                        "Member " + node.self().nodeId() + " has no meters in the registry of Vert.x: "
+                                + refused.getMessage()))
+                .otherwiseEmpty();
+    }
+
+    private Future<?> startMeters(GossipNode node, LocalGossipService service, MeterRegistry meters) {
+        return NodeMeters.start(vertx, node, service::sample, meters)
+                .onSuccess(stop -> cleanup.push(() -> {
+                    stop.run();
+                    return Future.succeededFuture();
+                }));
     }
 
     private static Map<String, String> configuredKeys(NodeIdentity self, GossipOptions options, ServiceTypes types) {
@@ -434,7 +491,7 @@ public class GossipVerticle extends VerticleBase {
     }
 
     private LocalMemberRegistryEntry claim(GossipAddresses addresses) {
-        LocalMemberRegistryEntry member = VertxLocalMemberRegistry.claim(vertx, addresses);
+        LocalMemberRegistryEntry member = VertxLocalMemberRegistry.claim(vertx, addresses, context.getInstanceCount());
         try {
             GossipCodecs.acquire(vertx);
         } catch (RuntimeException failure) {

@@ -25,6 +25,7 @@ class GossipOptionsTest {
                 .setServiceTypes(Map.of("billing", true))
                 .setRequiredKeys(List.of("grpc", "zone"))
                 .setJsonPublications(true)
+                .setUseManagerNode(true)
                 .setReadyTimeoutMillis(5);
 
         GossipOptions read = new GossipOptions(new JsonObject(options.toJson().encode()));
@@ -36,6 +37,7 @@ class GossipOptionsTest {
         assertThat(read.getReadyTimeoutMillis()).isEqualTo(5);
         assertThat(read.getServiceTypes()).isEqualTo(options.getServiceTypes());
         assertThat(read.getRequiredKeys()).containsExactly("grpc", "zone");
+        assertThat(read.isUseManagerNode()).isTrue();
         assertThat(read.isJsonPublications()).isTrue();
         assertThat(new GossipOptions(options).toJson()).isEqualTo(options.toJson());
         assertThat(read).isEqualTo(options).hasSameHashCodeAs(options).isEqualTo(new GossipOptions(options));
@@ -67,6 +69,8 @@ class GossipOptionsTest {
         assertThat(options.getNode()).isEqualTo(new GossipNodeOptions());
         assertThat(options.getInitialKeyValues()).isEmpty();
         assertThat(options.getService()).isNull();
+        assertThat(options.toJson().fieldNames()).doesNotContain("useManagerNode");
+        assertThat(new GossipOptions(options.setUseManagerNode(false).toJson())).isEqualTo(options);
         assertThat(new GossipOptions(options.toJson()).toJson()).isEqualTo(options.toJson());
     }
 
@@ -74,7 +78,7 @@ class GossipOptionsTest {
     void rejectsUnknownAndInvalidOptions() {
         assertThatThrownBy(() -> new GossipOptions(new JsonObject().put("prefix", "x")))
                 .hasMessage("unknown option 'prefix', known: addressPrefix, initialKeyValues, jsonPublications,"
-                        + " node, readyTimeoutMillis, requiredKeys, service, serviceTypes");
+                        + " node, readyTimeoutMillis, requiredKeys, service, serviceTypes, useManagerNode");
         assertThatThrownBy(() -> new GossipOptions(new JsonObject().put("readyTimeoutMillis", -1)))
                 .hasMessageContaining("readyTimeoutMillis");
         assertThatThrownBy(() -> new GossipOptions(new JsonObject().put("addressPrefix", " ")))

@@ -27,11 +27,18 @@ public final class VertxLocalMemberRegistry {
      * @throws IllegalStateException if another member has the prefix
      */
     public static LocalMemberRegistryEntry claim(Vertx vertx, GossipAddresses addresses) {
+        return claim(vertx, addresses, 1);
+    }
+
+    /** Reserves a prefix for a verticle. The number of instances in its deployment decides the advice after a conflict. */
+    public static LocalMemberRegistryEntry claim(Vertx vertx, GossipAddresses addresses, int instances) {
         LocalMemberRegistryEntry member = new LocalMemberRegistryEntry(vertx, addresses);
         if (members(vertx).putIfAbsent(addresses.prefix(), member) != null) {
-            throw new IllegalStateException(
-                    "address prefix '" + addresses.prefix()
-                            + "' is already used by another GossipVerticle in this Vert.x instance: set a different addressPrefix");
+            String advice = instances > 1
+                    ? "deploy one instance instead of " + instances + ", because one serves all event loops"
+                    : "set a different addressPrefix";
+            throw new IllegalStateException("address prefix '" + addresses.prefix()
+                    + "' is already used by another GossipVerticle in this Vert.x instance: " + advice);
         }
         return member;
     }

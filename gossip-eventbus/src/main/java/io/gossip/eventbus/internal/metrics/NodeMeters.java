@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * The Micrometer meters of one node. They read a sample that is taken once per second, so the cost is one pass over the
  * members however often the meters are read.
  *
- * <p>Micrometer is optional. In this module, only this package and {@code GossipVerticle.meterRegistry} refer to it.
+ * <p>Micrometer is optional. In this module, only this package and {@code GossipVerticle} refer to it.
  *
  * <p><b>Threads:</b> meters can be read on any thread. Everything else is confined to the verticle's context.
  */
@@ -53,6 +53,9 @@ public final class NodeMeters {
     private static final String BYTES = "bytes";
     private static final double[] QUANTILES = {0.5, 0.95, 1};
     private static final long PERIOD_MILLIS = 1_000;
+
+    /** Makes it atomic to check for another member's meters and to register one's own. */
+    private static final Object REGISTRATION = new Object();
 
     private final MeterRegistry registry;
     private final GossipNode node;
@@ -121,7 +124,9 @@ public final class NodeMeters {
             Vertx vertx, GossipNode node, Function<ClusterAccess, Sample> sampler, MeterRegistry registry) {
         return node.withState(sampler).map(first -> {
             NodeMeters meters = new NodeMeters(registry, node, first);
-            meters.register();
+            synchronized (REGISTRATION) {
+                meters.register();
+            }
             TimerHandle timer = TimerHandleFactory.setPeriodic(vertx, PERIOD_MILLIS, tick -> {
                 meters.sampleManager(); // first, because the other calls may throw if the node's loop has ended
                 node.withState(sampler).onSuccess(latest -> meters.sample = latest);
