@@ -4,6 +4,8 @@ package io.gossip.eventbus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.testkit.RandomSeed;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.vertx.core.Future;
@@ -13,17 +15,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests views under churn. Members write, crash, leave and rejoin, and the observed member also restarts. At each
- * sequence number at which the node is queried, every view must have had the same snapshot.
+ * sequence number at which the node is queried, every view must have had the same snapshot. Its membership events must
+ * add up to its live members. Both hold whatever the failure detector decides, and however the threads are scheduled.
  *
  * <p>The default is 600 rounds of 20 ms, which equals ten minutes at the default gossip interval. Set
  * {@code -Dgossip.followSeconds=600} to run for ten minutes of real time.
@@ -34,12 +39,13 @@ class ClusterViewChurnTest {
     private static final long FOLLOW_SECONDS = Long.getLong("gossip.followSeconds", 12);
     private static final int FOLLOWED_PORT = 7_100;
 
-    private final long randomSeed = Long.getLong("gossip.randomSeed", System.nanoTime());
+    private final long randomSeed = RandomSeed.get();
     private final Random random = new Random(randomSeed);
     private final InMemoryCluster cluster = new InMemoryCluster(randomSeed);
     private final Map<Integer, GossipNode> running = new HashMap<>();
     private final Counts counts = new Counts();
     private @Nullable ClusterPicture last;
+    private long generation;
 
     /** Counts the operations, so that the output shows what the run covered. */
     private static final class Counts {
@@ -82,10 +88,12 @@ class ClusterViewChurnTest {
         }
 
         private final ClusterView view;
+        private final Set<NodeIdentity> live;
         private final ConcurrentSkipListMap<At, ClusterPicture> snapshots = new ConcurrentSkipListMap<>();
 
         private Recorder(ClusterView view, Counts counts) {
             this.view = view;
+            live = Views.liveByEvents(view);
             view.onChange(this::record);
             view.onReset(picture -> counts.resets.incrementAndGet());
             record(view.current());
@@ -97,7 +105,13 @@ class ClusterViewChurnTest {
 
         private ClusterPicture at(ClusterPicture actual, long seed) {
             At at = at(actual);
-            Views.until(view, picture -> at(picture).compareTo(at) >= 0);
+            Views.until(view, picture -> {
+                assertThat(picture.liveMembers())
+                        .as("random seed %d: live members by snapshot and by events", seed)
+                        .extracting(MemberPicture::identity)
+                        .containsExactlyInAnyOrderElementsOf(live);
+                return at(picture).compareTo(at) >= 0;
+            });
             ClusterPicture then = snapshots.get(at);
             if (then == null) {
                 throw new AssertionError("random seed " + seed + ": the view never was at " + at + ", but at "
@@ -136,6 +150,10 @@ class ClusterViewChurnTest {
             }
         }
         compare(recorders);
+    }
+
+    @AfterEach
+    void close() {
         running.values().forEach(node -> Waiting.result(node.abort()));
         cluster.close();
         System.out.println("ClusterViewChurnTest: " + counts);
@@ -181,8 +199,7 @@ class ClusterViewChurnTest {
     private GossipNode start(int member) {
         Future<GossipNode> started = GossipNode.start(
                 cluster.vertx,
-                InMemoryCluster.shortTimeoutOptions("m" + member, 7_001 + member)
-                        .getNode(),
+                options("m" + member, 7_001 + member).getNode(),
                 Map.of("started", "" + counts.operations),
                 cluster.network.transport());
         return Waiting.result(started);
@@ -203,7 +220,14 @@ class ClusterViewChurnTest {
         Waiting.result(node.withState(write));
     }
 
-    private static GossipOptions followedOptions() {
-        return InMemoryCluster.shortTimeoutOptions("followed", FOLLOWED_PORT);
+    private GossipOptions followedOptions() {
+        return options("followed", FOLLOWED_PORT);
+    }
+
+    /** The default generation comes from the wall clock, which can give two quick starts the same one. */
+    private GossipOptions options(String name, int port) {
+        GossipOptions options = InMemoryCluster.shortTimeoutOptions(name, port);
+        options.getNode().setGeneration(++generation);
+        return options;
     }
 }

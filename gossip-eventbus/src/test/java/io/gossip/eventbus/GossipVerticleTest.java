@@ -3,7 +3,6 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
@@ -18,7 +17,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -108,41 +111,35 @@ class GossipVerticleTest {
 
     @Test
     void publishesThatAMemberLeft() {
-        cluster.deploy(InMemoryCluster.shortTimeoutOptions("a", 7_001));
+        GossipOptions options = InMemoryCluster.shortTimeoutOptions("a", 7_001);
+        options.getNode().setPhiThreshold(1_000);
+        cluster.deploy(options);
         String other = cluster.deploy(InMemoryCluster.options("b", 7_002));
-        ClusterView view = cluster.view("a");
+        NodeIdentity b = cluster.view("b").current().self();
         cluster.awaitAllLive("a", "b");
-        List<MembersPublication> received = Collections.synchronizedList(new ArrayList<>());
-        view.onPublication(publication -> {
-            if (publication instanceof MembersPublication members) {
-                received.add(members);
-            }
-        });
+        Queue<MembersPublication> received = publicationsOf("a");
 
         Waiting.result(cluster.vertx.undeploy(other));
 
-        NodeIdentity left = Views.until(view, picture -> isIn(picture, "b", MemberState.LEFT))
-                .member("b")
-                .orElseThrow()
-                .identity();
-        assertThat(received).anySatisfy(publication -> {
-            assertThat(publication.left()).containsExactly(left);
-            assertThat(publication.liveNodes()).extracting(NodeIdentity::nodeId).containsExactly("a");
-        });
-        Views.until(view, picture -> picture.member("b").isEmpty());
-        assertThat(received)
-                .anySatisfy(publication -> assertThat(publication.removed()).containsExactly(left));
+        MembersPublication left = skipTo(received, MembersPublication::left, b);
+        assertThat(left.left()).containsExactly(b);
+        assertThat(left.liveNodes()).extracting(NodeIdentity::nodeId).containsExactly("a");
+        assertThat(skipTo(received, MembersPublication::removed, b).removed()).containsExactly(b);
     }
 
     @Test
     void publishesThatASilentMemberIsDeadThenRemoved() {
         cluster.deploy(InMemoryCluster.shortTimeoutOptions("a", 7_001));
+        Queue<MembersPublication> received = publicationsOf("a");
         cluster.deploy(InMemoryCluster.options("b", 7_002));
-        ClusterView view = cluster.view("a");
-        Views.until(view, picture -> isLive(picture, "b"));
+        NodeIdentity b = cluster.view("b").current().self();
+        skipTo(received, MembersPublication::alive, b);
+
         cluster.network.cut(InMemoryCluster.address(7_001), InMemoryCluster.address(7_002));
-        Views.until(view, picture -> isIn(picture, "b", MemberState.DEAD));
-        Views.until(view, picture -> picture.member("b").isEmpty());
+
+        skipTo(received, MembersPublication::dead, b);
+        skipTo(received, MembersPublication::removed, b);
+        Views.until(cluster.view("a"), picture -> picture.member("b").isEmpty());
     }
 
     @Test
@@ -214,15 +211,31 @@ class GossipVerticleTest {
         assertThat(live).containsExactly(after.self());
     }
 
+    /** Records the changes, because a test that stalls can miss a state that lasts only for a short grace period. */
+    private Queue<MembersPublication> publicationsOf(String name) {
+        Queue<MembersPublication> received = new ConcurrentLinkedQueue<>();
+        cluster.view(name).onMembers(received::add);
+        return received;
+    }
+
+    /** Waits for a publication that has the member in a list, and drops those before it. */
+    private static MembersPublication skipTo(
+            Queue<MembersPublication> received,
+            Function<MembersPublication, List<NodeIdentity>> list,
+            NodeIdentity member) {
+        Predicate<MembersPublication> matches = change -> list.apply(change).contains(member);
+        Waiting.until(() -> received.stream().anyMatch(matches), () -> received);
+        while (!matches.test(received.element())) {
+            received.remove();
+        }
+        return received.element();
+    }
+
     private static MemberPicture self(ClusterPicture picture) {
         return picture.member(picture.self()).orElseThrow();
     }
 
     private static boolean isLive(ClusterPicture picture, String nodeId) {
-        return isIn(picture, nodeId, MemberState.LIVE);
-    }
-
-    private static boolean isIn(ClusterPicture picture, String nodeId, MemberState state) {
-        return picture.member(nodeId).filter(member -> member.state() == state).isPresent();
+        return picture.member(nodeId).filter(MemberPicture::isLive).isPresent();
     }
 }
