@@ -7,7 +7,7 @@ ARG BASE_IMAGE=debian:bookworm-slim
 FROM ${BUILD_IMAGE} AS build
 WORKDIR /source
 COPY . .
-RUN mvn -B -ntp -Pquick -Dmaven.test.skip=true -pl gossip-cli -am package
+RUN mvn -B -ntp -Dmaven.test.skip=true -pl gossip-cli -am package
 # The class data sharing (CDS) archive records the path of the jar, so it is built at the final location.
 WORKDIR /opt/gossip
 RUN mkdir lib && cp /source/gossip-cli/target/gossip.jar lib/ \

@@ -153,8 +153,9 @@
     <!-- Modules with an API that is kept compatible set it to false. -->
     <japicmp.skip>true</japicmp.skip>
 
-    <!-- One argument, so that the profile "quick" can replace it. javac wants it on one line. -->
-    <compiler.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</compiler.errorprone>
+    <!-- The modules configure these plugins, and the profile "lint" enables them. -->
+    <enforcer.skip>true</enforcer.skip>
+    <forbiddenapis.skip>true</forbiddenapis.skip>
   </properties>
 
   <dependencyManagement>
@@ -475,41 +476,16 @@
           </configuration>
         </plugin>
 
-        <!-- Compiler: every warning of javac, Error Prone and NullAway fails the build. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>${compiler-plugin.version}</version>
           <configuration>
-            <showWarnings>true</showWarnings>
+            <showWarnings>false</showWarnings>
             <compilerArgs>
-              <!--
-                Left out of "all":
-                processing: complains about annotations that no processor claims, which is most of them;
-                requires-automatic: not every library is a named module yet;
-                classfile: Vert.x classes refer to annotations that are not on the class path.
-              -->
-              <arg>-Xlint:all,-processing,-requires-automatic,-classfile</arg>
-              <arg>-Werror</arg>
               <!-- Else the JVM makes classes for each "+" of strings when it first runs, which costs a start time and memory. -->
               <arg>-XDstringConcat=inline</arg>
-              <!-- Both are what Error Prone asks for. -->
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>${compiler.errorprone}</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
           <executions>
             <execution>
@@ -788,15 +764,6 @@
               </format>
             </formats>
           </configuration>
-          <executions>
-            <execution>
-              <id>format-and-licence</id>
-              <phase>validate</phase>
-              <goals>
-                <goal>check</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
 
         <plugin>
@@ -804,6 +771,24 @@
           <artifactId>maven-enforcer-plugin</artifactId>
           <version>${enforcer-plugin.version}</version>
           <executions>
+            <execution>
+              <id>prerequisites</id>
+              <phase>validate</phase>
+              <goals>
+                <goal>enforce</goal>
+              </goals>
+              <configuration>
+                <skip>false</skip>
+                <rules>
+                  <requireMavenVersion>
+                    <version>[3.8,)</version>
+                  </requireMavenVersion>
+                  <requireJavaVersion>
+                    <version>[17,)</version>
+                  </requireJavaVersion>
+                </rules>
+              </configuration>
+            </execution>
             <execution>
               <id>build-sanity</id>
               <phase>validate</phase>
@@ -813,12 +798,6 @@
               <configuration>
                 <!-- reactorModuleConvergence is left out on purpose: it breaks `mvn -pl`. -->
                 <rules>
-                  <requireMavenVersion>
-                    <version>[3.8,)</version>
-                  </requireMavenVersion>
-                  <requireJavaVersion>
-                    <version>[17,)</version>
-                  </requireJavaVersion>
                   <requirePluginVersions />
                   <banDuplicatePomDependencyVersions />
                   <dependencyConvergence />
@@ -831,10 +810,6 @@
     </pluginManagement>
 
     <plugins>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -852,18 +827,76 @@
 
   <profiles>
     <!--
-      For the inner loop only: `mvn -Pquick -pl gossip-core test` compiles and tests without Spotless, Enforcer, Error
-      Prone, NullAway and forbidden-apis. javac's own warnings still fail. Run the plain `mvn verify` before
-      every commit.
+      `mvn -Plint` runs the Java linters, and every warning fails. They need JDK 17: each JDK adds warnings, and Error Prone and
+      the formatter use the compiler's internals. A user's build therefore runs none of them.
     -->
     <profile>
-      <id>quick</id>
+      <id>lint</id>
       <properties>
-        <spotless.check.skip>true</spotless.check.skip>
-        <enforcer.skip>true</enforcer.skip>
-        <forbiddenapis.skip>true</forbiddenapis.skip>
-        <compiler.errorprone>-XDerrorProneIsOff</compiler.errorprone> <!-- javac ignores names it does not know here -->
+        <enforcer.skip>false</enforcer.skip>
+        <forbiddenapis.skip>false</forbiddenapis.skip>
       </properties>
+      <build>
+        <!-- Without "clean", the compiler would skip the classes that are up to date. -->
+        <defaultGoal>clean test-compile</defaultGoal>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <showWarnings>true</showWarnings>
+                <compilerArgs combine.children="append">
+                  <!--
+                    Left out of "all":
+                    processing: complains about annotations that no processor claims, which is most of them;
+                    requires-automatic: not every library is a named module yet;
+                    classfile: Vert.x classes refer to annotations that are not on the class path.
+                  -->
+                  <arg>-Xlint:all,-processing,-requires-automatic,-classfile</arg>
+                  <arg>-Werror</arg>
+                  <!-- Both are what Error Prone asks for. -->
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format-and-licence</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- It has no effect. The manuals of the releases name it, and Maven 4 rejects an unknown profile. -->
+    <profile>
+      <id>quick</id>
     </profile>
 
     <!-- `mvn -Pslow verify` runs only the tests that `mvn verify` skips. -->
@@ -904,7 +937,7 @@
       </properties>
     </profile>
 
-    <!-- `mvn -Pquick,javadoc javadoc:aggregate` writes the Javadoc of the whole API to target/reports/apidocs. -->
+    <!-- `mvn -Pjavadoc javadoc:aggregate` writes the Javadoc of the whole API to target/reports/apidocs. -->
     <profile>
       <id>javadoc</id>
       <properties>

@@ -64,10 +64,10 @@ jobs:
         include:
           # Fresh random seeds. With -Dgossip.randomSeed, a test runs only that seed instead of its fixed range of seeds.
           - name: random-all-modules
-            command: mvn -Pquick,all-tests verify -Dgossip.randomSeed=$RANDOM_SEED
+            command: mvn -Pall-tests verify -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 60
           - name: random-interop
-            command: mvn -Pquick,interop verify -Dgossip.randomSeed=$RANDOM_SEED
+            command: mvn -Pinterop verify -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 60
           - name: random-scenarios
             command: ./gossip simulate --explore --count 10000 --random-seed $RANDOM_SEED
@@ -77,107 +77,107 @@ jobs:
             minutes: 170
           - name: random-raft-simulation
             command: >-
-              mvn -Pquick,kills -pl gossip-consistent -am test -Dtest=GroupSimulationTest
+              mvn -Pkills -pl gossip-consistent -am test -Dtest=GroupSimulationTest
               -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.randomSeed=$RANDOM_SEED
             seeds: 40
             minutes: 90
           - name: random-replica-simulation
             command: >-
-              mvn -Pquick -pl gossip-cluster-manager -am test -Dtest=ReplicaSimulationTest
+              mvn -pl gossip-cluster-manager -am test -Dtest=ReplicaSimulationTest
               -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.randomSeed=$RANDOM_SEED
             seeds: 40
             minutes: 60
 
           # Long tests that take the fresh seed.
           - name: consistent-data
-            build: -Pquick verify
+            build: verify
             command: .ci/consistent long -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 150
           - name: web-sessions
-            build: -Pquick verify
+            build: verify
             command: .ci/sessions long replacement loss upgrade blocked-port limit vertx-web -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 120
           - name: web-sessions-handover
-            build: -Pquick verify
+            build: verify
             command: .ci/sessions long restart scale-down -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 60
           - name: web-sessions-mixed-releases
-            build: -Pquick verify
+            build: verify
             command: .ci/sessions long freeze partition -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 60
           - name: web-sessions-slow-join
-            build: -Pquick verify
+            build: verify
             command: .ci/sessions long slow-join -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 30
           - name: cluster-manager-kills
-            command: mvn -Pquick,kills -pl gossip-cluster-manager -am verify -Dgossip.randomSeed=$RANDOM_SEED
+            command: mvn -Pkills -pl gossip-cluster-manager -am verify -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 150
           - name: large-clusters
-            command: mvn -Pquick,simulation -pl gossip-simulator -am verify -Dgossip.randomSeed=$RANDOM_SEED
+            command: mvn -Psimulation -pl gossip-simulator -am verify -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 120
           - name: malformed-datagrams
             command: >-
-              mvn -Pquick -pl gossip-core -am test -Dtest=MutationStormTest -Dsurefire.failIfNoSpecifiedTests=false
+              mvn -pl gossip-core -am test -Dtest=MutationStormTest -Dsurefire.failIfNoSpecifiedTests=false
               -Dgossip.storm.datagrams=1000000 -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 30
           - name: unauthenticated-datagrams
             command: >-
-              mvn -Pquick -pl gossip-transport-vertx -am test -Dtest=EncryptedClusterTest -Dsurefire.failIfNoSpecifiedTests=false
+              mvn -pl gossip-transport-vertx -am test -Dtest=EncryptedClusterTest -Dsurefire.failIfNoSpecifiedTests=false
               -Dgossip.seal.datagrams=1000000 -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 30
 
           # Long tests with a fixed range of seeds, or without one.
           - name: raft-kills
-            command: mvn -Pquick,kills -pl gossip-consistent -am verify
+            command: mvn -Pkills -pl gossip-consistent -am verify
             minutes: 150
           - name: singleton-simulation
             command: >-
-              mvn -Pquick -pl gossip-consistent -am test -Dtest=SingletonSimulationTest
+              mvn -pl gossip-consistent -am test -Dtest=SingletonSimulationTest
               -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.runs=200
             minutes: 60
           - name: replica-simulation
             command: >-
-              mvn -Pquick -pl gossip-cluster-manager -am test -Dtest=ReplicaSimulationTest
+              mvn -pl gossip-cluster-manager -am test -Dtest=ReplicaSimulationTest
               -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.replica.runs=1000
             minutes: 60
           - name: equal-traces
             command: >-
-              mvn -Pquick -pl testing/explorer -am test -Dtest=FixedSeeds
+              mvn -pl testing/explorer -am test -Dtest=FixedSeeds
               -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.seeds=200
             minutes: 30
           - name: secret-rotation
             command: >-
-              mvn -Pquick -pl gossip-cli -am test -Dtest=SecretRolloutIT -Dsurefire.failIfNoSpecifiedTests=false
+              mvn -pl gossip-cli -am test -Dtest=SecretRolloutIT -Dsurefire.failIfNoSpecifiedTests=false
               -Dgossip.seal.members=10 -Dgossip.seal.phi=8
             minutes: 30
           - name: vertx-suite-v0
-            command: mvn -Pquick,all-tests -pl gossip-cluster-manager -am verify -Dsuite.protocol=V0
+            command: mvn -Pall-tests -pl gossip-cluster-manager -am verify -Dsuite.protocol=V0
             minutes: 45
           - name: vertx-suite-v1
-            command: mvn -Pquick,all-tests -pl gossip-cluster-manager -am verify -Dsuite.protocol=V1
+            command: mvn -Pall-tests -pl gossip-cluster-manager -am verify -Dsuite.protocol=V1
             minutes: 45
           - name: discovery
-            build: -Pquick -DskipTests package
+            build: -DskipTests package
             command: .ci/discovery long
             minutes: 45
           - name: lossy-catch-up
-            build: -Pquick -DskipTests package
+            build: -DskipTests package
             command: .ci/lossy-catch-up long
             minutes: 45
           - name: bad-network
-            build: -Pquick -DskipTests package
+            build: -DskipTests package
             command: .ci/bad-network 20
             minutes: 60
           - name: detection
-            build: -Pquick -DskipTests package
+            build: -DskipTests package
             command: .ci/detection --systems gossip,0.3.0
             minutes: 60
           - name: detection-under-loss
-            build: -Pquick -DskipTests package
+            build: -DskipTests package
             command: for members in 3 6 20; do .ci/detection --members $members pause stall loss || exit; done
             minutes: 150
           - name: small-datagrams
-            build: -Pquick -DskipTests package
+            build: -DskipTests package
             command: .ci/small-datagrams
             minutes: 30
           - name: kubernetes

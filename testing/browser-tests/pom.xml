@@ -147,6 +147,7 @@
                   <goal>enforce</goal>
                 </goals>
                 <configuration>
+                  <skip>false</skip>
                   <rules>
                     <alwaysPass>
                       <message>The browser tests are SKIPPED: run them with -Pbrowser (needs chromium and chromium-driver).</message>

@@ -116,6 +116,7 @@
                   <goal>enforce</goal>
                 </goals>
                 <configuration>
+                  <skip>false</skip>
                   <rules>
                     <alwaysPass>
                       <message>The interop tests are SKIPPED: run them with -Pinterop (needs a Rust toolchain).</message>

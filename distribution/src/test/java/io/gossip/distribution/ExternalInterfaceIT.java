@@ -46,7 +46,7 @@ class ExternalInterfaceIT {
         assertThat(outside)
                 .as(
                         "What users see has changed. If that is meant, rewrite %s:"
-                                + " mvn -Pquick -pl distribution -am verify -Dtest=none -Dit.test=ExternalInterfaceIT -Dgossip.rewrite=true"
+                                + " mvn -pl distribution -am verify -Dtest=none -Dit.test=ExternalInterfaceIT -Dgossip.rewrite=true"
                                 + " -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false",
                         TODAY)
                 .containsExactlyElementsOf(Files.readAllLines(TODAY));

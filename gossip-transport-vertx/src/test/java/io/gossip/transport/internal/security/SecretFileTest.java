@@ -23,7 +23,9 @@ class SecretFileTest {
     Path directory = Path.of("unset");
 
     private Path file(byte[] content, String mode) throws IOException {
-        Path file = Files.write(directory.resolve("secrets"), content);
+        Path file = directory.resolve("secrets");
+        Files.deleteIfExists(file); // Only root can overwrite a read-only file.
+        Files.write(file, content);
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
     }
 
