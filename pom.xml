@@ -125,14 +125,11 @@
     <surefire.version>3.6.1</surefire.version> <!-- 3.7.0 needs Maven 3.9 -->
 
     <!--
-      How often a failed integration test is run again. Modules whose tests use real time, sockets and processes set it to 1, so
-      that a busy machine does not cost a whole run; `.ci/run` lists these tests. Unit tests are never run again.
+      `mvn verify` skips the tests with the first tag, and runs only the integration tests with the second one. The profile
+      "all-tests" runs all. No failed test is run again.
     -->
-    <gossip.reruns>0</gossip.reruns>
-
-    <!-- `mvn verify` skips tests with these tags; the second one is a JUnit 4 category. See the profiles "slow" and "all-tests". -->
-    <gossip.slowTags>slow,io.gossip.cluster.SlowSuite</gossip.slowTags>
-    <gossip.skippedTags>${gossip.slowTags}</gossip.skippedTags>
+    <gossip.skippedTags>slow</gossip.skippedTags>
+    <gossip.it.tags>smoke</gossip.it.tags>
 
     <!-- Javadoc is built by the profiles "release" and "javadoc". -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -522,7 +519,9 @@
             <argLine>@{argLine} ${gossip.it.jvmOptions}</argLine>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <rerunFailingTestsCount>${gossip.reruns}</rerunFailingTestsCount>
+            <!-- The jar, also if an earlier run of Maven has built it. -->
+            <classesDirectory>${project.build.directory}/${project.build.finalName}.jar</classesDirectory>
+            <groups>${gossip.it.tags}</groups>
             <excludedGroups>${gossip.skippedTags}</excludedGroups>
             <excludes>
               <exclude>**/*Benchmark*</exclude>
@@ -563,6 +562,9 @@
             <failOnError>true</failOnError>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
+            <additionalJOptions>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+            </additionalJOptions>
             <notimestamp>true</notimestamp>
             <excludePackageNames>*.internal.*</excludePackageNames>
             <!-- No links to other sites: the build must not depend on their being up. -->
@@ -899,17 +901,7 @@
       <id>quick</id>
     </profile>
 
-    <!-- `mvn -Pslow verify` runs only the tests that `mvn verify` skips. -->
-    <profile>
-      <id>slow</id>
-      <properties>
-        <gossip.skippedTags>none</gossip.skippedTags>
-        <gossip.unit.jvmOptions />
-        <groups>${gossip.slowTags}</groups>
-      </properties>
-    </profile>
-
-    <!-- `mvn -Pall-tests verify` runs both. A test that is selected with -Dtest runs whatever its tags. -->
+    <!-- `mvn -Pall-tests verify` also runs the slow tests and all integration tests. A test that is selected with -Dtest runs whatever its tags. -->
     <profile>
       <id>all-tests</id>
       <activation>
@@ -919,6 +911,7 @@
       </activation>
       <properties>
         <gossip.skippedTags>none</gossip.skippedTags>
+        <gossip.it.tags />
         <gossip.unit.jvmOptions />
       </properties>
     </profile>
@@ -933,6 +926,7 @@
       </activation>
       <properties>
         <gossip.skippedTags>none</gossip.skippedTags>
+        <gossip.it.tags />
         <gossip.unit.jvmOptions />
       </properties>
     </profile>
@@ -1042,6 +1036,11 @@
                   <path>${gossip.baseline}/api-${gossip.baseline.version}/${project.artifactId}.jar</path>
                 </file>
               </oldVersion>
+              <newVersion>
+                <file>
+                  <path>${project.build.directory}/${project.build.finalName}.jar</path>
+                </file>
+              </newVersion>
             </configuration>
             <executions>
               <execution>

@@ -16,7 +16,6 @@
 
   <!-- Its files are attached to a release, not put into a repository. -->
   <properties>
-    <gossip.reruns>1</gossip.reruns>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

@@ -15,7 +15,6 @@
   <description>Small, complete example programs.</description>
 
   <properties>
-    <gossip.reruns>1</gossip.reruns>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

@@ -15,7 +15,6 @@
   <description>The standalone node and the operator's tools.</description>
 
   <properties>
-    <gossip.reruns>1</gossip.reruns>
     <forkCount>2</forkCount>
     <!-- Users get it as tarball and image. -->
     <maven.deploy.skip>true</maven.deploy.skip>

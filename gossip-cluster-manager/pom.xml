@@ -15,7 +15,6 @@
   <description>Vert.x's cluster manager: clustered event bus, membership and shared maps by gossip.</description>
 
   <properties>
-    <gossip.reruns>1</gossip.reruns>
     <forkCount>2</forkCount>
     <japicmp.skip>false</japicmp.skip>
     <!-- How often members are killed; -Pkills does more of it. -->
@@ -129,11 +128,23 @@
           </execution>
         </executions>
       </plugin>
-      <!-- For UnsupportedVertxIT. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <!-- For .ci/compatible. -->
+          <execution>
+            <id>class-path</id>
+            <phase>package</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/class-path</outputFile>
+            </configuration>
+          </execution>
+          <!-- For UnsupportedVertxIT. -->
           <execution>
             <id>unsupported-vertx</id>
             <phase>pre-integration-test</phase>
@@ -212,6 +223,7 @@
       <id>kills</id>
       <properties>
         <gossip.skippedTags>none</gossip.skippedTags>
+        <gossip.it.tags />
         <gossip.unit.jvmOptions />
         <gossip.killRounds>200</gossip.killRounds>
         <gossip.killSeconds>5</gossip.killSeconds>

@@ -144,6 +144,7 @@
       <id>kills</id>
       <properties>
         <gossip.skippedTags>none</gossip.skippedTags>
+        <gossip.it.tags />
         <gossip.unit.jvmOptions />
         <gossip.runs>200</gossip.runs>
         <gossip.seconds>600</gossip.seconds>

@@ -15,7 +15,6 @@
   <description>Embeds a cluster member in a Vert.x application: membership events, key-values and service discovery.</description>
 
   <properties>
-    <gossip.reruns>1</gossip.reruns>
     <japicmp.skip>false</japicmp.skip>
   </properties>
 

@@ -15,7 +15,6 @@
   <description>Reliable messaging between members: direct messages, broadcasts, requests and proxies.</description>
 
   <properties>
-    <gossip.reruns>1</gossip.reruns>
     <japicmp.skip>false</japicmp.skip>
   </properties>
 

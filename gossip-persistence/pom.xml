@@ -15,7 +15,6 @@
   <description>Persists the state of a member across restarts in a data directory.</description>
 
   <properties>
-    <gossip.reruns>1</gossip.reruns>
     <japicmp.skip>false</japicmp.skip>
   </properties>
 

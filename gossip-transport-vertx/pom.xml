@@ -15,7 +15,6 @@
   <description>Carries out what the core decides, on one Vert.x context.</description>
 
   <properties>
-    <gossip.reruns>1</gossip.reruns>
     <forkCount>2</forkCount>
     <japicmp.skip>false</japicmp.skip>
   </properties>

@@ -15,7 +15,6 @@
   <description>The HTTP interface of a member: API, event stream, dashboard, health checks and metrics.</description>
 
   <properties>
-    <gossip.reruns>1</gossip.reruns>
     <forkCount>2</forkCount>
     <japicmp.skip>false</japicmp.skip>
   </properties>

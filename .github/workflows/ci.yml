@@ -20,7 +20,7 @@ jobs:
   ci:
     name: .ci/run
     runs-on: ubuntu-24.04
-    timeout-minutes: 75
+    timeout-minutes: 100
     steps:
       - uses: actions/checkout@v5
         with:
@@ -30,23 +30,30 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: | # The last one is the default.
+            25
+            17
           cache: maven
+
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/gossip-ci
+          key: gossip-ci-${{ env.JAVA_HOME }}-${{ hashFiles('.ci/baseline', 'testing/interop/chitchat-peer/src/**', 'testing/interop/chitchat-peer/Cargo.toml') }}
 
       # Root is needed to create network namespaces and to install missing packages. Root keeps the runner's home directory,
       # which holds the Rust toolchain and the cached Maven repository. Java ignores HOME, so Maven gets user.home as well.
       - name: Build and test
-        timeout-minutes: 65 # Below the job's limit, so that the reports are still uploaded.
+        timeout-minutes: 90 # Below the job's limit, so that the reports are still uploaded.
         shell: bash
         run: |
           sudo env "PATH=$PATH" "HOME=$HOME" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Duser.home=$HOME" \
-            .ci/run 2>&1 | tee "$RUNNER_TEMP/ci.log"
+            "NEW_JAVA_HOME=$JAVA_HOME_25_X64" .ci/run 2>&1 | tee "$RUNNER_TEMP/ci.log"
 
       - name: Make the files readable for the upload and the cache
         if: ${{ !cancelled() }}
         run: |
-          mkdir -p "$HOME/.m2"
-          sudo chown -R "$(id -u):$(id -g)" . "$HOME/.m2"
+          mkdir -p "$HOME/.m2" "$HOME/.cache/gossip-ci"
+          sudo chown -R "$(id -u):$(id -g)" . "$HOME/.m2" "$HOME/.cache/gossip-ci"
           cp "$RUNNER_TEMP/ci.log" .
 
       - name: Upload the reports
@@ -59,5 +66,6 @@ jobs:
             ci.log
             **/target/*-reports/
             **/target/screenshots/
+            */target/process/
             gossip-cluster-manager/target/consistent/
             gossip-cluster-manager/target/sessions/

@@ -57,7 +57,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # build     Maven arguments of the build that the command needs. Scripts that run Maven offline need "verify".
+        # build     Maven arguments of the build that the command needs.
         # command   the test, which can read $RANDOM_SEED
         # seeds     how many times the command runs, with consecutive seeds (default: 1)
         # minutes   the time limit of all these runs together
@@ -90,23 +90,18 @@ jobs:
 
           # Long tests that take the fresh seed.
           - name: consistent-data
-            build: verify
             command: .ci/consistent long -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 150
           - name: web-sessions
-            build: verify
             command: .ci/sessions long replacement loss upgrade blocked-port limit vertx-web -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 120
           - name: web-sessions-handover
-            build: verify
             command: .ci/sessions long restart scale-down -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 60
           - name: web-sessions-mixed-releases
-            build: verify
             command: .ci/sessions long freeze partition -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 60
           - name: web-sessions-slow-join
-            build: verify
             command: .ci/sessions long slow-join -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 30
           - name: cluster-manager-kills
@@ -191,6 +186,9 @@ jobs:
             minutes: 30
           - name: spring-boot
             command: .ci/platforms spring-boot
+            minutes: 30
+          - name: readme
+            command: .ci/readme
             minutes: 30
           - name: reproducible-javadoc
             command: .ci/reproducible --javadoc

@@ -17,7 +17,7 @@
 
   <!-- The tests need Chromium and its driver, so they run only with -Pbrowser. -->
   <properties>
-    <gossip.reruns>1</gossip.reruns>
+    <gossip.it.tags />
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <skipTests>true</skipTests>

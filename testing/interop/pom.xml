@@ -17,7 +17,7 @@
 
   <!-- The tests need a Rust toolchain, so they run only with -Pinterop; without cargo they say so and are skipped. -->
   <properties>
-    <gossip.reruns>1</gossip.reruns>
+    <gossip.it.tags />
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <skipTests>true</skipTests>

@@ -2,7 +2,7 @@
 /**
  * Black-box tests of web sessions in clusters of real JVM processes with default settings.
  *
- * <p>The test keeps a model of all writes ({@code SessionModel}) and compares it with what the members read. {@code mvn verify}
+ * <p>The test keeps a model of all writes ({@code SessionModel}) and compares it with what the members read. The profile {@code all-tests}
  * runs the short forms that need only the loopback. {@code .ci/sessions} runs the others, and the long forms.
  */
 @NullMarked

@@ -52,6 +52,7 @@ final class RustBuild {
         } catch (InterruptedException e) {
             throw new IllegalStateException("interrupted", e);
         }
-        return source.resolve("target").resolve("release").resolve("chitchat-peer");
+        String target = System.getenv().getOrDefault("CARGO_TARGET_DIR", "target");
+        return source.resolve(target).resolve("release").resolve("chitchat-peer");
     }
 }
