@@ -15,12 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Detects changes of the external interface, by comparing it with recorded lists. */
-@Tag("slow")
 class ExternalInterfaceIT {
     private static final Path FILES = SourceTree.path("distribution/src/test/outside");
     private static final Path TODAY = FILES.resolve("today.txt");

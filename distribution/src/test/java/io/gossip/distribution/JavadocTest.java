@@ -20,8 +20,10 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class JavadocTest {
     @Test
     void allPublicTypesAndMethodsHaveJavadoc() throws IOException {

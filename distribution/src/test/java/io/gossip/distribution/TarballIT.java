@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +24,6 @@ import tools.jackson.databind.JsonNode;
 
 /** The tarball, unpacked and run. */
 @Timeout(600)
-@Tag("slow")
 class TarballIT {
     @TempDir
     static Path directory;

@@ -32,6 +32,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compiles each Java block of the README and runs it in a process of its own, which joins a member of this JVM. Only the
  * HTTP port is replaced. The settings of the process keep it apart from other members on the machine.
  */
+@Tag("smoke")
 final class ReadmeIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(Waiting.TIMEOUT_SECONDS);
     private static final String JAVA_BLOCK = "```java\\R(.*?)```";

@@ -23,13 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs the doctor against real members, both healthy and misconfigured. */
 @Timeout(600)
-@Tag("slow")
 final class DoctorIT {
     private final Vertx vertx = Vertx.vertx();
 

@@ -19,14 +19,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests members that run as separate processes, on ephemeral loopback ports. */
 @Timeout(600)
-@Tag("slow")
 final class NodeIT {
     private static final Duration MAX_WAIT = Duration.ofSeconds(GossipProcess.MAX_WAIT_SECONDS);
     private static final String[] QUICK = {

@@ -9,14 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests operator commands as separate processes, against members that are separate processes too. */
 @Timeout(600)
-@Tag("slow")
 final class OperatorProcessIT {
     @Test
     void leaveCommandStopsProcessGracefully() {

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.condition.OS;
 
 /** Tests the program in shell pipelines. */
 @Timeout(600)
-@Tag("slow")
 final class PipeIT {
     private final Vertx vertx = Vertx.vertx();
 

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -82,7 +81,6 @@ final class RaftGroupCommandIT {
     }
 
     @Test
-    @Tag("slow")
     void restartsGroupAfterLossOfQuorum() {
         GossipNode one = start("one", 2);
         GossipNode two = start("two", 2, one);
@@ -117,7 +115,6 @@ final class RaftGroupCommandIT {
     }
 
     @Test
-    @Tag("slow")
     void doesNotShowARestartedMemberAsTheVoterThatItWas() {
         GossipNode one = start("one", 2);
         GossipNode two = start("two", 2, one);
@@ -136,7 +133,6 @@ final class RaftGroupCommandIT {
     }
 
     @Test
-    @Tag("slow")
     void startsAnEmptyGroupOnlyIfThatIsAllowed() {
         serve(start("one", 3));
         await("it names the flag", () -> group("restart --node one").err().contains("--allow-empty"));
@@ -170,7 +166,6 @@ final class RaftGroupCommandIT {
     }
 
     @Test
-    @Tag("slow")
     void listsLocksMapsAndCountersAtAMemberThatDoesNotVote() {
         GossipNode one = start("one", 1);
         List<GossipNode> nodes = List.of(one, start("two", 1, one), start("three", 1, one));

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +36,6 @@ final class ReloadIT {
     Path directory = Path.of("unset");
 
     @Test
-    @Tag("slow")
     void appliesReloadableSettingsUnderTraffic() throws IOException {
         write("tokens", OLD_TOKEN + "\n");
         write("gossip.yaml", "gossip-interval: 100ms\n" + HIGH_PHI_THRESHOLD + REST);
@@ -124,7 +122,6 @@ final class ReloadIT {
     }
 
     @Test
-    @Tag("slow")
     void invalidFileChangesNothingAndIsLoggedOnce() throws IOException {
         write("tokens", NEW_TOKEN);
         write("gossip.yaml", REST);

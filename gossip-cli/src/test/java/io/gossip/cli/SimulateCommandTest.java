@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,6 +112,7 @@ final class SimulateCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void printsTheScaleStudy() throws IOException {
         Path json = directory.resolve("scale.json");
         CommandResult run = CommandResult.of(
@@ -124,6 +126,7 @@ final class SimulateCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void modelsAllButAFewMembers() {
         CommandResult run = CommandResult.of("simulate", "--scale-study", "--members", "3,20", "--real-engines", "1");
         assertThat(run.out()).contains("| 3 | 9 B | V2 |", "| 20 | 40 B | V2 |").doesNotContain("V0", "NaN");

@@ -17,9 +17,11 @@ import io.gossip.testkit.ConstantPool;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules for the dependencies between the packages of this module, and on other libraries. */
+@Tag("slow")
 class ArchitectureTest {
     private static final String ROOT = "io.gossip.cluster";
     private static final String INTERNAL = ROOT + ".internal.";

@@ -18,9 +18,11 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A clustered Vert.x undeploys all verticles at once before it leaves, including the instance of a singleton. */
+@Tag("smoke")
 class ClusteredSingletonIT {
     private static <T> T await(Future<T> future) {
         return future.toCompletionStage()

@@ -20,10 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The behaviour of the cluster manager that the official suites do not cover. */
+@Tag("smoke")
 class GossipClusterManagerIT {
     private final List<Vertx> running = new ArrayList<>();
 

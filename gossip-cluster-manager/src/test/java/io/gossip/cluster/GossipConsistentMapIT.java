@@ -3,10 +3,8 @@ package io.gossip.cluster;
 
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.shareddata.ClusteredAsyncMapTest;
-import org.junit.experimental.categories.Category;
 
 /** The official suite for shared maps, run against consistent maps, including the conditional operations. */
-@Category(SlowSuite.class)
 public class GossipConsistentMapIT extends ClusteredAsyncMapTest {
     private final ClusterManagers managers = new ClusterManagers();
 

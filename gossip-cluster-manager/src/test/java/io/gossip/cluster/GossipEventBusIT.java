@@ -3,10 +3,8 @@ package io.gossip.cluster;
 
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.ClusteredEventBusTest;
-import org.junit.experimental.categories.Category;
 
 /** The official suite for the clustered event bus. */
-@Category(SlowSuite.class)
 public class GossipEventBusIT extends ClusteredEventBusTest {
     private final ClusterManagers managers = new ClusterManagers();
 

@@ -3,10 +3,8 @@ package io.gossip.cluster;
 
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.ClusteredEventBusWithSSLTest;
-import org.junit.experimental.categories.Category;
 
 /** The official suite for the clustered event bus, over TLS. */
-@Category(SlowSuite.class)
 public class GossipEventBusTlsIT extends ClusteredEventBusWithSSLTest {
     private final ClusterManagers managers = new ClusterManagers();
 

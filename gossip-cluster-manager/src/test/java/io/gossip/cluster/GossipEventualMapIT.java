@@ -5,7 +5,6 @@ import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.shareddata.ClusteredAsyncMapTest;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.experimental.categories.Category;
 import org.junit.runner.RunWith;
 import org.junit.runners.BlockJUnit4ClassRunner;
 import org.junit.runners.model.FrameworkMethod;
@@ -13,7 +12,6 @@ import org.junit.runners.model.InitializationError;
 
 /** The official suite for shared maps, run against eventually consistent maps, without the conditional operations. */
 @RunWith(GossipEventualMapIT.LastWriterWins.class)
-@Category(SlowSuite.class)
 public class GossipEventualMapIT extends ClusteredAsyncMapTest {
     private final ClusterManagers managers = new ClusterManagers();
 

@@ -5,10 +5,8 @@ import io.gossip.testkit.FreePorts;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.FaultToleranceTest;
 import java.util.List;
-import org.junit.experimental.categories.Category;
 
 /** The official fault tolerance suite, which kills processes. They find the cluster manager as a service provider. */
-@Category(SlowSuite.class)
 public class GossipFaultToleranceIT extends FaultToleranceTest {
     private final String address = "127.0.0.1:" + FreePorts.next();
 

@@ -9,10 +9,8 @@ import io.vertx.tests.shareddata.ClusteredAsynchronousLockTest;
 import java.util.List;
 import org.assertj.core.api.Assertions;
 import org.junit.Test;
-import org.junit.experimental.categories.Category;
 
 /** The official suite for locks, including the two tests that it disables for its fake cluster manager. */
-@Category(SlowSuite.class)
 public class GossipLockIT extends ClusteredAsynchronousLockTest {
     private final ClusterManagers managers = new ClusterManagers();
 

@@ -7,10 +7,8 @@ import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.tests.eventbus.WrappedClusterManager;
 import io.vertx.tests.tracing.ClusteredEventBusTracingTest;
 import java.util.List;
-import org.junit.experimental.categories.Category;
 
 /** The official suite for the propagation of traces between members. */
-@Category(SlowSuite.class)
 public class GossipTracingIT extends ClusteredEventBusTracingTest {
     private final ClusterManagers managers = new ClusterManagers();
 

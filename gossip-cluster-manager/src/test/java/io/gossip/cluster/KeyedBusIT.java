@@ -34,7 +34,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
@@ -219,7 +218,6 @@ class KeyedBusIT {
     }
 
     @Test
-    @Tag("slow")
     void unregisteringFailsIfARequestIsNeverAnswered() {
         Member a = start("a");
         KeyedConsumer silent = a.orders.consumer(message -> {});

@@ -11,9 +11,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the dependencies between the packages of this module. */
+@Tag("slow")
 class ArchitectureTest {
     private static final String INTERNAL = "io.gossip.config.internal.";
 

@@ -9,8 +9,10 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static io.gossip.testkit.ArchitectureChecks.productionClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ArchitectureTest {
     private static final String ROOT = "io.gossip.consistent";
     private static final String INTERNAL = ROOT + ".internal";

@@ -29,13 +29,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Singletons with real verticles and sockets, without a cluster manager. */
-@Tag("slow")
 class ClusterSingletonIT {
     private record Member(Vertx vertx, GossipNode node, ConsistentData data) {}
 

@@ -35,7 +35,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,7 +145,6 @@ class ConsistentDataIT {
 
     @ParameterizedTest(name = "graceful leave and liveness connection: {0}")
     @ValueSource(booleans = {true, false})
-    @Tag("slow")
     void rejoinsTheExistingGroupWhenTheSeedlessMemberIsRestarted(boolean isGraceful) {
         // Gossip rounds are so rare that the restarted member cannot learn of the group from them.
         UnaryOperator<GossipNodeOptions> singleExpected = options -> options.setExpectedMembers(1)
@@ -172,7 +170,6 @@ class ConsistentDataIT {
     }
 
     @Test
-    @Tag("slow")
     void bootstrapsOnlyWhenTheSilentLoopbackSeedHasClosedItsPort() throws IOException {
         ConsistentData first;
         try (DatagramSocket silent = new DatagramSocket(FreePorts.next(), InetAddress.getLoopbackAddress())) {

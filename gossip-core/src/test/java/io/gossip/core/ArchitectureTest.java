@@ -16,9 +16,11 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the dependencies between the packages of this module, and that the module opens no sockets. */
+@Tag("slow")
 class ArchitectureTest {
     private static final String ROOT = "io.gossip.core.";
 

@@ -13,12 +13,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks the dependencies between the module's packages. Every package may use the API in the root package, which in turn assembles the
  * internal ones.
  */
+@Tag("slow")
 class ArchitectureTest {
     private static final String ROOT = "io.gossip.eventbus";
     private static final String RESOLVER = ROOT + ".resolver";

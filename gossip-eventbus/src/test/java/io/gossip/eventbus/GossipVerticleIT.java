@@ -8,9 +8,11 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the verticle over UDP on a free loopback port. */
+@Tag("smoke")
 class GossipVerticleIT {
     private final Vertx vertx = Vertx.vertx();
 

@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GossipVerticleTest {
@@ -128,6 +129,7 @@ class GossipVerticleTest {
     }
 
     @Test
+    @Tag("slow")
     void publishesThatASilentMemberIsDeadThenRemoved() {
         cluster.deploy(InMemoryCluster.shortTimeoutOptions("a", 7_001));
         Queue<MembersPublication> received = publicationsOf("a");

@@ -17,9 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares each meter of the node with an independent source. */
+@Tag("slow")
 class NodeMetersTest {
     private static final List<String> NODE_METERS = List.of(
             "gossip.rounds",

@@ -6,9 +6,11 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static io.gossip.testkit.ArchitectureChecks.productionClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the dependencies between the packages of this module. */
+@Tag("slow")
 class ArchitectureTest {
     private static final String ROOT = "io.gossip.messaging";
 

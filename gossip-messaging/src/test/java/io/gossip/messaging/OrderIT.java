@@ -16,11 +16,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that messages are delivered once and in order despite losses. */
-@Tag("slow")
 class OrderIT {
     private final MessagingCluster cluster = new MessagingCluster();
 

@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,7 +107,6 @@ class ProtocolViolationIT {
     }
 
     @Test
-    @Tag("slow")
     void aFrameMayTakeLongerThanTheSilenceTimeout() {
         MessageNode a = cluster.start("a");
         List<String> delivered =

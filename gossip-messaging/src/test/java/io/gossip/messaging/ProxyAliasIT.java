@@ -14,11 +14,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a proxy that is reachable at two addresses: the one that it advertises, and that of a relay. */
-@Tag("slow")
 class ProxyAliasIT {
     private final MessagingCluster cluster = new MessagingCluster();
 

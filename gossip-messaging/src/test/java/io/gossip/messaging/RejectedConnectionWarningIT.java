@@ -28,14 +28,12 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which incoming connections make the accepting member log a warning. */
-@Tag("slow")
 class RejectedConnectionWarningIT {
     private static final String REJECTED = "rejected a messaging connection from 127.0.0.1:";
     private static final PeerId UNKNOWN = new PeerId("unknown", 1, 1);

@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Repeatedly kills a writing member with SIGKILL at a random moment, and restarts it with the same directory. For more
  * rounds, use {@code -Dgossip.killRounds=1000}.
  */
-@Tag("slow")
 class KilledMemberIT {
     private static final int ROUNDS = Integer.getInteger("gossip.killRounds", 5);
 

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests restarts of members over real sockets. */
 @Timeout(600)
-@Tag("slow")
 class RestartIT {
     private static final List<String> FIVE = PersistentCluster.names(5);
 
@@ -106,6 +105,7 @@ class RestartIT {
     }
 
     @Test
+    @Tag("smoke")
     void aRollingRestartLosesNothing() {
         startFirst(FIVE);
         for (String name : FIVE) {

@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the layering of the packages and the boundary of the API. The root package assembles the layers. */
+@Tag("slow")
 class ArchitectureTest {
     private static final String ROOT = "io.gossip.transport";
 

@@ -11,7 +11,6 @@ import io.gossip.testkit.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +22,6 @@ class CrashDetectionIT {
     private static final String ANY_PORT = "127.0.0.1:0";
 
     @Test
-    @Tag("slow")
     void detectsKilledProcessButNotFrozenOne() throws Exception {
         try (NodeFixture nodes = new NodeFixture(new UdpTransport(), GossipAddress.parse(ANY_PORT))) {
             GossipNode first = nodes.start("a");

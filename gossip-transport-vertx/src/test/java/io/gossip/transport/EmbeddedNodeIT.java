@@ -8,9 +8,11 @@ import io.vertx.core.Vertx;
 import java.security.Security;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node shares Vert.x and the JVM with an application, and must not change the application's timers or settings. */
+@Tag("smoke")
 class EmbeddedNodeIT {
     private final Vertx application = Vertx.vertx();
     private final Vertx elsewhere = Vertx.vertx();

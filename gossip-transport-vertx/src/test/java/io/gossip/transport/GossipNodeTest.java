@@ -34,6 +34,7 @@ import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -428,6 +429,7 @@ class GossipNodeTest {
     }
 
     @Test
+    @Tag("slow")
     void closesAfterLeaveTimeoutWhenNoPeerResponds() {
         GossipNode a = fixture.start("a");
         GossipNode b = fixture.start("b", a);
@@ -527,6 +529,7 @@ class GossipNodeTest {
     }
 
     @Test
+    @Tag("slow")
     void warnsWhenNoSeedNodeResponds() {
         Logger logger = Logger.getLogger(GossipNode.class.getName());
         List<String> logged = new CopyOnWriteArrayList<>();

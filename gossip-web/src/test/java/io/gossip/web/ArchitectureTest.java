@@ -13,11 +13,13 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Enforces the layering of the packages and the extent of the public API. */
+@Tag("slow")
 class ArchitectureTest {
     private static final String ROOT = "io.gossip.web";
 

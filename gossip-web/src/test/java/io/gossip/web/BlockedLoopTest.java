@@ -20,9 +20,11 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Blocks the event loop of a real node. There are enough loops that the server and the client have others. */
+@Tag("slow")
 class BlockedLoopTest {
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(32));
     private final WebClient client = WebClient.create(vertx);

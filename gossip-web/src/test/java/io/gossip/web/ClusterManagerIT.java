@@ -37,9 +37,11 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the HTTP interface on the node that a clustered Vert.x uses as its cluster manager. */
+@Tag("smoke")
 class ClusterManagerIT {
     private static final String KEY = "session-4711";
     private static final String[] SECRETS = {KEY, "user-4711", "gossip:map/", "gossip:bus/"};

@@ -19,12 +19,14 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests conditional requests (RFC 9110 §13) on the keys of a real node. */
+@Tag("slow")
 class ConditionalWritesTest {
     private static final String COLOR = "/api/v1/keys/color";
 

@@ -19,8 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class LongPollsTest {
     /** Shorter than the one-minute wait of the polls, so that their timeout cannot make a test pass. */
     private static final int TIMEOUT_SECONDS = 40;

@@ -26,9 +26,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The status of a cluster manager in the HTTP API. Every response is checked against the OpenAPI document. */
+@Tag("slow")
 class MapStatusResourceTest {
     private static final String MAPS = "/api/v1/maps";
 

@@ -54,9 +54,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the Prometheus output of one member in a cluster of two. */
+@Tag("slow")
 class MetricsTest {
     private static final Pattern METRIC = Pattern.compile("\\bgossip_[a-z_]+");
     private static final Path DOCS = Path.of("..", "docs");

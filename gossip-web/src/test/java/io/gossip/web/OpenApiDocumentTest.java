@@ -21,11 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the OpenAPI document reflects the configuration, and that the node behaves as it describes. */
+@Tag("slow")
 class OpenApiDocumentTest {
     private static final String OWN_KEY = "/components/schemas/OwnKey";
     private static final String SERVICE_TYPE = "/components/parameters/ServiceType/schema";

@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests reading and writing the keys of a real node. */
+@Tag("slow")
 class OwnKeysTest {
     private static final Map<String, String> TEXT = Map.of("Content-Type", "text/plain;charset=UTF-8");
     private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");

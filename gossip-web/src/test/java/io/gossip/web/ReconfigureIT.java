@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -115,7 +114,6 @@ class ReconfigureIT {
     }
 
     @Test
-    @Tag("slow")
     void noMemberFlapsWhenIntervalSeedNodeAndTokenChangeUnderTraffic() {
         GossipServer a = start("a", List.of());
         GossipServer b = start("b", List.of(address(a)));

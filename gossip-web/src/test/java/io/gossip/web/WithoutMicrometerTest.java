@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that everything except metrics works without Micrometer on the class path. */
+@Tag("slow")
 class WithoutMicrometerTest {
     @Test
     void everythingElseIsServed() throws Exception {

@@ -32,14 +32,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a reload is atomic: if one part fails, nothing is applied, and the response says why. */
 @Timeout(600)
-@Tag("slow")
 final class ReloadRollbackIT {
     private static final String OLD_TOKEN = "the-old-token-of-the-test";
     private static final String NEW_TOKEN = "the-new-token-of-the-test";

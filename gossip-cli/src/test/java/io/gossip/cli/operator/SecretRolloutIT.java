@@ -21,7 +21,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * one at a time, and all write a key between any two changes. {@code gossip secret status} must report a step as unsafe
  * until the last member has completed the previous one.
  */
-@Tag("slow")
 final class SecretRolloutIT {
     private static final List<String> SECRETS = List.of("1".repeat(32), "2".repeat(32), "3".repeat(32));
 

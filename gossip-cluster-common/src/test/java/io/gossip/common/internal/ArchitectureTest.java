@@ -9,9 +9,11 @@ import static io.gossip.testkit.ArchitectureChecks.use;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules for the dependencies between the packages of this module, and on other libraries. */
+@Tag("slow")
 class ArchitectureTest {
     private static final String INTERNAL = "io.gossip.common.internal.";
     private static final JavaClasses CLASSES = productionClasses();

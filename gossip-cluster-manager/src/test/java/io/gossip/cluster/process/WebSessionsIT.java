@@ -18,11 +18,9 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sessions of vertx-web in a cluster whose members have fixed node ids. */
-@Tag("slow")
 class WebSessionsIT {
     private static final List<String> NODE_IDS = List.of("a", "b", "c");
     private static final int SESSIONS = Integer.getInteger("gossip.sessions", 1_000);

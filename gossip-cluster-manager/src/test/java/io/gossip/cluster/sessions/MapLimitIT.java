@@ -7,11 +7,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The limits of a map with {@code -Xmx256m} and default settings. */
-@Tag("slow")
 class MapLimitIT {
     private static final int HEAP_MIB = 256;
     private static final int MIB = 1 << 20;

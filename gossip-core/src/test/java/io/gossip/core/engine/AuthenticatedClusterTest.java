@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,7 @@ class AuthenticatedClusterTest {
 
     @ParameterizedTest
     @ValueSource(longs = {500, 1_000, 1_001, 1L << 32, 1L << 40, Long.MIN_VALUE})
+    @Tag("slow")
     void recoversFromHeartbeatForgedBeforeAuthentication(long lead) {
         VirtualCluster.Node fooled = nodes.get(0);
         VirtualCluster.Node victim = nodes.get(1);

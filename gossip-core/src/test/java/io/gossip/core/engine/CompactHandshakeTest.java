@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,6 +99,7 @@ class CompactHandshakeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1_232, 65_507})
+    @Tag("slow")
     void aHundredMembersTakeLittleMoreThanTwoBytesEach(int datagramBytes) {
         settings = b -> b.maxDatagramBytes(datagramBytes);
         startCluster(100);
@@ -211,6 +213,7 @@ class CompactHandshakeTest {
     }
 
     @Test
+    @Tag("slow")
     void halvesThatAreMoreThanSixteenBitsApartAgreeAgain() {
         startCluster(8);
         cluster.links((from, to) -> from.port() % 2 == to.port() % 2);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that a snapshot plus the later events equals the next snapshot, that versions never decrease, and that runs
  * are deterministic.
  */
+@Tag("slow")
 class EventStreamPropertyTest {
     static List<Long> randomSeeds() {
         Long given = Long.getLong("gossip.randomSeed");

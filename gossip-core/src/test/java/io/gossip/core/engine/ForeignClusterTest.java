@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -292,6 +293,7 @@ class ForeignClusterTest {
 
     /** In V0 and V1, the response to a probe has the whole state. */
     @Test
+    @Tag("slow")
     void joiningMemberFetchesTheStateFromFewMembersAndTeachesHeirNothing() {
         List<Node> running = new ArrayList<>();
         for (int port = 1; port <= 30; port++) {

@@ -31,6 +31,7 @@ class ReconfigurationTest {
 
     @ParameterizedTest
     @EnumSource(DetectorRule.class)
+    @Tag("slow")
     void membersThatSlowDownTogetherDoNotLookSilent(DetectorRule rule) {
         start(5, rule);
         cluster.run(Duration.ofMinutes(3));
@@ -41,6 +42,7 @@ class ReconfigurationTest {
 
     @ParameterizedTest
     @EnumSource(DetectorRule.class)
+    @Tag("slow")
     void membersThatSpeedUpTogetherDoNotLookSilent(DetectorRule rule) {
         start(5, rule);
         // Without a history, the mode "reference" expects heartbeats at the initial interval, so that must fit.
@@ -55,6 +57,7 @@ class ReconfigurationTest {
 
     @ParameterizedTest
     @EnumSource(DetectorRule.class)
+    @Tag("slow")
     void membersMayUseDifferentIntervals(DetectorRule rule) {
         start(5, rule);
         cluster.run(Duration.ofMinutes(2));

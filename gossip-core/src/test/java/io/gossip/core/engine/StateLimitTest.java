@@ -28,11 +28,13 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Writers and receivers at the state limit. */
+@Tag("slow")
 class StateLimitTest {
     private static final long LIMIT = 1 << 20;
     private static final long LARGE_LIMIT = 1 << 26;

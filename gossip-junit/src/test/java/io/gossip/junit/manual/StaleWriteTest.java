@@ -7,10 +7,12 @@ import io.gossip.junit.Launch;
 import io.gossip.junit.RandomFaultTest;
 import io.gossip.junit.TestCluster;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Checks what the manual says about {@link InvoiceTest} with a store that ignores the fencing token. */
+@Tag("slow")
 class StaleWriteTest {
     /** Only the test below runs it. Other faults than pauses would only make the search longer. */
     static class Unfenced {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @ParameterizedClass
 @EnumSource(ProtocolVersion.class)
+@Tag("slow")
 class DetectionStudyTest {
     private static final List<DetectorRule> BOTH = List.of(DetectorRule.REFERENCE, DetectorRule.SELF_DOUBTING);
 
@@ -49,7 +50,6 @@ class DetectionStudyTest {
         assertThat(rows.get(1).lastSeconds()).isLessThanOrEqualTo(rows.get(0).lastSeconds() + 0.2);
     }
 
-    @Tag("slow")
     @Test
     void resumedMemberDeclaresOthersDeadOnlyInReferenceMode() {
         List<DetectionRow> rows = rows(new Event.Pause(Duration.ofSeconds(10)), 0);
@@ -58,7 +58,6 @@ class DetectionStudyTest {
         assertThat(rows.get(1).againstAffected()).isEqualTo(2 * 11);
     }
 
-    @Tag("slow")
     @Test
     void theSamePlanGivesTheSameRows() {
         assertThat(rows(new Event.Deaf(0.9), 0)).isEqualTo(rows(new Event.Deaf(0.9), 0));

@@ -7,6 +7,7 @@ import io.gossip.core.wire.ProtocolVersion;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ScaleStudyTest {
     @Test
     void modelledClusterMatchesRealTrafficAndPropagationTime() {
@@ -21,7 +22,6 @@ class ScaleStudyTest {
     }
 
     // Sums over several clusters, because the time at which the last heartbeat before a crash has spread is random.
-    @Tag("slow")
     @Test
     void modelledClusterMatchesRealDetectionTime() {
         ScaleStudy study = new ScaleStudy(() -> 0);

@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members that start simultaneously, each with all of them as seed nodes. */
+@Tag("slow")
 class SimultaneousStartTest {
     private static final int ROUNDS = 50;
 

@@ -20,7 +20,7 @@ final class RandomSeeds {
 
     /** Returns the command that repeats a run. */
     static String replay(Class<?> test, long randomSeed) {
-        return "replay with: mvn -Pquick,interop -pl testing/interop -am verify"
+        return "replay with: mvn -Pinterop -pl testing/interop -am verify"
                 + " -Dsurefire.failIfNoSpecifiedTests=false -Dtest=" + test.getSimpleName() + " -Dgossip.randomSeed="
                 + randomSeed;
     }

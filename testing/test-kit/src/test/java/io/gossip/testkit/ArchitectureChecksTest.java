@@ -9,8 +9,10 @@ import io.gossip.testkit.lower.Callback;
 import io.gossip.testkit.upper.Client;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ArchitectureChecksTest {
     private static final String ROOT = "io.gossip.testkit";
     private static final Set<String> LOWER = Set.of("lower");

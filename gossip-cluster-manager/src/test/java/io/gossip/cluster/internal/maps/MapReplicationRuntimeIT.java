@@ -32,7 +32,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +39,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The eventually consistent maps of cluster managers in one process, and the status that they report. */
 @Timeout(120)
-@Tag("slow")
 class MapReplicationRuntimeIT {
     private static final String KILOBYTE = "x".repeat(1_000);
 

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -83,6 +84,7 @@ class RivalGroupsTest extends SimulatedGroupTestBase {
 
     @ParameterizedTest
     @MethodSource("restartCountsAndChoices")
+    @Tag("slow")
     void twoWorkingGroupsKeepTheirDataUntilAnOperatorChooses(int earlierRestarts, int laterRestarts, String choice) {
         deployBoth(settings(2), earlierRestarts, laterRestarts);
 
@@ -100,6 +102,7 @@ class RivalGroupsTest extends SimulatedGroupTestBase {
 
     @ParameterizedTest
     @MethodSource("restartCountsAndChoices")
+    @Tag("slow")
     void aRivalWithoutAQuorumKeepsItsDataAndStopsNobodyElse(int earlierRestarts, int laterRestarts, String choice) {
         deployBoth(settings(2), earlierRestarts, laterRestarts);
         Machine straggler = leaderOf(earlier);

@@ -30,10 +30,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the table with a slow model, among members that often share a node id or an address. */
+@Tag("slow")
 class MemberTablePropertyTest {
     private static final NodeIdentity SELF = new NodeIdentity("a", 2, GossipAddress.parse("127.0.0.1:1"));
     private static final List<String> KEYS = List.of(GONE, GROUP, ZONE);

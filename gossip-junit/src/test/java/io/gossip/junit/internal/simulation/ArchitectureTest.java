@@ -7,9 +7,11 @@ import static io.gossip.testkit.ArchitectureChecks.use;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the layers: the kernel, then the adapters for Vert.x, then the simulation and the extension. */
+@Tag("slow")
 class ArchitectureTest {
     private static final JavaClasses CLASSES = productionClasses();
 

@@ -34,12 +34,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the admin server as a cluster manager starts it. */
-@Tag("slow")
 class AdminServerIT {
     private static final String READER = "reader-0123456789";
     private static final String WRITER = "writer-0123456789";

@@ -29,12 +29,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests comparisons with a scripted peer, including invalid responses. */
+@Tag("slow")
 class PeerViewDiffResourceTest {
     private static final NodeIdentity OTHER = identity("other", 3, "127.0.0.1:10001");
     private final WebFixture web = new WebFixture();
