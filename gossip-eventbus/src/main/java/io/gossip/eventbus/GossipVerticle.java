@@ -461,7 +461,7 @@ public class GossipVerticle extends VerticleBase {
     }
 
     private Future<?> startMeters(GossipNode node, LocalGossipService service, MeterRegistry meters) {
-        return NodeMeters.start(vertx, node, service::sample, meters)
+        return NodeMeters.start(vertx, node, service::sample, meters, registry == null)
                 .onSuccess(stop -> cleanup.push(() -> {
                     stop.run();
                     return Future.succeededFuture();

@@ -111,6 +111,17 @@ class DeploymentByNameIT {
     }
 
     @Test
+    void givesWayToAMemberThatIsPassedTheRegistry() {
+        String first = Waiting.result(deploy(ownNode("gossip")));
+
+        Waiting.result(
+                vertx.deployVerticle(new GossipVerticle(new GossipOptions(ownNode("second"))).meterRegistry(registry)));
+
+        Waiting.result(vertx.undeploy(first));
+        assertThat(hasMeters(registry)).isTrue();
+    }
+
+    @Test
     void aVerticleWithItsOwnRegistryOrOptionsLeavesThatOfVertxAlone() {
         MeterRegistry own = new SimpleMeterRegistry();
 

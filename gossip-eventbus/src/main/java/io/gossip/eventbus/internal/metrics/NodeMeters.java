@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Micrometer is optional. In this module, only this package and {@code GossipVerticle} refer to it.
  *
- * <p><b>Threads:</b> meters can be read on any thread. Everything else is confined to the verticle's context.
+ * <p><b>Threads:</b> meters can be read and removed on any thread. Everything else is confined to the verticle's context.
  */
 public final class NodeMeters {
     private static final String ROUNDS = "gossip.rounds";
@@ -54,8 +54,11 @@ public final class NodeMeters {
     private static final double[] QUANTILES = {0.5, 0.95, 1};
     private static final long PERIOD_MILLIS = 1_000;
 
-    /** Makes it atomic to check for another member's meters and to register one's own. */
-    private static final Object REGISTRATION = new Object();
+    /**
+     * The instances that the application has not asked for, until they close. Its monitor makes it atomic to check for another
+     * member's meters and to register one's own.
+     */
+    private static final List<NodeMeters> IMPLICIT = new ArrayList<>();
 
     private final MeterRegistry registry;
     private final GossipNode node;
@@ -117,15 +120,26 @@ public final class NodeMeters {
     /**
      * Registers the meters of a node, and starts sampling.
      *
+     * @param isImplicit whether the application has not asked for these meters, so that they give way to those it asks for later
      * @return an action that removes the meters. The future fails with an {@link IllegalStateException} if the registry
      *     has the meters of another member of the cluster, which would hide these
      */
     public static Future<Runnable> start(
-            Vertx vertx, GossipNode node, Function<ClusterAccess, Sample> sampler, MeterRegistry registry) {
+            Vertx vertx,
+            GossipNode node,
+            Function<ClusterAccess, Sample> sampler,
+            MeterRegistry registry,
+            boolean isImplicit) {
         return node.withState(sampler).map(first -> {
             NodeMeters meters = new NodeMeters(registry, node, first);
-            synchronized (REGISTRATION) {
-                meters.register();
+            synchronized (IMPLICIT) {
+                if (isImplicit) {
+                    meters.register();
+                    IMPLICIT.add(meters);
+                } else {
+                    IMPLICIT.stream().filter(meters::conflictsWith).findAny().ifPresent(NodeMeters::close);
+                    meters.register();
+                }
             }
             TimerHandle timer = TimerHandleFactory.setPeriodic(vertx, PERIOD_MILLIS, tick -> {
                 meters.sampleManager(); // first, because the other calls may throw if the node's loop has ended
@@ -143,6 +157,10 @@ public final class NodeMeters {
         });
     }
 
+    private boolean conflictsWith(NodeMeters other) {
+        return registry.equals(other.registry) && tags.equals(other.tags);
+    }
+
     private void register() {
         if (registry.find(ROUNDS).tags(tags).meter() != null) {
             throw new IllegalStateException("the meter registry already has the meters of another member of cluster '"
@@ -157,13 +175,16 @@ public final class NodeMeters {
     }
 
     private void close() {
-        if (roundDurations != null) {
-            roundDurations.cancel();
+        synchronized (IMPLICIT) {
+            IMPLICIT.remove(this);
+            if (roundDurations != null) {
+                roundDurations.cancel();
+            }
+            managerMeters.close();
+            singletonMeters.close();
+            meters.forEach(registry::remove);
+            meters.clear();
         }
-        managerMeters.close();
-        singletonMeters.close();
-        meters.forEach(registry::remove);
-        meters.clear();
     }
 
     private void registerAll() {

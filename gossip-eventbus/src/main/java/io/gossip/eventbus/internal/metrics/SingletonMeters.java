@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Two gauges for each cluster singleton. They are read on any thread, and updated on the verticle's context. */
+/** Two gauges for each cluster singleton. Thread-safe. */
 final class SingletonMeters {
     /** Other members choose the names, so the number of time series needs a limit. */
     private static final int MAX_SINGLETONS = 1_000;
@@ -41,7 +41,7 @@ final class SingletonMeters {
         this.self = self;
     }
 
-    void update(List<SingletonCandidateAnnouncement> announcements) {
+    synchronized void update(List<SingletonCandidateAnnouncement> announcements) {
         if (isClosed) {
             return;
         }
@@ -84,7 +84,7 @@ final class SingletonMeters {
                 .register(registry);
     }
 
-    void close() {
+    synchronized void close() {
         update(List.of());
         isClosed = true;
     }
