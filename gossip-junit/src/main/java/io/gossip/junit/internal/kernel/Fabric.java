@@ -5,8 +5,10 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The machines of a simulation, and the faults of the links between them. */
@@ -14,10 +16,15 @@ public final class Fabric {
     /** The machines share 192.0.2.0/24, which is reserved for documentation (RFC 5737) and so is nobody's real address. */
     private static final int MAX_MACHINES = 254;
 
+    private record IdleTimeout(Machine machine, long nanos, long sinceNanos) {}
+
     private final Scheduler scheduler;
     private final Trace trace;
     private final Map<InetAddress, Machine> machines = new HashMap<>();
     private final List<Impairment> impairments = new ArrayList<>();
+    private final List<IdleTimeout> idleTimeouts = new ArrayList<>();
+    private final Set<Flow> flows = new LinkedHashSet<>();
+    private long sentBytes;
 
     public Fabric(Scheduler scheduler, Trace trace) {
         this.scheduler = scheduler;
@@ -48,6 +55,48 @@ public final class Fabric {
     public Runnable impair(Impairment impairment) {
         impairments.add(impairment);
         return () -> impairments.remove(impairment);
+    }
+
+    /** Drops each connection between a machine and another once it has been idle for that long. Returns the action that ends this. */
+    public Runnable limitIdleTime(Machine machine, long nanos) {
+        IdleTimeout timeout = new IdleTimeout(machine, nanos, scheduler.nowNanos());
+        idleTimeouts.add(timeout);
+        return () -> {
+            flows.forEach(this::forgetIfIdle);
+            idleTimeouts.remove(timeout);
+        };
+    }
+
+    void forgetIfIdle(Flow flow) {
+        for (IdleTimeout timeout : idleTimeouts) {
+            boolean crosses = flow.client().equals(timeout.machine()) != flow.server().equals(timeout.machine());
+            long idleNanos = scheduler.nowNanos() - Math.max(timeout.sinceNanos(), flow.lastPacketNanos());
+            if (crosses && idleNanos >= timeout.nanos()) {
+                flow.drop(true, true);
+            }
+        }
+    }
+
+    void opened(Flow flow) {
+        flows.add(flow);
+    }
+
+    void ended(Flow flow) {
+        flows.remove(flow);
+    }
+
+    /** {@return the open connections, oldest first} */
+    public List<Flow> flows() {
+        return flows.stream().filter(Flow::isOpen).toList();
+    }
+
+    void countSent(int bytes) {
+        sentBytes += bytes;
+    }
+
+    /** {@return the size of all packets so far, with their headers} */
+    public long sentBytes() {
+        return sentBytes;
     }
 
     public Scheduler scheduler() {

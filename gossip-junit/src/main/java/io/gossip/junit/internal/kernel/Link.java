@@ -56,6 +56,7 @@ final class Link {
         if (!source.isUp() || idleAtNanos - now > MAX_QUEUE_NANOS) {
             return;
         }
+        fabric.countSent(bytes + packets * HEADER_BYTES);
         long delayNanos = 0;
         for (Impairment impairment : fabric.impairments()) {
             if (applies(impairment)) {

@@ -26,7 +26,7 @@ public final class TcpSocket {
     private static final Segment WINDOW_UPDATE = new Segment(-1, new byte[0], false, 0, 0);
 
     /** The other end, and the way to it. */
-    private record Connection(TcpSocket peer, Link link, TcpSender sender) {}
+    private record Connection(TcpSocket peer, Link link, TcpSender sender, Flow flow) {}
 
     private final Machine machine;
     private final int powerFailures;
@@ -90,6 +90,10 @@ public final class TcpSocket {
         return failure;
     }
 
+    boolean isOpen() {
+        return !isClosed && !isGone();
+    }
+
     private boolean isGone() {
         return hasEnded || powerFailures != machine.powerFailures();
     }
@@ -122,23 +126,25 @@ public final class TcpSocket {
             });
         } else {
             TcpSocket accepted = new TcpSocket(server, /* local= */ remote, /* remote= */ local, port);
-            accepted.establish(this).link().sendSegment(0, () -> {
+            Flow flow = new Flow(this, machine, server, port.service());
+            accepted.establish(this, flow).link().sendSegment(0, () -> {
                 if (!isGone() && !isConnected()) {
-                    establish(accepted).sender().write(new byte[0]); // the last step of the handshake
+                    machine.fabric().opened(flow);
+                    establish(accepted, flow).sender().write(new byte[0]); // the last step of the handshake
                     onChange.run();
                 }
             });
         }
     }
 
-    private Connection establish(TcpSocket peer) {
+    private Connection establish(TcpSocket peer, Flow flow) {
         Link link = machine.linkTo(peer.machine);
         TcpSender sender = new TcpSender(
                 machine,
                 link,
                 segment -> send(segment.bytes().length, () -> peer.receive(segment)),
                 () -> fail(new SocketException("Connection timed out")));
-        connection = new Connection(peer, link, sender);
+        connection = new Connection(peer, link, sender, flow);
         return connection;
     }
 
@@ -150,7 +156,7 @@ public final class TcpSocket {
         if (!isGone()) {
             TcpSocket peer = connection().peer();
             connection().link().sendSegment(bytes, () -> {
-                if (peer.isBlocked()) {
+                if (!reaches(peer, bytes)) {
                     return;
                 }
                 if (peer.isGone()) {
@@ -162,13 +168,17 @@ public final class TcpSocket {
         }
     }
 
+    private boolean reaches(TcpSocket peer, int bytes) {
+        return !peer.isBlocked() && connection().flow().passes(peer, bytes);
+    }
+
     private boolean isBlocked() {
         return listener != null && machine.blocks(listener.service());
     }
 
     private void reset(TcpSocket peer) {
         machine.linkTo(peer.machine).sendSegment(0, () -> {
-            if (!peer.isBlocked()) {
+            if (isConnected() ? reaches(peer, 0) : !peer.isBlocked()) {
                 peer.fail(new SocketException("Connection reset"));
             }
         });
@@ -270,7 +280,8 @@ public final class TcpSocket {
         }
     }
 
-    void abort() {
+    /** Discards the unsent data and sends a reset, as a close with a linger time of 0 does. */
+    public void abort() {
         if (isConnected() && !isGone()) {
             reset(connection().peer());
         }
@@ -289,6 +300,9 @@ public final class TcpSocket {
         hasEnded = true;
         if (connection != null) {
             connection.sender().stop();
+            if (listener == null) {
+                machine.fabric().ended(connection.flow());
+            }
         }
     }
 }

@@ -2,6 +2,7 @@
 package io.gossip.junit.internal.simulation;
 
 import io.gossip.junit.Fault;
+import io.gossip.junit.internal.kernel.Flow;
 import io.gossip.junit.internal.kernel.Impairment;
 import io.gossip.junit.internal.kernel.Machine;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -81,6 +83,43 @@ public final class Network {
         return impair(
                 "limit the links of " + host + " to " + bytesPerSecond + " bytes per second",
                 Impairment.rate(linksOf(host), bytesPerSecond));
+    }
+
+    /** {@return the open connections that one host has made to a kind of port of another, oldest first} */
+    public List<Connection> connections(Host client, Host server, Port port) {
+        return connections(flow -> flow.client().equals(client.machine())
+                && flow.server().equals(server.machine())
+                && flow.service() == port.service());
+    }
+
+    /** {@return the open connections between a host and the others, oldest first} */
+    public List<Connection> connections(Host host) {
+        return connections(flow -> flow.client().equals(host.machine()) != flow.server().equals(host.machine()));
+    }
+
+    private List<Connection> connections(Predicate<Flow> filter) {
+        return simulation.fabric().flows().stream()
+                .filter(filter)
+                .map(flow -> new Connection(simulation.timeline(), flow))
+                .toList();
+    }
+
+    /**
+     * Puts a host behind a firewall that forgets a connection after that long without a packet, and then silently drops its packets. A
+     * forgotten connection stays dead after the fault has ended.
+     *
+     * @throws IllegalArgumentException if the timeout is not positive
+     */
+    public Fault forgetIdleConnections(Host host, Duration timeout) {
+        require(timeout.toNanos() > 0, "The idle timeout must be positive, but is " + timeout);
+        return simulation.begin(
+                "forget the connections of " + host + " that are idle for " + timeout.toMillis() + " ms",
+                simulation.fabric().limitIdleTime(host.machine(), timeout.toNanos()));
+    }
+
+    /** {@return the size of all UDP and TCP packets so far, with their headers} */
+    public long sentBytes() {
+        return simulation.fabric().sentBytes();
     }
 
     private static BiPredicate<Machine, Machine> linksOf(Host host) {

@@ -7,9 +7,11 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.DefaultChannelConfig;
 
-/** Accepts and ignores socket options, and keeps all buffers on the heap, where those of a killed process are collected. */
+/** Ignores socket options other than a linger time of 0, and keeps all buffers on the heap, where those of a killed process are collected. */
 class VirtualChannelConfig extends DefaultChannelConfig {
     private static final ByteBufAllocator HEAP = new UnpooledByteBufAllocator(false, true);
+
+    private boolean abortsOnClose;
 
     VirtualChannelConfig(Channel channel) {
         super(channel);
@@ -17,8 +19,15 @@ class VirtualChannelConfig extends DefaultChannelConfig {
 
     @Override
     public <T> boolean setOption(ChannelOption<T> option, T value) {
+        if (option.equals(ChannelOption.SO_LINGER)) {
+            abortsOnClose = value.equals(0);
+        }
         super.setOption(option, value);
         return true;
+    }
+
+    boolean abortsOnClose() {
+        return abortsOnClose;
     }
 
     @Override

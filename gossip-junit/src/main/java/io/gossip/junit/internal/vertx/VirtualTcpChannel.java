@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class VirtualTcpChannel extends VirtualChannel {
     private record Attempt(ChannelPromise promise, @Nullable ScheduledFuture<?> timeout) {}
 
-    private final ChannelConfig config = new VirtualChannelConfig(this);
+    private final VirtualChannelConfig config = new VirtualChannelConfig(this);
     private @Nullable TcpSocket socket;
     private @Nullable Attempt attempt;
     private boolean awaitsSpace;
@@ -169,7 +169,9 @@ final class VirtualTcpChannel extends VirtualChannel {
 
     @Override
     void closeSocket() {
-        if (socket != null) {
+        if (socket != null && config.abortsOnClose()) {
+            socket.abort();
+        } else if (socket != null) {
             socket.close();
         }
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.junit.Fault;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.vertx.Sockets;
 import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -22,6 +23,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks with the sockets of Vert.x that simulated connections behave as those of Linux do. */
@@ -62,6 +64,10 @@ class TcpTest {
                             .closeHandler(closed -> clientEvents.add("closed"))));
             simulation.await(attempt::isComplete);
             return attempt;
+        }
+
+        Connection connection() {
+            return simulation.network().connections(client.host(), server.host(), Port.BUS).get(0);
         }
 
         Future<Void> write(NetSocket socket, byte[] bytes) {
@@ -230,6 +236,67 @@ class TcpTest {
             pair.server.host().block(Port.BUS);
             pair.server.kill();
             assertThat(pair.connect().cause()).isInstanceOf(ConnectTimeoutException.class);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aDroppedConnectionStallsSilentlyWhileAnotherWorks(Connection.Direction direction) {
+        withPair(pair -> {
+            NetSocket dropped = pair.connect().result();
+            NetSocket other = pair.connect().result();
+            pair.connection().drop(direction);
+
+            Future<Void> stalled = pair.write(dropped, randomBytes(1_000_000));
+            pair.simulation.sleep(ofMinutes(1));
+            int arrived = pair.received.length();
+            assertThat(arrived > 0).isEqualTo(direction == Connection.Direction.TO_CLIENT);
+
+            pair.write(other, randomBytes(10));
+            pair.simulation.await(() -> pair.received.length() == arrived + 10);
+            assertThat(stalled.isComplete()).isFalse();
+            assertThat(pair.clientEvents).isEmpty();
+        });
+    }
+
+    @Test
+    void aFirewallForgetsOnlyIdleConnectionsAndForGood() {
+        withPair(pair -> {
+            NetSocket idle = pair.connect().result();
+            NetSocket busy = pair.connect().result();
+            Fault firewall = pair.simulation.network().forgetIdleConnections(pair.server.host(), ofSeconds(30));
+            for (int i = 0; i < 3; i++) {
+                pair.simulation.sleep(ofSeconds(29));
+                pair.write(busy, randomBytes(1));
+            }
+            firewall.end();
+
+            pair.write(idle, randomBytes(100));
+            pair.simulation.sleep(ofMinutes(1));
+
+            assertThat(pair.received.length()).isEqualTo(3);
+            assertThat(pair.clientEvents).isEmpty();
+        });
+    }
+
+    @Test
+    void anAbortWaitsForNoFlushAndDiscardsWhatIsUnsent() {
+        withPair(pair -> {
+            NetSocket socket = pair.connect().result();
+            Fault cut = pair.simulation.network().cut(pair.client.host(), pair.server.host());
+            Future<Void> stalled = pair.write(socket, randomBytes(1_000_000));
+            pair.client.call(vertx -> socket.close());
+            pair.simulation.sleep(ofSeconds(1));
+            assertThat(pair.clientEvents).isEmpty();
+
+            Sockets.abort(socket);
+            pair.simulation.sleep(ofMillis(10));
+            assertThat(pair.clientEvents).contains("closed");
+            assertThat(stalled.failed()).isTrue();
+
+            cut.end();
+            pair.simulation.sleep(ofMinutes(1));
+            assertThat(pair.received.length()).isZero();
         });
     }
 }
