@@ -12,6 +12,7 @@ import io.gossip.core.engine.Step;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.wire.ProtocolVersion;
@@ -164,7 +165,8 @@ final class EngineDriver {
     void begin(boolean isClusterManager) {
         log.started(options.getClusterId());
         health.address().check();
-        announce(ReservedKeys.CAN, engine.config().abilities());
+        String abilities = engine.config().abilities();
+        announce(ReservedKeys.CAN, abilities.isEmpty() ? Member.RESUME : abilities + "," + Member.RESUME);
         announce(ReservedKeys.PROTOCOL, ProtocolVersion.codes());
         String zone = options.getZone();
         if (zone != null) {

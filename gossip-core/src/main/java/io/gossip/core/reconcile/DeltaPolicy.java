@@ -26,4 +26,21 @@ public interface DeltaPolicy {
      * Returns whether a key must be omitted from deltas. The peer's max version still advances past the key's version.
      */
     boolean withholds(String key);
+
+    /**
+     * Returns whether a state is sent as if its older tombstones had been collected, so that their real collection cannot
+     * restart a long transfer. Its node deltas then omit the tombstones up to the last GC version that they state. The
+     * default is {@code false}.
+     */
+    default boolean collectsAhead(NodeState node) {
+        return false;
+    }
+
+    /**
+     * Returns the unsigned last GC version with which the transfer of a state begins, if it {@linkplain #collectsAhead is
+     * collected ahead}. It must be the state's own, which is the default, or a result of {@link NodeState#lastGcVersionAfter}.
+     */
+    default long resetVersion(NodeState node) {
+        return node.lastGcVersion();
+    }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.reconcile;
 
+import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.EntryVisitor;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
@@ -19,6 +20,10 @@ final class NodeDeltaBuilder implements EntryVisitor {
     private final ByteBudget budget;
     private final DeltaPolicy policy;
     private final List<KeyMutation> mutations = new ArrayList<>();
+
+    /** The receiver would discard the tombstones up to this unsigned version, and see no progress in a datagram of them. */
+    private final long collectedVersion;
+
     private boolean endsWithheld;
     private boolean isBudgetExhausted;
     private boolean isTruncated;
@@ -27,7 +32,11 @@ final class NodeDeltaBuilder implements EntryVisitor {
 
     NodeDeltaBuilder(NodeState node, long lastGcVersion, long fromVersion, ByteBudget budget, DeltaPolicy policy) {
         this.node = node;
-        this.head = new NodeHead(node.identity(), lastGcVersion, fromVersion);
+        boolean collectsAhead = policy.collectsAhead(node);
+        long resetVersion = collectsAhead && fromVersion == 0 ? policy.resetVersion(node) : 0;
+        long stated = Long.compareUnsigned(resetVersion, lastGcVersion) > 0 ? resetVersion : lastGcVersion;
+        this.head = new NodeHead(node.identity(), stated, fromVersion);
+        this.collectedVersion = collectsAhead ? stated : 0;
         this.budget = budget;
         this.policy = policy;
     }
@@ -67,7 +76,7 @@ final class NodeDeltaBuilder implements EntryVisitor {
             endsWithheld = maxVersion != node.maxVersion();
             return true;
         }
-        endsWithheld = policy.withholds(mutation.key());
+        endsWithheld = isCollected(mutation) || policy.withholds(mutation.key());
         // Receivers reject the whole message if its versions do not increase.
         if (endsWithheld || Long.compareUnsigned(mutation.version(), maxVersion) <= 0) {
             return true;
@@ -86,6 +95,11 @@ final class NodeDeltaBuilder implements EntryVisitor {
         mutations.add(mutation);
         maxVersion = mutation.version();
         return true;
+    }
+
+    private boolean isCollected(KeyMutation mutation) {
+        return mutation.status() == EntryStatus.TOMBSTONE
+                && Long.compareUnsigned(mutation.version(), collectedVersion) <= 0;
     }
 
     private boolean add(KeyMutation mutation, int keyBytes, int valueBytes) {

@@ -391,6 +391,29 @@ public final class NodeState {
     }
 
     /**
+     * Computes the last GC version that this state would have without its older tombstones. The result stays below the version
+     * of any expiring value that is not yet covered, and the state is not changed.
+     *
+     * @param ageNanos the time after which a tombstone counts as collected
+     * @param nowNanos the current monotonic time
+     * @return a version from the last GC version on, unsigned
+     */
+    public long lastGcVersionAfter(long ageNanos, long nowNanos) {
+        long version = lastGcVersion();
+        StoredEntry entry =
+                entryCount() == visibleKeys() ? null : entries.byVersion().firstNewerThan(version);
+        for (; entry != null && !entry.isNewerThan(maxVersion()); entry = entry.newer) {
+            if (entry.ticket != null) {
+                if (entry.isVisible() || !entry.ticket.isDue(ageNanos, nowNanos)) {
+                    break;
+                }
+                version = entry.version();
+            }
+        }
+        return version;
+    }
+
+    /**
      * Keeps a tombstone that was read ahead for another grace period, and returns whether it did. Until the max version or
      * the last GC version has reached the tombstone, nothing else stops a lagging sender from bringing the key back.
      */

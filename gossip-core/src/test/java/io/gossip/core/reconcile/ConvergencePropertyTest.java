@@ -34,7 +34,9 @@ class ConvergencePropertyTest {
     private final List<Map<String, String>> expected = new ArrayList<>();
     private final List<NodeDelta> late = new ArrayList<>();
     private final DeltaBuilder builder = new DeltaBuilder();
+    private final StubDeltaPolicy policy = new StubDeltaPolicy();
     private long now;
+    private int deltasAhead;
 
     @ParameterizedTest
     @MethodSource("io.gossip.core.RandomSeeds#seeds")
@@ -54,6 +56,14 @@ class ConvergencePropertyTest {
                 settle(random);
             }
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.gossip.core.RandomSeeds#seeds")
+    void replicasConvergeIfTransfersCollectAhead(long randomSeed) {
+        policy.aheadAgeNanos = 1;
+        replicasConvergeToTheirOwners(randomSeed);
+        assertThat(deltasAhead).isPositive();
     }
 
     private void setUp() {
@@ -91,9 +101,15 @@ class ConvergencePropertyTest {
     }
 
     private void pull(int to, int from, int budget, Random random) {
+        policy.nowNanos = now;
         Digest digest = Digest.of(replicas.get(to), node -> true);
-        Delta delta =
-                builder.build(replicas.get(from), digest, new CountingBudget(budget), new StubDeltaPolicy(), random);
+        Delta delta = builder.build(replicas.get(from), digest, new CountingBudget(budget), policy, random);
+        for (NodeDelta sent : delta.nodeDeltas()) {
+            int owner = identities.indexOf(sent.identity());
+            long collected =
+                    Math.max(copy(from, owner).lastGcVersion(), copy(to, owner).lastGcVersion());
+            deltasAhead += sent.lastGcVersion() > collected ? 1 : 0;
+        }
         if (random.nextInt(4) == 0) {
             late.addAll(delta.nodeDeltas());
         }

@@ -12,6 +12,21 @@ final class StubDeltaPolicy implements DeltaPolicy {
     final Map<String, Standing> standings = new HashMap<>();
     final Set<String> withheld = new HashSet<>();
 
+    /** The age at which tombstones are collected ahead; 0 if they are not. */
+    long aheadAgeNanos;
+
+    long nowNanos;
+
+    @Override
+    public boolean collectsAhead(NodeState node) {
+        return aheadAgeNanos > 0;
+    }
+
+    @Override
+    public long resetVersion(NodeState node) {
+        return node.lastGcVersionAfter(aheadAgeNanos, nowNanos);
+    }
+
     @Override
     public Standing standingOf(NodeState node) {
         return standings.getOrDefault(node.identity().nodeId(), Standing.NORMAL);

@@ -102,6 +102,17 @@ class GarbageCollectionTest {
     }
 
     @Test
+    void looksAheadOverOldTombstonesButNotOverExpiringValues() {
+        other.apply(delta("other", 0, 0, tombstone("a", 1), set("b", "", 2), tombstone("c", 3)), START);
+        other.apply(delta("other", 0, 3, tombstone("d", 4), ttl("e", "", 5), tombstone("f", 6)), START + SECOND);
+
+        assertThat(other.lastGcVersionAfter(5 * SECOND, START + 4 * SECOND)).isZero();
+        assertThat(other.lastGcVersionAfter(5 * SECOND, START + 5 * SECOND)).isEqualTo(3);
+        assertThat(other.lastGcVersionAfter(5 * SECOND, START + 9 * SECOND)).isEqualTo(4);
+        assertThat(other.entryCount()).isEqualTo(6);
+    }
+
+    @Test
     void emptyCollectionDoesNotStartTheInterval() {
         own.setWithTtl("a", "", START);
         assertThat(collect(9)).isEmpty();

@@ -15,6 +15,7 @@ enum Deviation {
     MISSED_DELETIONS("during a reset, deltas from peers with a lower GC version are ignored"),
     CONTINUED_RESET(
             "a delta for a peer in the middle of a reset states the peer's GC version, if the sender has reached it"),
+    COLLECTED_AHEAD("the transfer of a Java member's large state omits tombstones that are half a grace period old"),
     BARE_NODE_OPERATION("a node operation without further operations does not reset a state"),
     HEARTBEAT_SURVIVES_RESET("a reset discards the keys but keeps the heartbeat"),
     DELETED_STAYS_DELETED("deleteAfterTtl does not bring a deleted key back"),

@@ -104,6 +104,44 @@ class DeviationsTest {
         assertThat(own(twins.java())).isEqualTo(own(twins.rust()));
     }
 
+    /** Demonstrates {@link Deviation#COLLECTED_AHEAD}. */
+    @Test
+    void javaOmitsOldTombstonesFromALargeTransfer(InteropCluster cluster) {
+        TwinMembers twins = twins(cluster);
+        send(twins, SEED_NODE, syn(beat(SEED_NODE, 1), beat(OTHER, 1)));
+        List<KeyMutation> entries = List.of(
+                new KeyMutation("gossip:can", "resume", 1, EntryStatus.SET),
+                new KeyMutation("deleted", "", 2, EntryStatus.TOMBSTONE),
+                new KeyMutation("a", "a".repeat(25_000), 3, EntryStatus.SET),
+                new KeyMutation("b", "b".repeat(25_000), 4, EntryStatus.SET),
+                new KeyMutation("c", "c".repeat(25_000), 5, EntryStatus.SET));
+        for (KeyMutation entry : entries) {
+            send(twins, SEED_NODE, ack(new NodeDelta(OTHER, 0, entry.version() - 1, List.of(entry), entry.version())));
+        }
+        twins.advance(INTERVAL, GRACE_ROUNDS * 3 / 4);
+
+        TwinMembers.Answers answers = twins.receive(GossipPacket.of(
+                SEED_NODE.gossipAddress(),
+                twins.identity().gossipAddress(),
+                ProtocolVersion.V0,
+                syn(beat(SEED_NODE, 2))));
+
+        assertThat(aboutOther(answers.rust()).lastGcVersion()).isZero();
+        assertThat(aboutOther(answers.rust()).mutations()).contains(entries.get(1));
+        assertThat(aboutOther(answers.java()).lastGcVersion()).isEqualTo(2);
+        assertThat(aboutOther(answers.java()).mutations())
+                .contains(entries.get(0))
+                .doesNotContain(entries.get(1));
+    }
+
+    private static NodeDelta aboutOther(List<GossipPacket> responses) {
+        Message.SynAck response = (Message.SynAck) responses.get(0).decode().message();
+        return response.delta().nodeDeltas().stream()
+                .filter(delta -> delta.identity().equals(OTHER))
+                .findFirst()
+                .orElseThrow();
+    }
+
     private static void deleteOne(TwinMembers twins, String key) {
         twins.write(subject -> {
             subject.set(key, "value");

@@ -3,23 +3,37 @@ package io.gossip.core.internal.dissemination;
 
 import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.engine.Profile;
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.encoding.GossipWireFormat;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
+import io.gossip.core.internal.table.Member;
 import io.gossip.core.reconcile.DeltaPolicy;
 import io.gossip.core.state.NodeState;
+import java.util.List;
 
-/** Decides which members a delta may contain, and which keys it must omit. */
+/**
+ * Decides which members a delta may contain, and which keys it must omit.
+ *
+ * <p>A transfer starts over whenever a sender's last GC version passes the receiver's, and under steady deletions that happens in
+ * every round. A long transfer therefore begins with the last GC version that the sender will have half a grace period later. To
+ * the receiver, the sender looks like a member with a shorter grace period. Delaying the collection instead would need every member
+ * to know of the transfer, and to keep tombstones for longer.
+ */
 public final class DeltaContentPolicy implements DeltaPolicy {
     private final MemberLifecycleRegistry members;
+    private final EffectBuffer effects;
     private final EngineCounters counters;
     private final boolean protectsRustPeers;
     private GossipAddress target;
     private boolean mentionedOnly;
 
-    DeltaContentPolicy(MemberLifecycleRegistry members, EngineCounters counters) {
+    DeltaContentPolicy(MemberLifecycleRegistry members, EffectBuffer effects, EngineCounters counters) {
         this.members = members;
+        this.effects = effects;
         this.counters = counters;
         this.target = members.self.identity().gossipAddress();
         this.protectsRustPeers = members.config().profile() == Profile.INTEROP;
@@ -65,6 +79,24 @@ public final class DeltaContentPolicy implements DeltaPolicy {
             return true;
         }
         return false;
+    }
+
+    /** At least the owner must be able to continue a transfer from above its own last GC version, which chitchat is not. */
+    @Override
+    public boolean collectsAhead(NodeState node) {
+        return isLarge(node)
+                && List.of(node.value(ReservedKeys.CAN).orElse("").split(",", -1))
+                        .contains(Member.RESUME);
+    }
+
+    @Override
+    public long resetVersion(NodeState node) {
+        return node.lastGcVersionAfter(members.config().tombstoneGrace().toNanos() / 2, effects.nowNanos());
+    }
+
+    /** Returns whether the keys and values of a state exceed the largest datagram. */
+    static boolean isLarge(NodeState node) {
+        return node.stateBytes() > GossipWireFormat.MAX_DATAGRAM_BYTES;
     }
 
     /** Returns whether a key starts with a non-ASCII character, which stops a chitchat node that receives it. */

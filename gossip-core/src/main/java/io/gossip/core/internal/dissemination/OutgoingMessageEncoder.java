@@ -73,7 +73,7 @@ public final class OutgoingMessageEncoder {
         this.writer = DatagramWriter.borrowing(members.config().maxDatagramBytes());
         this.digest = new V0V1DigestWriter(members, effects, counters, random, needsFullDigests);
         this.compact = new CompactHandshakeDigestFactory(members, effects, counters, random);
-        this.policy = new DeltaContentPolicy(members, counters);
+        this.policy = new DeltaContentPolicy(members, effects, counters);
         this.paths = new PeerPathMtuTable(members, effects, counters, describeKey);
     }
 
@@ -278,6 +278,9 @@ public final class OutgoingMessageEncoder {
         beginUnasked(version);
         int maxBytes = members.config().maxDatagramBytes();
         int limitBytes = paths.limitBytes(target, maxBytes);
+        if (asks && isDownloading(member, ownFromVersion)) {
+            limitBytes = Math.min(limitBytes, UNFRAGMENTED_BYTES);
+        }
         ByteBudget budget = beginReceipt(member, limitBytes);
         if (asks) {
             Map<NodeState, Long> from = Map.of(members.self, ownFromVersion);
@@ -296,6 +299,13 @@ public final class OutgoingMessageEncoder {
         }
         writer.endDelta();
         return writer.finish();
+    }
+
+    /** Returns whether a member is still fetching the local state, of which full receipt requests would send it a second copy. */
+    private boolean isDownloading(TrackedMember member, long ownVersion) {
+        return DeltaContentPolicy.isLarge(members.self)
+                && (Long.compareUnsigned(ownVersion, member.localVersionAtAdmission()) < 0
+                        || Long.compareUnsigned(ownVersion, members.self.lastGcVersion()) < 0);
     }
 
     private ByteBudget beginReceipt(TrackedMember member, int maxBytes) {
