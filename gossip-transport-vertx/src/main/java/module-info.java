@@ -20,7 +20,8 @@ module io.gossip.transport {
     exports io.gossip.transport.tls;
     exports io.gossip.transport.internal.environment to
             io.gossip.cluster,
-            io.gossip.consistent;
+            io.gossip.consistent,
+            io.gossip.messaging;
     exports io.gossip.transport.internal.logging to
             io.gossip.cluster,
             io.gossip.common,

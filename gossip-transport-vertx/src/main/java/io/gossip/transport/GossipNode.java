@@ -569,6 +569,11 @@ public final class GossipNode {
         }
 
         @Override
+        public void execute(Runnable task) {
+            context.run(task);
+        }
+
+        @Override
         public MemberTable members() {
             return driver.members();
         }

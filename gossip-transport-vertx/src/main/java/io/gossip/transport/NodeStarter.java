@@ -104,7 +104,7 @@ final class NodeStarter {
             Transport transport,
             @Nullable MemberStore store,
             ClusterManagerAddressHints addressHints) {
-        NodeEventLoopContext context = NodeEventLoopContext.create(vertx);
+        NodeEventLoopContext context = NodeEventLoopContext.create(vertx, Environment.of(vertx)::nanoTime);
         Environment environment = Environment.of(vertx);
         NodeStarter start = new NodeStarter(
                 context,

@@ -31,7 +31,7 @@ class GroupCommitStoreWriterTest {
     private static final GroupCommitStoreWriter.Limits NO_TIMEOUTS = limits(LONG_MILLIS, LONG_MILLIS);
 
     private final Vertx vertx = Vertx.vertx();
-    private final NodeEventLoopContext context = NodeEventLoopContext.create(vertx);
+    private final NodeEventLoopContext context = NodeEventLoopContext.create(vertx, System::nanoTime);
     private final BlockingStore store = new BlockingStore();
     private final RecordingLogger logger = new RecordingLogger();
 

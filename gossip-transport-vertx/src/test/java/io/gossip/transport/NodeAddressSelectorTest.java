@@ -402,7 +402,7 @@ class NodeAddressSelectorTest {
                         .map(ip -> FakeNetworkRoutes.ip(ip).getAddress())
                         .toList())
                 : Future.failedFuture(new UnknownHostException(host));
-        NodeEventLoopContext context = NodeEventLoopContext.create(vertx);
+        NodeEventLoopContext context = NodeEventLoopContext.create(vertx, System::nanoTime);
         NodeStarter start = new NodeStarter(
                 context,
                 options,

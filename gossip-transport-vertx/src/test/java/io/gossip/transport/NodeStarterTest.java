@@ -49,7 +49,7 @@ class NodeStarterTest {
     }
 
     private Future<GossipNode> start(GossipNodeOptions options, HostResolver resolver) {
-        NodeEventLoopContext context = NodeEventLoopContext.create(fixture.vertx);
+        NodeEventLoopContext context = NodeEventLoopContext.create(fixture.vertx, System::nanoTime);
         NodeStarter start = new NodeStarter(
                 context,
                 options,

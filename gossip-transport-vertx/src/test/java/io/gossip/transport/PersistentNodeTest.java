@@ -474,7 +474,7 @@ class PersistentNodeTest {
 
     private Future<GossipNode> start(
             GossipNodeOptions options, InstantSource clock, Map<String, String> configured, Transport transport) {
-        NodeEventLoopContext context = NodeEventLoopContext.create(fixture.vertx);
+        NodeEventLoopContext context = NodeEventLoopContext.create(fixture.vertx, System::nanoTime);
         NodeStarter start = new NodeStarter(
                 context,
                 options,

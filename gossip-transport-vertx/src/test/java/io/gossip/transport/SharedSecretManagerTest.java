@@ -25,7 +25,7 @@ class SharedSecretManagerTest {
     private static final String TWO = "2".repeat(40);
 
     private final Vertx vertx = Vertx.vertx();
-    private final NodeEventLoopContext context = NodeEventLoopContext.create(vertx);
+    private final NodeEventLoopContext context = NodeEventLoopContext.create(vertx, System::nanoTime);
     private final RecordingLogger log = new RecordingLogger();
     private final List<String> announced = new ArrayList<>();
     private final List<String> logged = new ArrayList<>();

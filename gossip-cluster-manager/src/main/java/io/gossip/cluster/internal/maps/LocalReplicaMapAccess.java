@@ -250,7 +250,7 @@ public final class LocalReplicaMapAccess {
      */
     private void submit(Consumer<@Nullable ClusterAccess> task, Promise<?> result, long bytes, Runnable onDropped) {
         try {
-            context.runOnContext(later -> {
+            NodeInternals.of(node).execute(() -> {
                 maps.wake();
                 if (held.isEmpty() && maps.isUpToDate()) {
                     start(task, result);

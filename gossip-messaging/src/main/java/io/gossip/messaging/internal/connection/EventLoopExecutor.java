@@ -2,9 +2,12 @@
 package io.gossip.messaging.internal.connection;
 
 import io.gossip.messaging.internal.vertx.Contexts;
+import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.vertx.WorkQueue;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +26,7 @@ public record EventLoopExecutor(Context context, boolean followsCaller, Supplier
 
     public <T> Future<T> callWithPromise(Consumer<Promise<T>> work) {
         Promise<T> promise = Promise.promise();
-        boolean isAccepted = Contexts.offer(context, () -> {
+        boolean isAccepted = offer(() -> {
             try {
                 work.accept(promise);
             } catch (RuntimeException refused) {
@@ -34,6 +37,16 @@ public record EventLoopExecutor(Context context, boolean followsCaller, Supplier
             return Future.failedFuture(closed.get());
         }
         return relay(promise.future());
+    }
+
+    /** Runs a task after the earlier calls, and returns false instead if the loop has ended. */
+    public boolean offer(Runnable task) {
+        try {
+            WorkQueue.of(context, Environment.of(context.owner())::nanoTime).execute(task);
+            return true;
+        } catch (RejectedExecutionException ended) {
+            return false;
+        }
     }
 
     /** {@return a future with the same outcome, on the context that the caller expects} */

@@ -172,7 +172,7 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
             }
             wake();
         } else {
-            Contexts.offer(loop.context(), () -> {
+            loop.offer(() -> {
                 synchronized (this) {
                     change.run();
                 }
@@ -286,7 +286,7 @@ final class ReceivedMessageStream<T> implements ReadStream<T> {
             if (isOnLoop) {
                 bookkeeping.run();
             } else {
-                Contexts.offer(loop.context(), () -> {
+                loop.offer(() -> {
                     if (!ended) {
                         bookkeeping.run();
                     }

@@ -100,6 +100,13 @@ public abstract class NodeInternals {
     /** Returns the source of promises and executors that keep the caller's code off a dedicated event loop. */
     public abstract CallerContextDispatcher callbacks();
 
+    /**
+     * Runs work of the application on the node's context, in order with the calls to the node, and without delaying its timers.
+     *
+     * @throws java.util.concurrent.RejectedExecutionException if the event loop has ended
+     */
+    public abstract void execute(Runnable task);
+
     /** Returns the node's member table, which may be read only on the node's context. */
     public abstract MemberTable members();
 

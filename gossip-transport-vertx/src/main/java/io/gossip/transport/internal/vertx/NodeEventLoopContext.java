@@ -19,6 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,21 +33,27 @@ import org.jspecify.annotations.Nullable;
 public final class NodeEventLoopContext implements TimerScheduler, GossipRoundScheduler.NanoTimers {
     private final VertxInternal vertx;
     private final ContextInternal context;
+    private final WorkQueue calls;
     private final CloseFuture parent;
     private final CallerContextDispatcher callbacks;
     private @Nullable Closeable hook;
     private @Nullable ContextInternal application;
 
     private NodeEventLoopContext(
-            VertxInternal vertx, ContextInternal context, CloseFuture parent, CallerContextDispatcher callbacks) {
+            VertxInternal vertx,
+            ContextInternal context,
+            CloseFuture parent,
+            CallerContextDispatcher callbacks,
+            LongSupplier nanoClock) {
         this.vertx = vertx;
         this.context = context;
+        this.calls = WorkQueue.of(context, nanoClock);
         this.parent = parent;
         this.callbacks = callbacks;
     }
 
     /** Creates a context on the caller's event loop if there is one, and otherwise on the next event loop. */
-    public static NodeEventLoopContext create(Vertx vertx) {
+    public static NodeEventLoopContext create(Vertx vertx, LongSupplier nanoClock) {
         VertxInternal owner = (VertxInternal) vertx;
         ContextInternal caller = ContextInternal.current();
         boolean ofThisVertx = caller != null && caller.owner() == owner;
@@ -58,7 +65,7 @@ public final class NodeEventLoopContext implements TimerScheduler, GossipRoundSc
         }
         CloseFuture parent = caller != null && ofThisVertx ? caller.closeFuture() : owner.closeFuture();
         return new NodeEventLoopContext(
-                owner, builder.build(), parent, CallerContextDispatcher.of(ofThisVertx ? caller : null));
+                owner, builder.build(), parent, CallerContextDispatcher.of(ofThisVertx ? caller : null), nanoClock);
     }
 
     public CallerContextDispatcher callbacks() {
@@ -95,9 +102,9 @@ public final class NodeEventLoopContext implements TimerScheduler, GossipRoundSc
         return context.nettyEventLoop().isShuttingDown();
     }
 
-    /** Runs the task later on the context, never before this method has returned. */
+    /** Runs the task in the {@link WorkQueue} of the context, never before this method has returned. */
     public void run(Runnable task) {
-        context.runOnContext(ignored -> task.run());
+        calls.execute(task);
     }
 
     /**
