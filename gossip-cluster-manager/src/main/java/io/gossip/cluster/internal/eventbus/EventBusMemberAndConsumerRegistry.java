@@ -7,6 +7,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
+import io.gossip.transport.internal.timer.TimerScheduler;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.NodeListener;
 import io.vertx.core.spi.cluster.RegistrationInfo;
@@ -14,6 +15,8 @@ import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +35,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A member is <em>present</em> while it is live and has joined the bus. Only the consumers of present members are
  * returned. The address of a member stays available for longer, so that a reply in flight can still be delivered.
  *
+ * <p>An update lists all consumers of an address, so one update per change would take quadratic time. But the bus routes to members,
+ * and uses their numbers of consumers only as weights. For a <em>crowded</em> address, changes of the weights therefore share one
+ * delayed update. A member's first and last consumer are always reported at once.
+ *
  * <p><b>Threads:</b> confined to the context of the node, except for {@link #present}.
  */
 public final class EventBusMemberAndConsumerRegistry {
@@ -41,13 +48,23 @@ public final class EventBusMemberAndConsumerRegistry {
     /** Spares the many connections of a joining member a check of the other end. */
     private static final long ESTABLISHED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private static final int CROWDED_CONSUMERS = 256;
+    private static final long WEIGHT_DELAY_MILLIS = 500;
+
     private static final Member.Key<JoinAcknowledgement> ACKNOWLEDGEMENT = new Member.Key<>(
             EventBusReservedKeys.JOIN_ACKNOWLEDGEMENT,
             value -> value == null ? JoinAcknowledgement.NONE : JoinAcknowledgement.read(value));
 
+    /** What has changed about an address: the members that consume it, or only their numbers of consumers. */
+    private enum Change {
+        MEMBERS,
+        WEIGHTS
+    }
+
     private final MemberTable members;
     private final String ownNodeId;
     private final LongSupplier nanoClock;
+    private final TimerScheduler timers;
 
     /** The Vert.x node ids of the members that the listeners know as present. */
     private final Map<NodeIdentity, String> notified = new TreeMap<>();
@@ -60,7 +77,16 @@ public final class EventBusMemberAndConsumerRegistry {
 
     private final Map<String, Set<Member>> byAddress = new HashMap<>();
     private final LocalConsumerIdTable localOnly = new LocalConsumerIdTable();
-    private final Set<String> changedAddresses = new LinkedHashSet<>();
+
+    /** The addresses whose last update listed more than {@link #CROWDED_CONSUMERS}. */
+    private final Set<String> crowded = new HashSet<>();
+
+    /** The changes of the current step. It is replaced after use, because clearing takes as long as its largest size. */
+    private Map<String, Change> changes = new LinkedHashMap<>();
+
+    /** The crowded addresses that wait for an update. A timer runs while there are any. */
+    private final Set<String> delayed = new LinkedHashSet<>();
+
     private final List<Runnable> membershipNotifications = new ArrayList<>();
     private boolean isAcknowledgementDue;
     private boolean hasProgress;
@@ -69,9 +95,10 @@ public final class EventBusMemberAndConsumerRegistry {
     private volatile @Nullable RegistrationListener keyedRoutes;
     private volatile @Nullable NodeListener nodeListener;
 
-    public EventBusMemberAndConsumerRegistry(MemberTable members, LongSupplier nanoClock) {
+    public EventBusMemberAndConsumerRegistry(MemberTable members, LongSupplier nanoClock, TimerScheduler timers) {
         this.members = members;
         this.nanoClock = nanoClock;
+        this.timers = timers;
         this.ownNodeId = nodeId(members.self());
     }
 
@@ -195,7 +222,7 @@ public final class EventBusMemberAndConsumerRegistry {
             }
             keys.changes().forEach(change -> keyChanged(member, change.key(), Member.valueOf(change)));
             if (keys.concerns(EventBusReservedKeys.CLOSING)) {
-                changedAddresses.addAll(consumersOf(member).keySet());
+                allAddressesChanged(member);
             }
             hasProgress |= member.announces(EventBusReservedKeys.NODE)
                     && isOther(member)
@@ -230,6 +257,7 @@ public final class EventBusMemberAndConsumerRegistry {
 
     private void setConsumers(Member member, String address, @Nullable String numbers) {
         Map<String, String> own = consumers.computeIfAbsent(member, same -> new HashMap<>());
+        boolean hadConsumers = own.containsKey(address);
         if (numbers == null) {
             own.remove(address);
             byAddress.computeIfPresent(address, (same, owners) -> {
@@ -241,8 +269,20 @@ public final class EventBusMemberAndConsumerRegistry {
             byAddress.computeIfAbsent(address, same -> new LinkedHashSet<>()).add(member);
         }
         if (notified.containsKey(member.identity())) {
-            changedAddresses.add(address);
+            addressChanged(address, hadConsumers && numbers != null);
         }
+    }
+
+    private void addressChanged(String address, boolean hasSameMembers) {
+        if (hasSameMembers) {
+            changes.putIfAbsent(address, Change.WEIGHTS);
+        } else {
+            changes.put(address, Change.MEMBERS);
+        }
+    }
+
+    private void allAddressesChanged(Member member) {
+        consumersOf(member).keySet().forEach(address -> changes.put(address, Change.MEMBERS));
     }
 
     /** {@return whether the member's presence differed from what the listeners knew} */
@@ -253,7 +293,7 @@ public final class EventBusMemberAndConsumerRegistry {
             return false;
         }
         notified.compute(member.identity(), (same, former) -> isPresent ? nodeId : null);
-        changedAddresses.addAll(consumersOf(member).keySet());
+        allAddressesChanged(member);
         NodeListener listener = nodeListener;
         if (listener != null && isOther(member)) {
             membershipNotifications.add(isPresent ? () -> listener.nodeAdded(nodeId) : () -> listener.nodeLeft(nodeId));
@@ -263,23 +303,48 @@ public final class EventBusMemberAndConsumerRegistry {
 
     // Runs once per step. An update has all consumers of an address, because the bus replaces its list with it.
     private void notifyListeners() {
-        List<String> addresses = List.copyOf(changedAddresses);
-        changedAddresses.clear();
-        update(keyedRoutes, addresses);
-        update(registrationListener, addresses);
+        Map<String, Change> due = changes;
+        changes = new LinkedHashMap<>();
+        due.keySet().forEach(address -> update(keyedRoutes, address));
+        due.forEach((address, change) -> {
+            if (change == Change.WEIGHTS && crowded.contains(address)) {
+                updateBusLater(address);
+            } else {
+                updateBus(address);
+            }
+        });
         List<Runnable> notifications = List.copyOf(membershipNotifications);
         membershipNotifications.clear();
         notifications.forEach(Runnable::run);
     }
 
-    private void update(@Nullable RegistrationListener listener, List<String> addresses) {
-        if (listener != null) {
-            for (String address : addresses) {
-                if (listener.wantsUpdatesFor(address)) {
-                    listener.registrationsUpdated(new RegistrationUpdateEvent(address, registrations(address)));
-                }
-            }
+    private void updateBusLater(String address) {
+        if (delayed.isEmpty()) {
+            timers.setTimer(WEIGHT_DELAY_MILLIS, () -> {
+                List<String> due = List.copyOf(delayed);
+                delayed.clear();
+                due.forEach(this::updateBus);
+            });
         }
+        delayed.add(address);
+    }
+
+    private void updateBus(String address) {
+        if (update(registrationListener, address) > CROWDED_CONSUMERS) {
+            crowded.add(address);
+        } else {
+            crowded.remove(address);
+        }
+    }
+
+    /** {@return the number of consumers that the listener was given} */
+    private int update(@Nullable RegistrationListener listener, String address) {
+        if (listener == null || !listener.wantsUpdatesFor(address)) {
+            return 0;
+        }
+        List<RegistrationInfo> all = registrations(address);
+        listener.registrationsUpdated(new RegistrationUpdateEvent(address, all));
+        return all.size();
     }
 
     /**
@@ -305,8 +370,9 @@ public final class EventBusMemberAndConsumerRegistry {
 
     /** Adds or removes a local-only consumer, which is not announced to other members. */
     public void localOnly(String address, long number, boolean added) {
+        boolean hadConsumers = !localOnly.of(address).isEmpty();
         localOnly.change(address, number, added);
-        changedAddresses.add(address);
+        addressChanged(address, hadConsumers && !localOnly.of(address).isEmpty());
         notifyListeners();
     }
 

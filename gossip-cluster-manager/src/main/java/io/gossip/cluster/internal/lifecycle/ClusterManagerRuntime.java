@@ -32,6 +32,7 @@ import io.gossip.transport.internal.node.LoopWatch;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
 import io.gossip.transport.internal.vertx.DedicatedEventLoop;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Closeable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -155,8 +156,11 @@ public final class ClusterManagerRuntime {
         return loop.start(() -> NodeInternals.startEmbedded(vertx, withPeerPort, addressHints)
                 .compose(node -> Future.succeededFuture()
                         .compose(started -> {
+                            Context context = vertx.getOrCreateContext();
                             EventBusMemberAndConsumerRegistry members = new EventBusMemberAndConsumerRegistry(
-                                    NodeInternals.of(node).members(), environment::nanoTime);
+                                    NodeInternals.of(node).members(),
+                                    environment::nanoTime,
+                                    (millis, task) -> TimerHandleFactory.setTimer(context, millis, task));
                             onCreated.accept(members);
                             return new ClusterManagerRuntime(vertx, loop, node, members).observeCluster();
                         })

@@ -10,8 +10,12 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.state.KeyChange;
 import io.vertx.core.spi.cluster.NodeListener;
+import io.vertx.core.spi.cluster.RegistrationListener;
+import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +23,12 @@ class EventBusMemberAndConsumerRegistryTest implements NodeListener {
     private final NodeIdentity other = new NodeIdentity("b", 1, GossipAddress.parse("127.0.0.1:2"));
     private final MemberTable table =
             new MemberTable(new NodeIdentity("a", 1, GossipAddress.parse("127.0.0.1:1")), id -> false, 0);
-    private final EventBusMemberAndConsumerRegistry members = new EventBusMemberAndConsumerRegistry(table, () -> 0);
+    private final Queue<Runnable> timers = new ArrayDeque<>();
+    private final EventBusMemberAndConsumerRegistry members =
+            new EventBusMemberAndConsumerRegistry(table, () -> 0, (millis, task) -> {
+                timers.add(task);
+                return () -> timers.remove(task);
+            });
     private final KeyChange joining = new KeyChange(EventBusReservedKeys.NODE, "{}", 2, KeyChange.Kind.SET);
     private final List<String> notifications = new ArrayList<>();
 
@@ -43,6 +52,55 @@ class EventBusMemberAndConsumerRegistryTest implements NodeListener {
     private void keys(boolean reset, long maxVersion, long lastGcVersion, KeyChange... changes) {
         members.changed(table.apply(
                 List.of(new ClusterEvent.KeysChanged(other, reset, maxVersion, lastGcVersion, List.of(changes))), 0));
+    }
+
+    /** {@return the sizes of the updates from now on} */
+    private List<Integer> listen() {
+        List<Integer> sizes = new ArrayList<>();
+        members.registrationListener(new RegistrationListener() {
+            @Override
+            public void registrationsUpdated(RegistrationUpdateEvent event) {
+                sizes.add(event.registrations().size());
+            }
+        });
+        return sizes;
+    }
+
+    private void consumers(int count) {
+        KeyChange.Kind kind = count == 0 ? KeyChange.Kind.DELETED : KeyChange.Kind.SET;
+        keys(false, 3, 0, new KeyChange(EventBusReservedKeys.CONSUMERS + "news", "1-" + count, 3, kind));
+    }
+
+    @Test
+    void theChangesOfACrowdedAddressShareOneUpdate() {
+        consumers(1_000);
+        List<Integer> sizes = listen();
+        members.localOnly("news", 1, true);
+
+        for (int i = 2; i <= 1_000; i++) {
+            consumers(1_000 + i);
+            members.localOnly("news", i, true);
+        }
+        timers.remove().run();
+        consumers(1);
+        timers.remove().run();
+
+        assertThat(sizes).containsExactly(1_001, 3_000, 1_001);
+        assertThat(timers).isEmpty();
+    }
+
+    @Test
+    void firstAndLastConsumersAndSmallAddressesAreReportedAtOnce() {
+        List<Integer> sizes = listen();
+
+        consumers(1_000);
+        members.localOnly("news", 1, true);
+        members.localOnly("news", 1, false);
+        consumers(0);
+        consumers(1);
+        consumers(2);
+
+        assertThat(sizes).containsExactly(1_000, 1_001, 1_000, 0, 1, 2);
     }
 
     @Test
