@@ -12,7 +12,7 @@ import java.util.List;
 
 /** The handle of a {@link BenchmarkMember}, which collects its events. */
 final class MemberDriver extends MemberJvm {
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /**
      * A request, with its send time in epoch milliseconds and its outcome: the responder of a {@link BusMember}, or the
