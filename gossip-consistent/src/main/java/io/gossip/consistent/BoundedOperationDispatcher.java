@@ -77,20 +77,30 @@ final class BoundedOperationDispatcher {
     }
 
     /** Runs an operation whose caller has a limit of its own. {@code finished} runs before the future completes. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the outcome goes to the promise
     <T> Future<T> run(Supplier<CompletableFuture<T>> operation, Runnable finished) {
         Promise<T> result = callbacks.promise();
+        enqueue(operation, finished, result, () -> {});
+        return result.future();
+    }
+
+    /** Runs an operation whose result must not be dropped. {@code undelivered} runs if the promise's context rejects its listeners. */
+    <T> void deliver(Supplier<CompletableFuture<T>> operation, Promise<T> result, Runnable undelivered) {
+        enqueue(operation, () -> {}, result, undelivered);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the outcome goes to the promise
+    private <T> void enqueue(
+            Supplier<CompletableFuture<T>> operation, Runnable finished, Promise<T> result, Runnable undelivered) {
         BiConsumer<@Nullable T, @Nullable Throwable> completion = (value, failure) -> {
             finished.run();
-            if (failure == null) {
-                result.complete(value);
-            } else {
-                result.fail(toPublic(failure));
+            try {
+                result.complete(value, failure == null ? null : toPublic(failure));
+            } catch (RejectedExecutionException closed) {
+                undelivered.run();
             }
         };
         tasks.add(new Task(() -> start(operation).whenComplete(completion), result));
         schedule();
-        return result.future();
     }
 
     private static <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> operation) {

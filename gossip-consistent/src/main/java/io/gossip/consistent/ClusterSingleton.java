@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * fails to start releases the lock and backs off. A member that loses its lease stops its instance and queues again. {@link
  * ConsistentData#singletons()} reports who runs it.
  *
+ * <p>The locks that a stopped instance still holds are {@linkplain GossipLock#lost lost}. They are released one lease after its event
+ * loops have responded and its blocking tasks have ended.
+ *
  * <p><b>Threads:</b> configure it on one thread, before it is deployed.
  */
 public final class ClusterSingleton extends VerticleBase {
@@ -172,7 +175,9 @@ public final class ClusterSingleton extends VerticleBase {
         return data.addSingleton(
                 name,
                 limits,
-                (token, node) -> new LocalSingletonVerticleDeployment(name, token, factory, vertx, node).deploy(own));
+                (token, node) -> new LocalSingletonVerticleDeployment(
+                                name, token, factory, vertx, node, data.locks(), limits)
+                        .deploy(own));
     }
 
     @Override

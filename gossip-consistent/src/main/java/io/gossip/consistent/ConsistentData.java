@@ -2,6 +2,7 @@
 package io.gossip.consistent;
 
 import io.gossip.common.internal.status.ConsistentBytes;
+import io.gossip.common.internal.status.LockHealth;
 import io.gossip.common.internal.status.VoterReadiness;
 import io.gossip.common.status.ConsistentDirectory;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
@@ -82,20 +83,21 @@ public final class ConsistentData implements GroupPart {
     private final GossipRaftMemberEnvironment environment;
     private final BoundedOperationDispatcher operations;
     private final RaftGroupMember member;
-    private final CallerContextDispatcher callbacks;
+    private final Locks locks;
     private final SingletonGossipAdapter singletons;
     private final SingletonDirectory singletonDirectory;
     private final ConsistentDirectory directory;
     private final Duration singletonMaxBlockedTime;
 
     private ConsistentData(GossipNode node, RaftMemberSettings settings, GossipRaftMemberEnvironment environment) {
-        this.callbacks = NodeInternals.of(node).callbacks();
+        CallerContextDispatcher callbacks = NodeInternals.of(node).callbacks();
         this.singletons = new SingletonGossipAdapter(node, environment);
         this.singletonDirectory = new SingletonDirectory(node);
         this.singletonMaxBlockedTime = node.options().getSingletonMaxBlockedTime();
         this.settings = settings;
         this.environment = environment;
         this.operations = new BoundedOperationDispatcher(environment.context(), callbacks);
+        this.locks = new Locks(environment, operations, callbacks, settings.leaseMillis());
         this.member = environment.member();
         this.directory = new RaftDirectory(environment, operations);
     }
@@ -180,6 +182,7 @@ public final class ConsistentData implements GroupPart {
             ConsistentData data = new ConsistentData(node, settings, joined);
             node.termination().onComplete(ended -> joined.context().runOnContext(now -> data.stop()));
             NodeInternals.of(node).attach(ConsistentDirectory.class, data.directory);
+            NodeInternals.of(node).attach(LockHealth.class, data.locks.orphans());
             NodeInternals.of(node)
                     .attach(
                             ConsistentBytes.class,
@@ -224,15 +227,13 @@ public final class ConsistentData implements GroupPart {
      *     if it is free. However short the timeout is, the group gets 2 s to report whether the lock is free
      * @return the lock. Fails with {@link java.util.concurrent.TimeoutException} if others held it until the timeout,
      *     with {@link OverloadedException} if too many requests are waiting, and with {@link IllegalStateException} if
-     *     there is no quorum
+     *     there is no quorum, or if the calling verticle is undeployed while it waits or is a singleton that has stopped
      * @throws IllegalArgumentException if the name contains an unpaired surrogate or exceeds 500,000 characters
      */
     public Future<GossipLock> lock(String name, Duration timeout) {
         String lock = requireValidName(name);
         long timeoutMillis = timeout.isNegative() ? 0 : cappedMillis(timeout);
-        return operations
-                .run(() -> member.acquire(lock, timeoutMillis))
-                .map(held -> new RaftLockHandle(operations, callbacks, held));
+        return locks.acquire(lock, timeoutMillis);
     }
 
     /** {@return the directory that reports which member runs each {@link ClusterSingleton}} */
@@ -243,6 +244,10 @@ public final class ConsistentData implements GroupPart {
     /** {@return the directory that lists the held locks, the maps, the counters and the voters of the cluster} */
     public ConsistentDirectory directory() {
         return directory;
+    }
+
+    Locks locks() {
+        return locks;
     }
 
     long leaseMillis() {

@@ -22,6 +22,9 @@ public interface GossipLock extends Lock {
      * confirmed the lease for nine tenths of {@code lock-lease}, when the member leaves, and when the group is replaced
      * or discovers a second group. The group waits for the whole lease, so a running member learns of the loss before
      * the lock is granted to another member. A paused member learns of it when it resumes.
+     *
+     * <p>The caller's own event loop watches the lease, so a stall of the node's loop does not delay the future. It also completes when
+     * the instance of a {@link ClusterSingleton} that took the lock has stopped.
      */
     Future<Void> lost();
 }

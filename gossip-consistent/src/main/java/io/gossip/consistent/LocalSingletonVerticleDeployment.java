@@ -2,9 +2,12 @@
 package io.gossip.consistent;
 
 import io.gossip.consistent.internal.singleton.SingletonInstance;
+import io.gossip.consistent.internal.singleton.SingletonStopTimeouts;
 import io.gossip.consistent.internal.vertx.EventLoops;
 import io.gossip.consistent.internal.vertx.VerticleTreeUndeployer;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.timer.TimerHandle;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
@@ -17,7 +20,9 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The verticle is deployed from the node's context, so it is not a child of the {@link ClusterSingleton}. Vert.x undeploys children first
  * and without a time limit, and a {@code stop()} that hangs would keep the lock for ever. The verticle is wrapped in order to see
  * its end also when Vert.x undeploys it, and to end the deployment without it.
+ *
+ * <p>The candidate on the node's loop and the verticle's own loop both watch the lease, because either loop may be stalled. The first
+ * to see it run out stops the instance, and the undeployment is driven from the loops of the verticles.
  */
 final class LocalSingletonVerticleDeployment implements SingletonInstance {
     private static final Logger LOG = VertxAwareLoggerFactory.of(ClusterSingleton.class);
@@ -36,6 +44,11 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
     private final LongFunction<? extends Deployable> factory;
     private final Vertx vertx;
     private final Executor node;
+    private final Locks locks;
+    private final SingletonStopTimeouts limits;
+    private final Environment environment;
+    private final CompletableFuture<Void> expiring = new CompletableFuture<>();
+    private final CompletableFuture<Void> overdue = new CompletableFuture<>();
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Void> stopping = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -54,27 +67,44 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
     private final AtomicBoolean isStartDecided = new AtomicBoolean();
 
     private final AtomicBoolean isStopCalled = new AtomicBoolean();
+    private final AtomicBoolean isAbandoned = new AtomicBoolean();
+
+    /** When {@link #stop} was first called. */
+    private final AtomicReference<@Nullable Long> stopNanos = new AtomicReference<>();
+
+    /** Completes, on any thread, when the instance has ended or is abandoned. */
+    private final Promise<Void> finished = Promise.promise();
+
     private volatile @Nullable VerticleTreeUndeployer tree;
 
     /** Creates a deployer without deploying. {@code node} runs tasks on the node's context. */
     LocalSingletonVerticleDeployment(
-            String name, long token, LongFunction<? extends Deployable> factory, Vertx vertx, Executor node) {
+            String name,
+            long token,
+            LongFunction<? extends Deployable> factory,
+            Vertx vertx,
+            Executor node,
+            Locks locks,
+            SingletonStopTimeouts limits) {
         this.name = name;
         this.token = token;
         this.factory = factory;
         this.vertx = vertx;
         this.node = node;
+        this.locks = locks;
+        this.limits = limits;
+        this.environment = Environment.of(vertx);
     }
 
     /** Deploys the verticle. Must be called on the node's context. */
     LocalSingletonVerticleDeployment deploy(DeploymentOptions options) {
-        Wrapper wrapper = new Wrapper(vertx.getOrCreateContext());
+        deployment.future().onSuccess(deployed -> {
+            LOG.log(Level.INFO, "Started the singleton '" + name + "' with token " + token);
+            node.execute(() -> started.complete(null));
+        });
+        Wrapper wrapper = new Wrapper();
         attempt(() -> vertx.deployVerticle(wrapper, options))
-                .onSuccess(deployed -> {
-                    LOG.log(Level.INFO, "Started the singleton '" + name + "' with token " + token);
-                    deployment.complete();
-                    node.execute(() -> started.complete(null));
-                })
+                .onSuccess(deployed -> deployment.tryComplete())
                 .onFailure(failure -> {
                     LOG.log(
                             Level.WARNING,
@@ -101,13 +131,8 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
     }
 
     private final class Wrapper implements Deployable {
-        private final Context nodeContext;
         private volatile @Nullable Context ownContext;
         private volatile @Nullable Deployable verticle;
-
-        Wrapper(Context nodeContext) {
-            this.nodeContext = nodeContext;
-        }
 
         @Override
         public Future<?> deploy(Context context) {
@@ -116,13 +141,17 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
                 return startResult.future(); // it has failed
             }
             ownContext = context;
-            tree = new VerticleTreeUndeployer(name, context, nodeContext, LOG);
+            supervise(context);
             // Vert.x reports a failed start only after the children have stopped, which may never happen.
             startResult.future().onFailure(failure -> {
                 reportStopping();
                 undoStart();
             });
             attempt(() -> {
+                        if (locks.lease().remainingMillis() <= 0) {
+                            throw new IllegalStateException("The lease ended before the singleton '" + name
+                                    + "' could start. Check for pauses, blocked event loops and a full worker pool");
+                        }
                         Deployable created = factory.apply(token);
                         if (created == null) {
                             throw new IllegalStateException("The factory of the ClusterSingleton '" + name
@@ -166,6 +195,43 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
         }
     }
 
+    private void supervise(Context context) {
+        VerticleTreeUndeployer verticles = new VerticleTreeUndeployer(name, context, locks::ownerOf, LOG);
+        tree = verticles;
+        locks.singletonStarts(
+                context,
+                () -> stopNanos.get() != null
+                        || isStopCalled.get()
+                        || startResult.future().failed());
+        TimerHandle watch = locks.lease().watch(context, limits.marginMillis(), millis -> checkLease(context, millis));
+        finished.future().onComplete(done -> {
+            watch.cancel();
+            locks.singletonEnded(name, verticles.contexts());
+        });
+    }
+
+    private void checkLease(Context context, long remainingMillis) {
+        long leaseMillis = locks.lease().leaseMillis();
+        if (remainingMillis > limits.marginUnder(leaseMillis)
+                || finished.future().isComplete()) {
+            return;
+        }
+        // Vert.x reports the end of the start only on the node's loop.
+        if (!deployment.future().isComplete() && vertx.deploymentIDs().contains(context.deploymentID())) {
+            deployment.tryComplete();
+        }
+        Long sinceNanos = stopNanos.get();
+        if (sinceNanos == null) {
+            node.execute(() -> expiring.complete(null));
+            stop();
+        } else if (remainingMillis <= 0
+                && TimeUnit.NANOSECONDS.toMillis(environment.nanoTime() - sinceNanos)
+                        >= limits.timeoutAfterLoss(leaseMillis)) {
+            node.execute(() -> overdue.complete(null));
+            abandon();
+        }
+    }
+
     private static Future<?> attempt(Callable<Future<?>> action) {
         try {
             return action.call().mapEmpty();
@@ -179,6 +245,7 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
     }
 
     private void end() {
+        finished.tryComplete();
         node.execute(() -> ended.complete(null));
     }
 
@@ -190,6 +257,16 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
     @Override
     public CompletableFuture<Void> stopping() {
         return stopping;
+    }
+
+    @Override
+    public CompletableFuture<Void> expiring() {
+        return expiring;
+    }
+
+    @Override
+    public CompletableFuture<Void> overdue() {
+        return overdue;
     }
 
     @Override
@@ -205,6 +282,9 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
 
     @Override
     public void stop() {
+        if (!stopNanos.compareAndSet(null, environment.nanoTime())) {
+            return;
+        }
         deployment
                 .future()
                 .compose(deployed -> Objects.requireNonNull(tree).undeploy())
@@ -213,6 +293,9 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
 
     @Override
     public void abandon() {
+        if (isAbandoned.getAndSet(true)) {
+            return;
+        }
         startResult.tryFail("start() of the singleton '" + name + "' did not complete before the singleton had to stop."
                 + " Make sure that start() completes its future promptly");
         stopResult.tryComplete();
@@ -220,5 +303,6 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
         if (current != null) {
             current.abort();
         }
+        finished.tryComplete();
     }
 }

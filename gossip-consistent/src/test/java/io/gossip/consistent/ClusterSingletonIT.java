@@ -275,6 +275,27 @@ class ClusterSingletonIT {
     }
 
     @Test
+    void releasesAGrantThatTheClosedPoolOfAWorkerVerticleRejects() {
+        Member member = join("only");
+        GossipLock first = await(member.data.lock("lock", Duration.ofMinutes(1)));
+        Promise<Context> worker = Promise.promise();
+        await(member.vertx
+                .deployVerticle(
+                        context -> Future.succeededFuture(worker.tryComplete(context)),
+                        new DeploymentOptions()
+                                .setThreadingModel(ThreadingModel.WORKER)
+                                .setWorkerPoolName("own"))
+                .compose(member.vertx::undeploy));
+
+        // As a task does that has outlived the verticle.
+        ((ContextInternal) await(worker.future())).dispatch(() -> member.data.lock("lock", Duration.ofMinutes(1)));
+        first.release();
+
+        assertThat(await(member.data.lock("lock", Duration.ofMinutes(1))).token())
+                .isGreaterThan(first.token());
+    }
+
+    @Test
     void suggestsALongerLeaseOnlyIfTheOptionAcceptsIt() {
         ClusterSingleton singleton =
                 new ClusterSingleton(join("only").data, "job", token -> job("only", Future::succeededFuture));

@@ -127,7 +127,9 @@ public record ClusterManagerStatus(
         /** The node's event loop is late with its timers while the process runs. */
         LOOP_BLOCKED(Severity.DOWN),
         /** The node's event loop has ended, or stays blocked. */
-        LOOP_STOPPED(Severity.RESTART);
+        LOOP_STOPPED(Severity.RESTART),
+        /** A stopped singleton still holds locks, because its work is not known to have ended. */
+        ORPHANED_LOCKS(Severity.DEGRADED);
 
         private enum Severity {
             DEGRADED,

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.cluster.ClusterHealthCheck;
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.consistent.ClusterSingleton;
+import io.gossip.consistent.ConsistentData;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -109,6 +111,17 @@ class HealthTest {
             case ALONE -> cluster.start(1).member(0);
             case UNREACHABLE_MEMBERS -> cluster.start(2).and(cluster::isolate);
             case GROUP_UNAVAILABLE -> cluster.start(3, consistent).and(cluster::isolate);
+            case ORPHANED_LOCKS ->
+                cluster.start(3, options -> consistent.apply(options).setSingletonMaxBlockedTime(ofSeconds(1)))
+                        .and(member -> {
+                            member.call(vertx -> vertx.deployVerticle(new ClusterSingleton(
+                                    ConsistentData.of(vertx),
+                                    "job",
+                                    token -> context -> vertx.sharedData().getLock("lock"))));
+                            cluster.simulation.sleep(ofSeconds(5));
+                            member.stallApplication().endAfter(ofSeconds(10));
+                            cluster.simulation.sleep(ofSeconds(10));
+                        });
             case MISSING_VOTER -> {
                 Member crashed = cluster.start(3, consistent).member(2);
                 crashed.host().block(Port.PEER);

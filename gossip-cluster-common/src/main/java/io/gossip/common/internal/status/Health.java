@@ -105,6 +105,10 @@ public final class Health {
                     "Another live member has the same node id and a greater generation."
                             + " Stop one of them, or give each its own node-id"));
         }
+        NodeInternals.of(node)
+                .extension(LockHealth.class)
+                .flatMap(LockHealth::problem)
+                .ifPresent(problems::add);
         return problems;
     }
 

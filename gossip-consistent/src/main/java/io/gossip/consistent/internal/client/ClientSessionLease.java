@@ -7,7 +7,7 @@ import io.gossip.consistent.internal.group.RaftMemberSettings;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A member's own view of how long its locks are safe. Not thread-safe.
+ * A member's own view of how long its locks are safe. Thread-safe: the member renews it, and the holders of its locks read it too.
  *
  * <p>The leader counts a lease from when it received a request, or from its election (see {@code SessionExpiryTracker}). The
  * holder counts from when it sent the request, which is earlier, and stops a tenth of the lease early. That margin
@@ -38,6 +38,7 @@ public final class ClientSessionLease {
     private long suspendedMillis;
 
     private long ticksSinceFirstSuspicion;
+    private long firstSuspicionNanos;
     private long lastSuspicionNanos;
 
     /** Creates an expired lease. {@code leaseMillis} is its length at the leader. */
@@ -57,7 +58,7 @@ public final class ClientSessionLease {
     }
 
     /** Limits the lease to {@link RaftMemberSettings#LEGACY_LEASE_MILLIS} while a member that runs 0.2.0 could become the leader. */
-    public void setLimited(boolean isLimited) {
+    public synchronized void setLimited(boolean isLimited) {
         effectiveMillis =
                 isLimited ? Math.min(configuredMillis, RaftMemberSettings.LEGACY_LEASE_MILLIS) : configuredMillis;
         if (renewedNanos + validNanos() - endNanos < 0) {
@@ -66,7 +67,7 @@ public final class ClientSessionLease {
     }
 
     /** Extends the lease, because the leader confirmed the session in response to a request sent at {@code sentNanos}. */
-    void renew(long sentNanos) {
+    synchronized void renew(long sentNanos) {
         readClocks();
         if (sentNanos - lastSuspicionNanos >= 0) {
             suspendedMillis = 0;
@@ -82,7 +83,7 @@ public final class ClientSessionLease {
     }
 
     /** {@return the length of the lease that the leader can be relied on to apply} */
-    public long effectiveMillis() {
+    public synchronized long effectiveMillis() {
         return effectiveMillis;
     }
 
@@ -99,6 +100,7 @@ public final class ClientSessionLease {
         long millis = suspends.advance(TimeUnit.NANOSECONDS.toMillis(nowNanos), wallMillis);
         if (millis > 0) {
             ticksSinceFirstSuspicion = suspendedMillis == 0 ? 0 : ticksSinceFirstSuspicion;
+            firstSuspicionNanos = suspendedMillis == 0 ? nowNanos : firstSuspicionNanos;
             lastSuspicionNanos = nowNanos;
             suspendedMillis = Math.min(suspendedMillis + millis, configuredMillis);
         }
@@ -106,12 +108,12 @@ public final class ClientSessionLease {
     }
 
     /** Counts a tick of the member. Must be called before the tick's decisions. */
-    public void tick() {
+    public synchronized void tick() {
         ticksSinceFirstSuspicion++;
     }
 
     /** {@return whether a suspend was suspected just now, so that a confirmation is urgent} */
-    public boolean awaitsConfirmation() {
+    public synchronized boolean awaitsConfirmation() {
         readClocks();
         return isInGrace();
     }
@@ -121,9 +123,25 @@ public final class ClientSessionLease {
     }
 
     /** {@return the time for which held locks may still be used} */
-    public long remainingMillis() {
+    public synchronized long remainingMillis() {
         long nowNanos = readClocks();
         return monotonicMillis(nowNanos) - (isInGrace() ? 0 : suspendedMillis);
+    }
+
+    /** A reader on another thread. It counts the grace after a suspend in its own ticks too, because those of the member may have stopped. */
+    public final class Countdown {
+        private long suspicionNanos;
+        private long ticks;
+
+        /** {@return the time for which held locks may still be used} Must be called every {@link RaftMemberSettings#TICK_MILLIS}. */
+        public long tick() {
+            synchronized (ClientSessionLease.this) {
+                long nowNanos = readClocks();
+                ticks = suspicionNanos == firstSuspicionNanos ? ticks + 1 : 0;
+                suspicionNanos = firstSuspicionNanos;
+                return monotonicMillis(nowNanos) - (isInGrace() && ticks < CONFIRMATION_TICKS ? 0 : suspendedMillis);
+            }
+        }
     }
 
     private long monotonicMillis(long nowNanos) {
@@ -131,12 +149,12 @@ public final class ClientSessionLease {
     }
 
     /** {@return how long a lost lock stays unreleased} A step of the wall clock does not shorten the time that its user has to stop. */
-    long releaseDelayMillis() {
+    synchronized long releaseDelayMillis() {
         return Math.max(0, monotonicMillis(environment.nanoTime())) + marginMillis();
     }
 
     /** {@return whether more than half of the lease is left, so that a lock is worth handing to the application} */
-    boolean isFresh() {
+    synchronized boolean isFresh() {
         long nowNanos = readClocks();
         return endNanos - nowNanos - TimeUnit.MILLISECONDS.toNanos(suspendedMillis) > validNanos() / 2;
     }

@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.client;
 
 import java.util.concurrent.CompletableFuture;
 
-/** A lock that this member holds. */
+/** A lock that this member holds. Confined to the member's thread, except for {@link #token}, {@link #lost} and {@link #whenLost}. */
 public interface HeldLock {
     /** {@return the fencing token: above 0, and greater than that of every earlier holder of this lock} */
     long token();
@@ -16,4 +16,10 @@ public interface HeldLock {
      * the next grant.
      */
     CompletableFuture<Void> lost();
+
+    /** Runs an action when the lock is lost. Unlike {@link #lost}, it does not make a graceful leave wait for the holder. */
+    void whenLost(Runnable action);
+
+    /** Reports the lock as lost, and releases it when the holder has had the lease's margin to stop using it. */
+    void expire();
 }

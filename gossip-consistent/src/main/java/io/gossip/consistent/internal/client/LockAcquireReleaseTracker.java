@@ -80,7 +80,7 @@ public final class LockAcquireReleaseTracker {
         long token;
         boolean isOverdue;
         boolean isReleased;
-        boolean isWatched;
+        volatile boolean isWatched;
         TimerHandle timer = TimerHandle.NONE;
 
         LockRequest(String lock) {
@@ -216,6 +216,18 @@ public final class LockAcquireReleaseTracker {
             isWatched = true;
             return lost.copy();
         }
+
+        @Override
+        public void whenLost(Runnable action) {
+            lost.thenRun(action);
+        }
+
+        @Override
+        public void expire() {
+            if (lost.complete(null)) {
+                environment.setTimer(Math.max(1, lease.releaseDelayMillis()), this::release);
+            }
+        }
     }
 
     /** Requests a lock. With a timeout of 0 it is granted only if it is free. Cancelling the result withdraws the request. */
@@ -295,11 +307,7 @@ public final class LockAcquireReleaseTracker {
         if (held.isEmpty() || lease.remainingMillis() > 0) {
             return;
         }
-        for (LockRequest request : List.copyOf(held)) {
-            if (request.lost.complete(null)) {
-                environment.setTimer(Math.max(1, lease.releaseDelayMillis()), request::release);
-            }
-        }
+        List.copyOf(held).forEach(LockRequest::expire);
     }
 
     private void poll(LockRequest request) {

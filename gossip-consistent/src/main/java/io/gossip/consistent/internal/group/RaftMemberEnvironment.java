@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The clock, the network and the membership information that a group member needs. All calls happen on one thread. */
+/** The clock, the network and the membership information that a group member needs. All calls happen on one thread, except that any thread may read the clocks. */
 public interface RaftMemberEnvironment extends TimerScheduler {
     /** Sends bytes to another member. They arrive in order while the connection lasts, or are lost. */
     void send(String member, byte[] message);

@@ -593,6 +593,11 @@ public final class RaftGroupMember {
         return unlessUnavailable(() -> locks.acquire(lock, timeoutMillis));
     }
 
+    /** {@return the lease of this member's locks, which any thread may read} */
+    public ClientSessionLease lease() {
+        return lease;
+    }
+
     /** {@return the time until this member's locks are lost, unless the lease is renewed; 0 or less if it has expired} */
     public long leaseRemainingMillis() {
         return lease.remainingMillis();

@@ -207,6 +207,8 @@ final class SingletonCandidate {
             granted.hasQuit = !granted.isStopping;
             stop(granted);
         });
+        granted.instance.expiring().thenRun(() -> stopForLease(granted));
+        granted.instance.overdue().thenRun(() -> abandon(granted, limits.timeoutAfterLoss(member.leaseMillis())));
         granted.instance.ended().thenRun(() -> finish(granted));
         lock.lost().thenRun(() -> {
             granted.isLockLost = true;
@@ -221,20 +223,32 @@ final class SingletonCandidate {
         }
         if (current.isStopping) {
             long limitMillis =
-                    current.isLockLost ? Math.min(limits.timeoutMillis(), marginMillis()) : limits.timeoutMillis();
+                    current.isLockLost ? limits.timeoutAfterLoss(member.leaseMillis()) : limits.timeoutMillis();
             if (millisSince(current.stopNanos) >= limitMillis) {
-                environment.warn("The singleton '" + name + "' did not stop within " + limitMillis
-                        + " ms, and may overlap with its next instance. Make start() and stop() end sooner, or raise "
-                        + (limitMillis < limits.timeoutMillis()
-                                ? "ClusterSingleton.setStopMargin and lock-lease"
-                                : "ClusterSingleton.setStopTimeout"));
-                current.instance.abandon();
-                finish(current);
+                abandon(current, limitMillis);
             }
         } else if (current.isLockLost || !isLeaseSafe()) {
+            stopForLease(current);
+        }
+    }
+
+    private void stopForLease(Term current) {
+        if (current == term && !current.isStopping) {
             environment.warn("Stopping the singleton '" + name + "', because this member cannot renew its lease."
                     + " It will queue again. Check 'gossip group status'");
             stop(current);
+        }
+    }
+
+    private void abandon(Term current, long limitMillis) {
+        if (current == term) {
+            environment.warn("The singleton '" + name + "' did not stop within " + limitMillis
+                    + " ms, and may overlap with its next instance. Make start() and stop() end sooner, or raise "
+                    + (limitMillis < limits.timeoutMillis()
+                            ? "ClusterSingleton.setStopMargin and lock-lease"
+                            : "ClusterSingleton.setStopTimeout"));
+            current.instance.abandon();
+            finish(current);
         }
     }
 
@@ -334,12 +348,7 @@ final class SingletonCandidate {
     }
 
     private boolean isLeaseSafe() {
-        return member.leaseRemainingMillis() > marginMillis();
-    }
-
-    /** The lease is shorter than configured while a member that runs 0.2.0 could lead. */
-    private long marginMillis() {
-        return Math.min(limits.marginMillis(), SingletonStopTimeouts.maxMarginMillis(member.leaseMillis()));
+        return member.leaseRemainingMillis() > limits.marginUnder(member.leaseMillis());
     }
 
     private long millisSince(long nanos) {

@@ -11,6 +11,12 @@ public interface SingletonInstance {
     /** {@return a future that completes if the instance begins to end by itself} It may also complete after {@link #stop}. */
     CompletableFuture<Void> stopping();
 
+    /** {@return a future that completes, before {@link #stopping}, if the instance stops because it has seen the lease run out} */
+    CompletableFuture<Void> expiring();
+
+    /** {@return a future that completes, before {@link #ended}, if the instance has abandoned its stop at the end of the lease} */
+    CompletableFuture<Void> overdue();
+
     /** {@return a future that completes when the instance has stopped or has failed to start} It never fails. */
     CompletableFuture<Void> ended();
 

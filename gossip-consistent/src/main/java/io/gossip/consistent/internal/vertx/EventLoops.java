@@ -2,6 +2,8 @@
 package io.gossip.consistent.internal.vertx;
 
 import io.vertx.core.Context;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +15,18 @@ public final class EventLoops {
     /** {@return the event loop of a context, even if the context runs its own tasks on a worker or a virtual thread} */
     public static Executor of(Context context) {
         return ((ContextInternal) context).nettyEventLoop();
+    }
+
+    /** {@return a new context on the event loop of another} It belongs to no verticle, so it outlives an undeployment. */
+    public static Context beside(Context context) {
+        ContextInternal internal = (ContextInternal) context;
+        return internal.owner()
+                .contextBuilder()
+                .withThreadingModel(ThreadingModel.EVENT_LOOP)
+                .withEventLoop(internal.nettyEventLoop())
+                .withCloseFuture(new CloseFuture())
+                .withClassLoader(EventLoops.class.getClassLoader())
+                .build();
     }
 
     /**

@@ -11,11 +11,13 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.deployment.DeploymentContext;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 
 /**
  * Undeploys a singleton's verticle with its descendants.
@@ -33,18 +35,27 @@ public final class VerticleTreeUndeployer {
 
     private final String name;
     private final Logger log;
+    private final Consumer<Context> found;
     private final DeploymentContext root;
     private final ContextInternal caller;
+    private final Queue<Context> contexts = new ConcurrentLinkedQueue<>();
 
     /**
-     * Creates the tree whose root runs on {@code verticle}. Undeployments complete on {@code caller}, which must
-     * outlive the root.
+     * Creates the tree whose root runs on {@code verticle}. The undeployment needs no event loop but those of the tree.
+     * {@code found} is given the context of each descendant before that is stopped.
      */
-    public VerticleTreeUndeployer(String name, Context verticle, Context caller, Logger log) {
+    public VerticleTreeUndeployer(String name, Context verticle, Consumer<Context> found, Logger log) {
+        this.found = found;
         this.name = name;
         this.log = log;
         this.root = ((ContextInternal) verticle).deployment();
-        this.caller = (ContextInternal) caller;
+        this.caller = (ContextInternal) EventLoops.beside(verticle);
+        contexts.add(verticle);
+    }
+
+    /** {@return the contexts of the root, and of the descendants that were found when it was stopped} */
+    public List<Context> contexts() {
+        return List.copyOf(contexts);
     }
 
     /**
@@ -134,8 +145,10 @@ public final class VerticleTreeUndeployer {
         List<DeploymentContext> children = new ArrayList<>();
         try {
             for (DeploymentContext other : caller.owner().deploymentManager().deployments()) {
-                if (other.isChild() && parent.equals(parentOf(other))) {
+                if (other.isChild() && parent.equals(Deployments.parentOf(other))) {
                     children.add(other);
+                    contexts.addAll(other.deployment().contexts());
+                    other.deployment().contexts().forEach(found);
                 }
             }
         } catch (ReflectiveOperationException | InaccessibleObjectException failure) {
@@ -147,11 +160,5 @@ public final class VerticleTreeUndeployer {
                             + " report this with your Vert.x version. Cause: " + failure);
         }
         return children;
-    }
-
-    private static Object parentOf(DeploymentContext child) throws ReflectiveOperationException {
-        Field parent = child.getClass().getDeclaredField("parent");
-        parent.setAccessible(true);
-        return parent.get(child);
     }
 }

@@ -148,6 +148,16 @@ final class SingletonCluster {
         }
 
         @Override
+        public CompletableFuture<Void> expiring() {
+            return new CompletableFuture<>();
+        }
+
+        @Override
+        public CompletableFuture<Void> overdue() {
+            return new CompletableFuture<>();
+        }
+
+        @Override
         public CompletableFuture<Void> ended() {
             return ended;
         }

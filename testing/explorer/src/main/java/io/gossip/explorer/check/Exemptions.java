@@ -44,7 +44,7 @@ public final class Exemptions {
         NOT_SETTLED,
         /** A member cannot get data from a seed node that a fault hides or that goes away, and must start nevertheless. */
         SEED_UNREACHABLE,
-        /** A frozen member can neither finish an operation nor notice that its lock is lost. Fencing tokens cover the latter. */
+        /** A member with a frozen loop cannot finish an operation, and a frozen application cannot notice that its lock is lost. Fencing tokens cover the latter. */
         FROZEN,
         /**
          * Raft needs a majority of its voters, whose logs are in memory. If more than one is lost or unreachable at a time, the group may
@@ -329,7 +329,7 @@ public final class Exemptions {
 
     /** {@return the part of an interval that does not count towards a member's time limit} */
     double excusedMillis(Life life, double from, double to) {
-        double frozen = history.frozenMillis(life, from, to, 0);
+        double frozen = history.frozenMillis(life, Action::freezes, from, to, 0);
         return applies(Reason.FROZEN, frozen > 0) ? frozen : 0;
     }
 
@@ -410,14 +410,16 @@ public final class Exemptions {
 
     /** {@return whether two holders may overlap for a whole interval} */
     boolean mayOverlap(Hold first, Hold second, double from, double to) {
-        double frozen = history.frozenMillis(first.life, from, to, THAW_MILLIS)
-                + history.frozenMillis(second.life, from, to, THAW_MILLIS);
+        double frozen = history.frozenMillis(first.life, Action::freezesApplication, from, to, THAW_MILLIS)
+                + history.frozenMillis(second.life, Action::freezesApplication, from, to, THAW_MILLIS);
         return applies(Reason.FROZEN, frozen >= to - from) || mayBeOfTwoGroups(first, second);
     }
 
     /** {@return whether the later holder may lack a greater token} A frozen member learns of its grant late. */
     boolean mayHaveOlderToken(Hold first, Hold second) {
-        boolean wasFrozen = history.frozenMillis(second.life, second.from - THAW_MILLIS, second.from, 0) > 0;
+        boolean wasFrozen =
+                history.frozenMillis(second.life, Action::freezesApplication, second.from - THAW_MILLIS, second.from, 0)
+                        > 0;
         return applies(Reason.FROZEN, wasFrozen && second.token != first.token) || mayBeOfTwoGroups(first, second);
     }
 

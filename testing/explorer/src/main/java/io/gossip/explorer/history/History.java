@@ -90,11 +90,12 @@ public final class History {
     }
 
     /**
-     * {@return for how long in the interval some threads of a member could not run} Each freeze counts as longer by a grace period, and overlapping ones count twice.
+     * {@return for how long in the interval a member was frozen by some kinds of fault} Each freeze counts as longer by a grace period, and overlapping ones count twice.
      */
-    public double frozenMillis(Life life, double from, double to, long graceMillis) {
+    public double frozenMillis(Life life, Predicate<Action> kinds, double from, double to, long graceMillis) {
         return disturbances.stream()
-                .filter(fault -> fault.step().action().freezes() && fault.step().involves(life.member))
+                .filter(fault ->
+                        kinds.test(fault.step().action()) && fault.step().involves(life.member))
                 .mapToDouble(fault ->
                         Math.max(0, Math.min(to, fault.to() + graceMillis) - Math.max(from, fault.from())))
                 .sum();

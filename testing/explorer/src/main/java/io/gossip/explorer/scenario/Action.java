@@ -61,6 +61,11 @@ public enum Action {
         return this == PAUSE || this == SUSPEND || this == STALL_APPLICATION || this == STALL_NODE;
     }
 
+    /** {@return whether this keeps the holders of a member's locks from running} */
+    public boolean freezesApplication() {
+        return freezes() && this != STALL_NODE;
+    }
+
     /** {@return whether the target is a seed name rather than a member} */
     public boolean targetsName() {
         return this == DELAY_LOOKUPS || this == FAIL_LOOKUPS;

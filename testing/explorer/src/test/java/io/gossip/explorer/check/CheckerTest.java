@@ -275,6 +275,7 @@ class CheckerTest {
 
         hold(three, 3, 57, 61);
         disturb(Action.PAUSE, 2, 0, 52, 6);
+        disturb(Action.STALL_NODE, 2, 0, 52, 8);
         assertFails(Checker.EXCLUSION);
 
         disturb(Action.PAUSE, 2, 0, 52, 8);
