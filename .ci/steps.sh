@@ -105,11 +105,11 @@ cpu_seconds() { awk -F '[ms ]+' '{ sum += 60 * ($1 + $3) + $2 + $4 } END { print
 
 # Prints the end of each failed step's output, what was skipped, and the times. Fails unless every selected step has passed.
 report_steps() {
-  local name status=0
+  local name status=0 result=passed
   for name in "${STEPS[@]}"; do
     case ${STATE[$name]:-passed} in
       passed) ;;
-      partial) sed -n "s/^.*--- SKIPPED/$name: SKIPPED/p" "$LOGS/$name.log" ;;
+      partial) result=partial && sed -n "s/^.*--- SKIPPED/$name: SKIPPED/p" "$LOGS/$name.log" ;;
       waiting) status=1 ;;
       *)
         status=1
@@ -126,6 +126,6 @@ report_steps() {
       printf '%-18s not run\n' "$name"
     fi
   done
-  printf '%-18s %-8s %8s %8s\n' total "$( ((status)) && echo FAILED || echo passed)" 0 "$SECONDS"
+  printf '%-18s %-8s %8s %8s\n' total "$( ((status)) && echo FAILED || echo "$result")" 0 "$SECONDS"
   return "$status"
 }
