@@ -47,7 +47,7 @@ public class MessagingOptions {
     public static final Duration DEFAULT_MAX_RECONNECT_DELAY = Duration.ofSeconds(5);
 
     /** The default time without traffic after which a connection is considered broken. */
-    public static final Duration DEFAULT_SILENCE_TIMEOUT = Duration.ofSeconds(15);
+    public static final Duration DEFAULT_SILENCE_TIMEOUT = Duration.ofSeconds(14);
 
     /** The default time after which an unacknowledged message is retransmitted through a proxy. */
     public static final Duration DEFAULT_RESEND_DELAY = Duration.ofSeconds(5);

@@ -108,7 +108,8 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
                 ",",
                 GossipRaftMemberTracker.CAPABILITY,
                 GossipRaftMemberTracker.LINEAGE_CAPABILITY,
-                GossipRaftMemberTracker.LIST_CAPABILITY);
+                GossipRaftMemberTracker.LIST_CAPABILITY,
+                GossipRaftMemberTracker.ACKS_CAPABILITY);
         String capabilities = others.isEmpty() ? own : others + "," + own;
         access.setReserved(ReservedKeys.CAN, Optional.of(capabilities));
     }
@@ -301,7 +302,7 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
         BestEffortPeerChannel open = channel;
         GossipRaftMemberTracker.Address address = membership.address(target);
         if (open != null && address != null) {
-            open.send(address.member(), address.port(), message);
+            open.send(address.member(), address.port(), address.acknowledges(), message);
         }
     }
 

@@ -37,6 +37,9 @@ final class GossipRaftMemberTracker {
     /** The capability of a member that can list locks, maps and counters while it votes. */
     static final String LIST_CAPABILITY = "raft-list";
 
+    /** The capability of a member that acknowledges the input of a connection, if the sender asks for that. */
+    static final String ACKS_CAPABILITY = "raft-acks";
+
     private static final Member.Key<Optional<RaftGroupMembershipAnnouncement>> GROUP = new Member.Key<>(
             ReservedKeys.GROUP, value -> Optional.ofNullable(value).flatMap(RaftGroupMembershipAnnouncement::read));
 
@@ -50,8 +53,8 @@ final class GossipRaftMemberTracker {
     private static final ObservedRaftMemberAttributes UNKNOWN =
             new ObservedRaftMemberAttributes("", "", false, false, false, null);
 
-    /** The peer port of a member. */
-    record Address(NodeIdentity member, int port) {}
+    /** The peer port of a member, and whether it has the {@link #ACKS_CAPABILITY}. */
+    record Address(NodeIdentity member, int port, boolean acknowledges) {}
 
     private final MemberTable members;
 
@@ -169,7 +172,10 @@ final class GossipRaftMemberTracker {
         return member == null || !member.isListed()
                 ? null
                 : member.announced(GROUP)
-                        .map(group -> new Address(member.identity(), group.port()))
+                        .map(group -> new Address(
+                                member.identity(),
+                                group.port(),
+                                member.announced(CAPABILITIES).contains(ACKS_CAPABILITY)))
                         .orElse(null);
     }
 }

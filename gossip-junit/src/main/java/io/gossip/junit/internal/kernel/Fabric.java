@@ -69,7 +69,8 @@ public final class Fabric {
 
     void forgetIfIdle(Flow flow) {
         for (IdleTimeout timeout : idleTimeouts) {
-            boolean crosses = flow.client().equals(timeout.machine()) != flow.server().equals(timeout.machine());
+            boolean crosses =
+                    flow.client().equals(timeout.machine()) != flow.server().equals(timeout.machine());
             long idleNanos = scheduler.nowNanos() - Math.max(timeout.sinceNanos(), flow.lastPacketNanos());
             if (crosses && idleNanos >= timeout.nanos()) {
                 flow.drop(true, true);

@@ -94,7 +94,8 @@ public final class Network {
 
     /** {@return the open connections between a host and the others, oldest first} */
     public List<Connection> connections(Host host) {
-        return connections(flow -> flow.client().equals(host.machine()) != flow.server().equals(host.machine()));
+        return connections(
+                flow -> flow.client().equals(host.machine()) != flow.server().equals(host.machine()));
     }
 
     private List<Connection> connections(Predicate<Flow> filter) {

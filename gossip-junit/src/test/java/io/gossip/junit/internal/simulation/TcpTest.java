@@ -67,7 +67,10 @@ class TcpTest {
         }
 
         Connection connection() {
-            return simulation.network().connections(client.host(), server.host(), Port.BUS).get(0);
+            return simulation
+                    .network()
+                    .connections(client.host(), server.host(), Port.BUS)
+                    .get(0);
         }
 
         Future<Void> write(NetSocket socket, byte[] bytes) {

@@ -8,12 +8,14 @@ import io.gossip.messaging.frame.FrameException;
 import io.gossip.messaging.frame.FrameReader;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.transport.ByteStream;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A connection that carries frames, with write batching, flow control and keep-alives.
  *
  * <p>Each side sends a hello first. An idle side sends keep-alive frames, even while it has paused reading, and the
- * connection is closed if nothing arrives within the silence timeout. After either side has closed it, nothing more is
+ * connection is aborted if nothing arrives within the silence timeout. After either side has closed it, nothing more is
  * read or written.
  *
  * <p>Confined to the event loop of its socket.
@@ -43,6 +45,7 @@ public final class FrameConnection {
     static final long LINGER_MILLIS = 1_000;
 
     private final Vertx vertx;
+    private final Environment environment;
     private final ByteStream socket;
     private final FrameReader reader = new FrameReader();
     private final Listener listener;
@@ -60,6 +63,11 @@ public final class FrameConnection {
     private boolean receivedSinceCheck = true;
     private boolean sentSinceCheck;
     private int silentChecks;
+    private long receivedNanos;
+
+    /** The silence before the first silent interval began. The last interval is shorter by this much. */
+    private long uncountedMillis;
+
     private String closeReason =
             "was closed by the other side without a reason. If this repeats, check that it is running,"
                     + " is below its maxConnections and has matching TLS settings";
@@ -91,6 +99,7 @@ public final class FrameConnection {
     public FrameConnection(
             Vertx vertx, ByteStream socket, Supplier<MessagingLimitsSnapshot> limits, Listener listener) {
         this.vertx = vertx;
+        this.environment = Environment.of(vertx);
         this.socket = socket;
         this.listener = listener;
         this.limits = limits;
@@ -100,9 +109,14 @@ public final class FrameConnection {
         aliveTimer = nextCheck();
     }
 
-    // A one-shot timer, because the timeout can be reconfigured.
+    // A one-shot timer, because the timeout can be reconfigured. Checks are counted, so a pause of this process is no
+    // silence.
     private TimerHandle nextCheck() {
-        return TimerHandleFactory.setTimer(vertx, limits.get().silenceMillis() / CHECKS_PER_TIMEOUT, this::checkAlive);
+        long millis = limits.get().silenceMillis() / CHECKS_PER_TIMEOUT;
+        if (silentChecks == CHECKS_PER_TIMEOUT - 1) {
+            millis = Math.max(1, millis - uncountedMillis);
+        }
+        return TimerHandleFactory.setTimer(vertx, millis, this::checkAlive);
     }
 
     /** Returns the underlying stream. */
@@ -220,7 +234,7 @@ public final class FrameConnection {
         if (after) {
             socket.pause();
         } else {
-            receivedSinceCheck = true;
+            restartSilence();
             vertx.runOnContext(nothing -> resumeReading()); // deferred to avoid re-entering the listener
         }
     }
@@ -247,13 +261,16 @@ public final class FrameConnection {
      */
     public void close(String reason) {
         if (!closed) {
-            Buffer goodbye = FrameCodec.encode(new Frame.Goodbye(Utf8.start(reason, 340)));
-            closeReason = "was closed by this member: " + reason;
-            flush();
-            finish();
-            socket.write(goodbye);
+            sayGoodbye(reason);
             closeSocket();
         }
+    }
+
+    private void sayGoodbye(String reason) {
+        closeReason = "was closed by this member: " + reason;
+        flush();
+        finish();
+        socket.write(FrameCodec.encode(new Frame.Goodbye(Utf8.start(reason, 340))));
     }
 
     /** Closes the connection if there is a reason to reject the peer. Returns whether there is one. */
@@ -282,10 +299,15 @@ public final class FrameConnection {
 
     private void onBytes(Buffer bytes) {
         if (!closed) {
-            receivedSinceCheck = true;
+            restartSilence();
             reader.add(bytes);
             read();
         }
+    }
+
+    private void restartSilence() {
+        receivedSinceCheck = true;
+        receivedNanos = environment.nanoTime();
     }
 
     private void read() {
@@ -345,18 +367,27 @@ public final class FrameConnection {
     }
 
     private void checkAlive() {
-        aliveTimer = nextCheck();
         if (!sentSinceCheck && hello != null && !full) {
             send(ALIVE);
         }
         sentSinceCheck = false;
         boolean isAlive = hello != null && (receivedSinceCheck || paused || awaitingDrain);
         silentChecks = isAlive ? 0 : silentChecks + 1;
+        if (isAlive) {
+            uncountedMillis = TimeUnit.NANOSECONDS.toMillis(environment.nanoTime() - receivedNanos);
+        }
         receivedSinceCheck = false;
-        if (silentChecks >= CHECKS_PER_TIMEOUT) {
-            close("received " + (hello == null ? "no hello" : "nothing") + " within the silenceTimeout of "
+        if (closed) {
+            return;
+        }
+        if (silentChecks < CHECKS_PER_TIMEOUT) {
+            aliveTimer = nextCheck();
+        } else {
+            sayGoodbye("received " + (hello == null ? "no hello" : "nothing") + " within the silenceTimeout of "
                     + limits.get().silenceMillis()
                     + " ms; check the network, long pauses, and that all members use the same timeout");
+            // If only one direction works, the goodbye and a FIN are stuck behind retransmissions, but a reset is not.
+            socket.abort();
         }
     }
 

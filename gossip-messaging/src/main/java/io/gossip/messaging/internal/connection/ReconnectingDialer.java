@@ -4,6 +4,7 @@ package io.gossip.messaging.internal.connection;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.transport.ByteStream;
 import io.gossip.transport.HostPort;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Future;
@@ -26,6 +27,7 @@ public final class ReconnectingDialer implements FrameConnection.Listener {
     public static final String UNUSED = "no route uses it any more; no action is needed";
 
     private final Vertx vertx;
+    private final Environment environment;
     private final HostPort address;
     private final Supplier<Future<ByteStream>> connector;
     private final Supplier<Frame.Hello> ownHello;
@@ -71,6 +73,7 @@ public final class ReconnectingDialer implements FrameConnection.Listener {
             ReconnectBackoff backoffs,
             Listener listener) {
         this.vertx = vertx;
+        this.environment = Environment.of(vertx);
         this.address = address;
         this.connector = connector;
         this.ownHello = ownHello;
@@ -126,7 +129,7 @@ public final class ReconnectingDialer implements FrameConnection.Listener {
         if (connecting || connection != null || retryTimer != TimerHandle.NONE) {
             return;
         }
-        long wait = backoffs.remainingMillis(address, System.nanoTime());
+        long wait = backoffs.remainingMillis(address, environment.nanoTime());
         if (wait == 0) {
             connect();
         } else {
@@ -161,7 +164,7 @@ public final class ReconnectingDialer implements FrameConnection.Listener {
     @Override
     public void helloReceived(FrameConnection candidate) {
         if (!candidate.closeIfRejected(listener.rejectionReason(this, candidate))) {
-            openedNanos = System.nanoTime();
+            openedNanos = environment.nanoTime();
             open = candidate;
             listener.opened(this, candidate);
         }
@@ -185,7 +188,7 @@ public final class ReconnectingDialer implements FrameConnection.Listener {
     public void closed(FrameConnection ended, String reason) {
         if (ended == connection) {
             if (open != null
-                    && System.nanoTime() - openedNanos
+                    && environment.nanoTime() - openedNanos
                             > TimeUnit.MILLISECONDS.toNanos(limits.get().maxReconnectMillis())) {
                 backoffs.forget(address); // only a connection that lasted resets the backoff
             }
@@ -196,7 +199,7 @@ public final class ReconnectingDialer implements FrameConnection.Listener {
     }
 
     private void lost(String reason) {
-        backoffs.failed(address, System.nanoTime());
+        backoffs.failed(address, environment.nanoTime());
         if (enabled) {
             dial();
         }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.internal.connection;
 
-import io.gossip.messaging.internal.vertx.VertxBufferSocketInternals;
 import io.gossip.transport.ByteStream;
+import io.gossip.transport.internal.vertx.Sockets;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
@@ -47,6 +47,6 @@ public record TcpStream(NetSocket socket) implements ByteStream {
 
     @Override
     public void abort() {
-        VertxBufferSocketInternals.abort(socket);
+        Sockets.abort(socket);
     }
 }

@@ -5,11 +5,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.buffer.BufferInternal;
-import io.vertx.core.internal.net.NetSocketInternal;
-import io.vertx.core.net.NetSocket;
 import java.util.List;
 
-/** Operations on buffers and sockets that the public API of Vert.x does not offer. */
+/** Operations on buffers that the public API of Vert.x does not offer. */
 public final class VertxBufferSocketInternals {
 
     private VertxBufferSocketInternals() {}
@@ -19,11 +17,5 @@ public final class VertxBufferSocketInternals {
         return BufferInternal.buffer(Unpooled.wrappedBuffer(buffers.stream()
                 .map(buffer -> ((BufferInternal) buffer).getByteBuf())
                 .toArray(ByteBuf[]::new)));
-    }
-
-    /** Closes a socket immediately, without waiting for its pending writes. */
-    @SuppressWarnings("FutureReturnValueIgnored") // closing fails only if the channel is already closed
-    public static void abort(NetSocket socket) {
-        ((NetSocketInternal) socket).channelHandlerContext().close();
     }
 }

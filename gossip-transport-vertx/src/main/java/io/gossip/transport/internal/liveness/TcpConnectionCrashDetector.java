@@ -37,16 +37,19 @@ public final class TcpConnectionCrashDetector {
     private static final long MAX_RETRY_MILLIS = 30_000;
 
     /**
-     * An incoming connection is closed at this interval unless its peer is a live member. That also removes connections
-     * whose peer vanished without closing them.
+     * An incoming connection is closed at this interval unless its peer is a live member, and has not replaced it. That
+     * removes the connections whose end the peer could not report.
      */
     private static final long REVIEW_MILLIS = 10_000;
 
     /** Far below the idle timeouts of firewalls, NAT and proxies, which start at some tens of seconds. */
     static final long KEEP_ALIVE_MILLIS = 5_000;
 
-    /** After this many unanswered keep-alives, a connection is replaced, because a firewall may have lost its state. */
-    private static final int MAX_UNANSWERED = 2;
+    /** A connection is replaced if a keep-alive is unanswered for this long, because a firewall may have lost its state. */
+    private static final long RESPONSE_MILLIS = 8_000;
+
+    /** The same for the greeting, which may have to wait for a TLS handshake. */
+    private static final long GREETING_MILLIS = 10_000;
 
     /** The maximum random delay before checking a reported crash, because all members connect to the same port. */
     private static final int MAX_JITTER_MILLIS = 20;
@@ -192,10 +195,7 @@ public final class TcpConnectionCrashDetector {
 
     /** A connection without recent keep-alives proves nothing, because its end may have gone unnoticed. */
     private boolean isConnected(NodeIdentity member) {
-        long sinceNanos = nanoTime.getAsLong() - TimeUnit.MILLISECONDS.toNanos(MAX_UNANSWERED * KEEP_ALIVE_MILLIS);
-        return incoming.stream()
-                .anyMatch(accepted ->
-                        Objects.equals(member, accepted.other) && accepted.lastKeepAliveNanos - sinceNanos > 0);
+        return incoming.stream().anyMatch(accepted -> Objects.equals(member, accepted.other) && accepted.isInUse());
     }
 
     private void gone(NodeIdentity member, boolean witnessed) {
@@ -226,7 +226,6 @@ public final class TcpConnectionCrashDetector {
         final NodeIdentity neighbour;
         private final ExponentialBackoff backoff = new ExponentialBackoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
         private boolean suspectsOnRefusedConnect;
-        private int unanswered;
         /** Whether the connection is open, and no response is outstanding. */
         private boolean isIdle;
 
@@ -243,6 +242,7 @@ public final class TcpConnectionCrashDetector {
             GossipAddress target = ring.livenessAddressOf(neighbour);
             if (target != null) {
                 connection = network.connect(target, PeerIdentityFrame.Purpose.LIVENESS, this);
+                after(GREETING_MILLIS, this::replace);
             }
         }
 
@@ -250,9 +250,8 @@ public final class TcpConnectionCrashDetector {
         public void identified(NodeIdentity other) {
             suspectsOnRefusedConnect = false;
             backoff.reset();
-            unanswered = 0;
             isIdle = true;
-            keepAliveLater();
+            after(KEEP_ALIVE_MILLIS, this::keepAlive);
             if (other.equals(neighbour)) {
                 silence.responded(neighbour);
             } else {
@@ -260,30 +259,32 @@ public final class TcpConnectionCrashDetector {
             }
         }
 
-        private void keepAliveLater() {
+        private void after(long millis, Runnable step) {
             timer.cancel();
-            timer = timers.setTimer(KEEP_ALIVE_MILLIS, this::keepAlive);
+            timer = timers.setTimer(millis, step);
         }
 
         private void keepAlive() {
-            PeerPortConnectionHandle open = Objects.requireNonNull(connection, "the timer ends with the connection");
             isIdle = false;
-            if (unanswered++ < MAX_UNANSWERED) {
-                open.keepAlive();
-                keepAliveLater();
-            } else {
-                open.release();
-                connection = null;
-                connect();
-            }
+            Objects.requireNonNull(connection, "the timer ends with the connection")
+                    .keepAlive();
+            after(RESPONSE_MILLIS, this::replace);
+        }
+
+        // A reset would look like a crash. The release does not wait, because a few frames never fill the kernel's
+        // buffer.
+        private void replace() {
+            Objects.requireNonNull(connection, "the timer ends with the connection")
+                    .release();
+            connection = null;
+            connect();
         }
 
         @Override
         public void ended(PeerPortConnectionHandle.End how) {
             connection = null;
             isIdle = false;
-            timer.cancel();
-            timer = timers.setTimer(backoff.nextMillis(), this::connect);
+            after(backoff.nextMillis(), this::connect);
             boolean isSuspicious = how == PeerPortConnectionHandle.End.CLOSED
                     || (how == PeerPortConnectionHandle.End.REFUSED && suspectsOnRefusedConnect);
             suspectsOnRefusedConnect = false;
@@ -317,13 +318,20 @@ public final class TcpConnectionCrashDetector {
             this.connection = connection;
         }
 
+        boolean isInUse() {
+            return nanoTime.getAsLong() - lastKeepAliveNanos < TimeUnit.MILLISECONDS.toNanos(2 * KEEP_ALIVE_MILLIS);
+        }
+
         void reviewLater() {
             timer = timers.setTimer(REVIEW_MILLIS, () -> {
-                if (other != null && ring.isLive(other)) {
-                    reviewLater();
-                } else {
+                if (other == null || !ring.isLive(other)) {
                     incoming.remove(this);
                     connection.close();
+                } else if (!isInUse() && isConnected(other)) { // silence is not enough: 0.2.0 sends no keep-alives
+                    incoming.remove(this);
+                    connection.release();
+                } else {
+                    reviewLater();
                 }
             });
         }

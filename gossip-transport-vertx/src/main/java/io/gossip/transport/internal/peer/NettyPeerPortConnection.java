@@ -3,6 +3,7 @@ package io.gossip.transport.internal.peer;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.vertx.Sockets;
 import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.buffer.ByteBuf;
@@ -36,6 +37,9 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
     /** Longer than any round trip. */
     private static final long KEEP_ALIVE_ECHO_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** The kernel takes more data only when a third of its buffer is free, so on a slow link, a backlog moves in rare steps. */
+    private static final long DRAIN_STEP_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private static final int MAX_BATCH_BYTES = 64 << 10;
 
     private final VertxContextAdapter context;
@@ -48,6 +52,15 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
 
     /** The messages that {@link #send} has not yet passed to the channel. */
     private @Nullable ByteBuf batch;
+
+    /** The peer, once it has agreed to acknowledge. All further input consists of acknowledgements. */
+    private @Nullable NodeIdentity acknowledging;
+
+    /** The head of the backlog at the last call of {@link #isDraining}, and how much of it had been written. */
+    private @Nullable Object lastHead;
+
+    private long lastHeadBytes;
+    private long movedNanos;
 
     private End closeReason = End.CLOSED;
     private boolean awaitsKeepAlive;
@@ -138,6 +151,31 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
         }
     }
 
+    /** {@return whether there is a backlog, and a recent call has seen it move} */
+    @SuppressWarnings("ReferenceEquality") // buffers are equal by content
+    boolean isDraining() {
+        ChannelOutboundBuffer backlog =
+                channel == null ? null : channel.unsafe().outboundBuffer();
+        if (backlog == null) {
+            return false;
+        }
+        if (backlog.current() != lastHead || backlog.currentProgress() != lastHeadBytes) {
+            lastHead = backlog.current();
+            lastHeadBytes = backlog.currentProgress();
+            movedNanos = environment.nanoTime();
+        }
+        return !backlog.isEmpty() && environment.nanoTime() - movedNanos < DRAIN_STEP_NANOS;
+    }
+
+    /** Like {@link #close}, but discards what has not been sent. */
+    void abort() {
+        listener = null;
+        batch = null;
+        if (channel != null) {
+            Sockets.abort(channel);
+        }
+    }
+
     boolean hasListener() {
         return listener != null;
     }
@@ -160,6 +198,10 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
 
     @Override
     protected void channelRead0(ChannelHandlerContext handler, ByteBuf bytes) {
+        if (acknowledging != null) {
+            identified(acknowledging);
+            return;
+        }
         PeerIdentityFrame frame = PeerIdentityFrame.read(bytes);
         if (frame == null) {
             handler.close();
@@ -167,6 +209,10 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
             closeReason = End.RELEASED;
         } else if (acceptor == null && frame.isFor(PeerIdentityFrame.Purpose.STREAM)) {
             handOver(handler, PeerIdentityFrame.Purpose.STREAM, frame.sender());
+        } else if (acceptor == null && frame.isFor(PeerIdentityFrame.Purpose.ACKNOWLEDGED_CHANNEL)) {
+            acknowledging = frame.sender();
+            identified(frame.sender());
+            handler.pipeline().remove(LengthFieldBasedFrameDecoder.class);
         } else if (acceptor == null) {
             awaitsKeepAlive = false;
             identified(frame.sender());
@@ -183,6 +229,9 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
         } else if (frame.isFor(PeerIdentityFrame.Purpose.CHANNEL) && listener == null) {
             handler.writeAndFlush(greeting(PeerIdentityFrame.Purpose.CHANNEL));
             handOver(handler, PeerIdentityFrame.Purpose.CHANNEL, frame.sender());
+        } else if (frame.isFor(PeerIdentityFrame.Purpose.ACKNOWLEDGED_CHANNEL) && listener == null) {
+            handler.writeAndFlush(greeting(PeerIdentityFrame.Purpose.ACKNOWLEDGED_CHANNEL));
+            handOver(handler, PeerIdentityFrame.Purpose.ACKNOWLEDGED_CHANNEL, frame.sender());
         } else if (frame.isFor(PeerIdentityFrame.Purpose.STREAM) && listener == null) {
             handler.writeAndFlush(greeting(PeerIdentityFrame.Purpose.STREAM));
             handOver(handler, PeerIdentityFrame.Purpose.STREAM, frame.sender());

@@ -35,6 +35,8 @@ public record PeerIdentityFrame(int tag, NodeIdentity sender) {
         IDENTIFY("who?"),
         /** Messages follow in one direction, see {@link BestEffortPeerChannel}. */
         CHANNEL("mail"),
+        /** Like {@link #CHANNEL}, but the receiver reports progress, see {@link Acknowledger}. */
+        ACKNOWLEDGED_CHANNEL("acks"),
         /** Messages follow in both directions, see {@link PeerPortMessageStream}. */
         STREAM("data"),
         /**

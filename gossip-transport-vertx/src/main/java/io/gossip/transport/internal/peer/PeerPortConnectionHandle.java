@@ -25,7 +25,7 @@ public interface PeerPortConnectionHandle {
 
     /** Receives the events of a connection, on the node's context. */
     interface Listener {
-        /** Reports the identity of the peer, after connecting and with each keep-alive. */
+        /** Reports the identity of the peer, after connecting and with each keep-alive or acknowledgement. */
         void identified(NodeIdentity other);
 
         /** Reports that the connection could not be opened or has ended. */

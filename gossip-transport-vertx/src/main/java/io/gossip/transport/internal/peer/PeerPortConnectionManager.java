@@ -152,9 +152,10 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
 
     private void receive(PeerIdentityFrame.Purpose purpose, Channel channel, NodeIdentity sender) {
         PeerStreamEndpoint.Acceptor streamAcceptor = streams;
-        if (purpose == PeerIdentityFrame.Purpose.CHANNEL && messages != null) {
+        boolean isAcknowledged = purpose == PeerIdentityFrame.Purpose.ACKNOWLEDGED_CHANNEL;
+        if ((isAcknowledged || purpose == PeerIdentityFrame.Purpose.CHANNEL) && messages != null) {
             accepted.remove(channel);
-            messages.receive(channel, sender);
+            messages.receive(channel, sender, isAcknowledged);
         } else if (purpose == PeerIdentityFrame.Purpose.STREAM && streamAcceptor != null) {
             accepted.remove(channel);
             context.dispatch(
@@ -214,6 +215,12 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
     @Override
     public PeerPortConnectionHandle connect(
             GossipAddress target, PeerIdentityFrame.Purpose purpose, PeerPortConnectionHandle.Listener listener) {
+        return dial(target, purpose, listener);
+    }
+
+    /** Like {@link #connect}, for a caller that sends messages. */
+    NettyPeerPortConnection dial(
+            GossipAddress target, PeerIdentityFrame.Purpose purpose, PeerPortConnectionHandle.Listener listener) {
         return open(
                 NettyPeerPortConnection.outgoing(context, self, listener, (other, channel, peer) -> channel.close()),
                 target,
@@ -250,7 +257,7 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
     }
 
-    private PeerPortConnectionHandle open(
+    private NettyPeerPortConnection open(
             NettyPeerPortConnection connection, GossipAddress target, PeerIdentityFrame.Purpose purpose) {
         client().option(ChannelOption.SO_KEEPALIVE, true)
                 .handler(connection.initializer(security))

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.peer;
 
+import io.gossip.transport.internal.vertx.Sockets;
 import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -12,7 +13,6 @@ import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.flush.FlushConsolidationHandler;
-import io.netty.handler.timeout.ReadTimeoutHandler;
 import java.nio.ByteBuffer;
 
 /**
@@ -31,7 +31,7 @@ public final class PeerPortMessageStream {
     /** Only a peer that ignores flow control can cause a backlog of this size. */
     private static final int MAX_UNSENT_BYTES = 32 << 20;
 
-    /** After a partition TCP retries only after minutes, so a silent connection is closed and then replaced. */
+    /** After a partition TCP retries only after minutes, so a silent connection is aborted and then replaced. */
     private static final int READ_TIMEOUT_SECONDS = 10;
 
     private static final int MAX_MESSAGES_PER_FLUSH = 256;
@@ -68,9 +68,9 @@ public final class PeerPortMessageStream {
         if (buffers instanceof MaxMessagesRecvByteBufAllocator limited) {
             limited.maxMessagesPerRead(MAX_READS_PER_TURN);
         }
+        ReadTimeout.addTo(channel, READ_TIMEOUT_SECONDS);
         channel.pipeline()
                 .addLast(new FlushConsolidationHandler(MAX_MESSAGES_PER_FLUSH, true))
-                .addLast(new ReadTimeoutHandler(READ_TIMEOUT_SECONDS))
                 .addLast(new LengthFieldBasedFrameDecoder(MAX_MESSAGE_BYTES, 0, Integer.BYTES, 0, Integer.BYTES) {
                     @Override
                     public void channelReadComplete(ChannelHandlerContext handler) throws Exception {
@@ -102,7 +102,7 @@ public final class PeerPortMessageStream {
     public void send(ByteBuffer... parts) {
         ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
         if (unsent == null || unsent.totalPendingWriteBytes() > MAX_UNSENT_BYTES) {
-            close();
+            Sockets.abort(channel);
             return;
         }
         ByteBuf message = Unpooled.wrappedBuffer(parts);

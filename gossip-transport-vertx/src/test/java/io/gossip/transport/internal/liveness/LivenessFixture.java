@@ -123,9 +123,10 @@ final class LivenessFixture
                 nowMillis = end;
                 return;
             }
+            Due due = next.getValue(); // a removal may reuse the entry for another timer
             timers.remove(next.getKey());
-            nowMillis = next.getValue().atMillis();
-            next.getValue().task().run();
+            nowMillis = due.atMillis();
+            due.task().run();
         }
     }
 

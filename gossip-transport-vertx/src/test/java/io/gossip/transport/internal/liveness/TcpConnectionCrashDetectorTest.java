@@ -150,7 +150,7 @@ class TcpConnectionCrashDetectorTest {
 
         for (int tries = 1; tries < 5; tries++) {
             fixture.last().listener().ended(PeerPortConnectionHandle.End.REFUSED);
-            fixture.advance(30_000);
+            fixture.advance(5_000);
             assertThat(fixture.attempts).as("tried again").hasSize(tries + 1);
         }
 
@@ -418,5 +418,32 @@ class TcpConnectionCrashDetectorTest {
                 .extracting(LivenessFixture.Attempt::purpose)
                 .containsExactly(PeerIdentityFrame.Purpose.LIVENESS, PeerIdentityFrame.Purpose.LIVENESS);
         assertThat(fixture.gone).isEmpty();
+    }
+
+    @Test
+    void replacesAConnectionWhoseGreetingIsNeverAnswered() {
+        fixture.joins("p");
+        LivenessFixture.Attempt line = fixture.last();
+
+        fixture.advance(10_000);
+
+        assertThat(line.end().released).isTrue();
+        assertThat(fixture.attempts).hasSize(2);
+    }
+
+    @Test
+    void releasesASilentIncomingConnectionOnceItsPeerUsesAnother() {
+        NodeIdentity p = fixture.joins("p");
+        LivenessFixture.End dropped = new LivenessFixture.End();
+        fixture.monitor.accepted(dropped).identified(p);
+        fixture.advance(25_000);
+        assertThat(dropped.released).isFalse();
+
+        LivenessFixture.End replacement = new LivenessFixture.End();
+        fixture.monitor.accepted(replacement).identified(p);
+        fixture.advance(10_000);
+
+        assertThat(dropped.released).isTrue();
+        assertThat(replacement.released).isFalse();
     }
 }

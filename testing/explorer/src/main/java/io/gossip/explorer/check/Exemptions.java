@@ -287,6 +287,7 @@ public final class Exemptions {
             case DELAY -> hitsEither && amount >= HIDING_DELAY_MILLIS;
             case THROTTLE -> hitsEither && amount <= HIDING_BYTES_PER_SECOND;
             case STALL_APPLICATION, BLOCK_PEER_PORT, BLOCK_BUS, JUMP_CLOCK, DELAY_LOOKUPS, FAIL_LOOKUPS -> false;
+            case DROP_CONNECTION, FORGET_IDLE -> false;
             case SLEEP, AWAIT_READY, AWAIT_END, FILL, START, START_ELSEWHERE, STOP, KILL, POWER_OFF -> false;
         };
     }

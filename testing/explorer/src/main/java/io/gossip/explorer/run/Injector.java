@@ -9,6 +9,7 @@ import io.gossip.explorer.history.History;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Step;
 import io.gossip.junit.Fault;
+import io.gossip.junit.internal.simulation.Connection;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Network;
@@ -27,6 +28,12 @@ import java.util.stream.Stream;
 /** Carries out the steps of a scenario. */
 final class Injector {
     static final Duration WAIT_LIMIT = ofMinutes(2);
+
+    /** The time in which members must replace a dropped connection of the peer port. */
+    private static final long PEER_REPAIR_MILLIS = 15_000;
+
+    /** The same for the event bus: the ping interval of Vert.x, and its wait for the reply. */
+    private static final long BUS_REPAIR_MILLIS = 40_000;
 
     private final Simulation simulation;
     private final Cluster cluster;
@@ -88,6 +95,11 @@ final class Injector {
             case BLOCK_GOSSIP -> last(step, host.get().block(Port.GOSSIP));
             case BLOCK_PEER_PORT -> last(step, host.get().block(Port.PEER));
             case BLOCK_BUS -> last(step, host.get().block(Port.BUS));
+            case DROP_CONNECTION -> drop(step, network.connections(host.get()));
+            case FORGET_IDLE -> {
+                network.forgetIdleConnections(host.get(), ofMillis(step.amount()));
+                yield true;
+            }
             case LOSE -> last(step, network.lose(host.get(), (int) step.amount()));
             case DELAY -> last(step, network.delay(host.get(), ofMillis(step.amount())));
             case THROTTLE -> last(step, network.throttle(host.get(), step.amount()));
@@ -106,6 +118,20 @@ final class Injector {
     private boolean last(Step step, Fault fault) {
         history.disturbances.add(new Disturbance(step, cluster.addresses(step), cluster.now()));
         fault.endAfter(ofMillis(step.millis()));
+        return true;
+    }
+
+    /** Drops a connection for good, which counts as a disturbance only until it must have been replaced. */
+    private boolean drop(Step step, List<Connection> open) {
+        if (open.isEmpty()) {
+            return false;
+        }
+        Connection.Direction[] directions = Connection.Direction.values();
+        Connection connection = open.get(Math.floorMod(step.amount() / directions.length, open.size()));
+        connection.drop(directions[Math.floorMod(step.amount(), directions.length)]);
+        long millis = connection.leadsTo(Port.BUS) ? BUS_REPAIR_MILLIS : PEER_REPAIR_MILLIS;
+        Step timed = new Step(step.action(), step.target(), step.amount(), millis);
+        history.disturbances.add(new Disturbance(timed, cluster.addresses(step), cluster.now()));
         return true;
     }
 

@@ -25,6 +25,8 @@ public enum Action {
     BLOCK_GOSSIP(Shape.FAULT),
     BLOCK_PEER_PORT(Shape.FAULT),
     BLOCK_BUS(Shape.FAULT),
+    DROP_CONNECTION(Shape.MEMBER_AMOUNT),
+    FORGET_IDLE(Shape.MEMBER_AMOUNT),
     LOSE(Shape.FAULT_AMOUNT),
     DELAY(Shape.FAULT_AMOUNT),
     THROTTLE(Shape.FAULT_AMOUNT),
@@ -54,6 +56,11 @@ public enum Action {
     /** {@return whether this is a fault that ends by itself} */
     public boolean isTimedFault() {
         return shape == Shape.FAULT || shape == Shape.FAULT_AMOUNT;
+    }
+
+    /** {@return whether this is a fault that never ends, so that the members have to work around it} */
+    boolean isLastingFault() {
+        return this == DROP_CONNECTION || this == FORGET_IDLE;
     }
 
     /** {@return whether this keeps some or all threads of a member from running} */

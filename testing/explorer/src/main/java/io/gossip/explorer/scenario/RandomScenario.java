@@ -25,7 +25,7 @@ public final class RandomScenario {
 
     private static final int SPARE_MEMBERS = 2;
     private static final List<Integer> SIZES = List.of(2, 2, 3, 3, 3, 3, 4, 5);
-    private static final List<Integer> KINDS_OF_FAULTS = List.of(0, 0, 1, 1, 2, 2, 3, 4, 6, 16);
+    private static final List<Integer> KINDS_OF_FAULTS = List.of(0, 0, 1, 1, 2, 2, 3, 4, 6, Action.values().length);
 
     /** The ways in which the set of members changes. */
     private enum Change {
@@ -57,7 +57,7 @@ public final class RandomScenario {
                 new Scenario(randomSeed, pick(SIZES), pick(List.of(Seeds.values())), random.nextInt(4) > 0, List.of());
         faults = some(
                 Stream.of(Action.values())
-                        .filter(action -> action.isTimedFault()
+                        .filter(action -> (action.isTimedFault() || action.isLastingFault())
                                 && (!action.targetsName() || scenario.seeds().names() > 0))
                         .toList(),
                 pick(KINDS_OF_FAULTS));
@@ -174,6 +174,10 @@ public final class RandomScenario {
 
     private void addFault(int member) {
         Action action = pick(faults);
+        if (action.isLastingFault()) {
+            scenario = scenario.then(action, member, amount(action), 0);
+            return;
+        }
         long millis = isLongFaultDue ? LONG_FAULT_MILLIS : spread(300, 100_000);
         isLongFaultDue = false;
         int target = action.targetsName() ? random.nextInt(scenario.seeds().names()) + 1 : member;
@@ -185,6 +189,8 @@ public final class RandomScenario {
         Map<Action, LongSupplier> amounts = Map.of(
                 Action.ISOLATE_PAIR, this::anyMember,
                 Action.CUT, this::anyMember,
+                Action.DROP_CONNECTION, () -> random.nextInt(300),
+                Action.FORGET_IDLE, () -> spread(21_000, 60_000),
                 Action.LOSE, () -> spread(2, 50),
                 Action.DELAY, () -> spread(5, 1_000),
                 Action.THROTTLE, () -> spread(20_000, 1_000_000),

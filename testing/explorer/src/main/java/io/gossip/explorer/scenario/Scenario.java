@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * The steps that a cluster goes through while its clients work. Immutable: each method returns a longer scenario.
  *
- * <p>Members are numbered from 1. Only {@link #sleep}, {@link #fill} and the {@code await} steps take time. A fault ends by itself after
- * its last argument, in milliseconds. A step that does not apply, such as the kill of a stopped member, does nothing, so any steps can be
+ * <p>Members are numbered from 1. Only {@link #sleep}, {@link #fill} and the {@code await} steps take time. A fault with the argument
+ * {@code millis} ends by itself. A step that does not apply, such as the kill of a stopped member, does nothing, so any steps can be
  * removed. After the last step, the run waits for the faults to end, starts the initial members that are missing, and audits the cluster.
  *
  * @param randomSeed decides everything that the steps leave open
@@ -157,6 +157,22 @@ public record Scenario(long randomSeed, int size, Seeds seeds, boolean hasConsis
     /** Drops the packets to the event bus port of a host. */
     public Scenario blockBus(int member, long millis) {
         return then(Action.BLOCK_BUS, member, 0, millis);
+    }
+
+    /**
+     * Drops one TCP connection of a host silently and for good. {@code choice % 3} selects the packets: those to the server, those to the
+     * client, or both. {@code choice / 3} counts through the open connections, from the oldest.
+     */
+    public Scenario dropConnection(int member, int choice) {
+        return then(Action.DROP_CONNECTION, member, choice, 0);
+    }
+
+    /**
+     * Puts a host behind a firewall that forgets idle connections, for the rest of the run. This excuses no failure, so the timeout must
+     * exceed the 20 s between the pings of the event bus.
+     */
+    public Scenario forgetIdle(int member, long timeoutMillis) {
+        return then(Action.FORGET_IDLE, member, timeoutMillis, 0);
     }
 
     /** Loses packets from and to a host. */

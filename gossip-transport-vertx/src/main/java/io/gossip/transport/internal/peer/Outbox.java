@@ -1,0 +1,194 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.peer;
+
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.internal.peer.PeerIdentityFrame.Purpose;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sending side of a {@link BestEffortPeerChannel} for one member. Confined to the node's context.
+ *
+ * <p>A connection gets messages only while it has recently been {@linkplain Acknowledger acknowledged}. Otherwise, they wait while a
+ * replacement is opened, and go to the connection that responds first. So a connection is aborted only when a new one has overtaken it,
+ * which a pause of either member or a congested link does not cause. An idle connection needs no keep-alives, because it is not trusted.
+ *
+ * <p>Releases up to 0.4.0 do not acknowledge. A connection to them is closed when the member is silent, or when it reconnects, which it
+ * does if our messages do not arrive. Neither is a proof, so the kernel may still deliver what it has.
+ */
+final class Outbox {
+    /** The maximum backlog for a member that does not read. Further messages are dropped. */
+    private static final int MAX_BACKLOG_BYTES = 32 << 20;
+
+    /** The approximate memory of a queued message apart from its bytes. */
+    private static final int MESSAGE_OVERHEAD_BYTES = 64;
+
+    /** The same for a connection that may be dead, and only gets a chance to prove otherwise. */
+    private static final int MAX_DOUBTFUL_BYTES = 64 << 10;
+
+    /** How long an acknowledgement is trusted: the time until the next one, and three retransmissions of one segment. */
+    private static final long TRUST_NANOS = Acknowledger.INTERVAL_NANOS + TimeUnit.MILLISECONDS.toNanos(1_500);
+
+    /** How long the greeting may take, and how long a member that does not acknowledge may be silent. */
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /**
+     * The further time for a connection to be established with TLS, which takes another round trip and CPU time at both
+     * ends. If it were cut short, every retry would be too.
+     */
+    private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(8);
+
+    private final NodeIdentity target;
+    private final PeerPortConnectionManager network;
+    private final LongSupplier nanoTime;
+    private final boolean isSecured;
+    private @Nullable Link established;
+    private @Nullable Link opening;
+
+    Outbox(NodeIdentity target, PeerPortConnectionManager network, LongSupplier nanoTime, boolean isSecured) {
+        this.target = target;
+        this.network = network;
+        this.nanoTime = nanoTime;
+        this.isSecured = isSecured;
+    }
+
+    void send(int port, boolean acknowledges, byte[] message) {
+        if (opening == null && established != null && !established.isOverdue()) {
+            established.write(message);
+            return;
+        }
+        if (established != null && !established.isAcknowledged) {
+            established.close();
+        }
+        if (opening != null && opening.isOverdue()) {
+            opening.giveUp();
+        }
+        if (opening == null) {
+            opening = new Link(port, acknowledges);
+        }
+        opening.hold(message);
+    }
+
+    /** Records that a message of the member has arrived, on its own connection. */
+    void peerSent() {
+        if (established != null && !established.isAcknowledged) {
+            established.trust();
+        }
+    }
+
+    /** Records that the member has opened a connection. A young one of ours stays, because that may just carry the response. */
+    void peerConnected() {
+        if (established != null
+                && !established.isAcknowledged
+                && nanoTime.getAsLong() - established.establishedNanos > SILENCE_NANOS
+                && !established.connection.isDraining()) {
+            established.close();
+        }
+    }
+
+    boolean isUnused() {
+        return established == null && opening == null;
+    }
+
+    void close() {
+        if (established != null) {
+            established.close();
+        }
+        if (opening != null) {
+            opening.close();
+        }
+    }
+
+    /** One connection, and the messages that wait for it to be established. */
+    private final class Link implements PeerPortConnectionHandle.Listener {
+        final NettyPeerPortConnection connection;
+        final boolean isAcknowledged;
+        long establishedNanos;
+        private final List<byte[]> waiting = new ArrayList<>();
+        private long waitingBytes;
+        private long dueNanos = nanoTime.getAsLong() + SILENCE_NANOS + (isSecured ? HANDSHAKE_NANOS : 0);
+
+        Link(int port, boolean isAcknowledged) {
+            this.isAcknowledged = isAcknowledged;
+            this.connection = network.dial(
+                    GossipAddress.of(target.gossipAddress().ip(), port),
+                    isAcknowledged ? Purpose.ACKNOWLEDGED_CHANNEL : Purpose.CHANNEL,
+                    this);
+        }
+
+        boolean isOverdue() {
+            return nanoTime.getAsLong() - dueNanos > 0;
+        }
+
+        void trust() {
+            dueNanos = nanoTime.getAsLong() + (isAcknowledged ? TRUST_NANOS : SILENCE_NANOS);
+        }
+
+        void hold(byte[] message) {
+            if (waitingBytes < MAX_BACKLOG_BYTES) {
+                waiting.add(message);
+                waitingBytes += message.length + MESSAGE_OVERHEAD_BYTES;
+            }
+        }
+
+        void write(byte[] message) {
+            connection.send(message, MAX_BACKLOG_BYTES);
+        }
+
+        @Override
+        public void identified(NodeIdentity other) {
+            if (!other.equals(target)) {
+                Outbox.this.close(); // the messages are not meant for a successor at that address
+                return;
+            }
+            trust();
+            Link replacement = opening;
+            if (replacement == null) {
+                return;
+            }
+            if (equals(replacement)) {
+                takeOver();
+            } else {
+                replacement.close();
+            }
+            replacement.waiting.forEach(this::write);
+            replacement.waiting.clear();
+        }
+
+        private void takeOver() {
+            if (established != null) {
+                established.connection.abort();
+            }
+            established = this;
+            establishedNanos = nanoTime.getAsLong();
+            opening = null;
+        }
+
+        @Override
+        public void ended(PeerPortConnectionHandle.End how) {
+            giveUp();
+        }
+
+        /** The old connection may work although no new one can be opened, and it is acknowledged only if it carries something. */
+        void giveUp() {
+            close();
+            Link old = established;
+            if (old != null) {
+                waiting.forEach(message -> old.connection.send(message, MAX_DOUBTFUL_BYTES));
+            }
+        }
+
+        void close() {
+            connection.close();
+            if (equals(established)) {
+                established = null;
+            } else if (equals(opening)) {
+                opening = null;
+            }
+        }
+    }
+}
