@@ -68,8 +68,7 @@ abstract class TransportContract {
     void failsWithABindExceptionThatNamesAnAddressInUse_3() {
         assertThat(Waiting.failure(RecordingSocket.tryOpen(vertx, transport(), one.address())))
                 .isInstanceOf(BindException.class)
-                .hasMessageContaining(one.address().toString())
-                .hasMessageContaining("in use");
+                .hasMessageContaining(one.address().toString()); // The reason is in the language of the system.
     }
 
     @Test

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.event.MemberState;
 import io.gossip.testkit.FreePorts;
+import io.gossip.testkit.Waiting;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
@@ -17,6 +18,7 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.ConnectException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -151,8 +153,7 @@ class GossipWebVerticleTest {
         WebFixture.await(web.vertx.undeploy(deployment));
 
         WebFixture.await("the idle connection is closed", closed::get);
-        assertThatThrownBy(() -> WebFixture.await(client.connect(port, "127.0.0.1")))
-                .hasMessageContaining("refused");
+        assertThat(Waiting.failure(client.connect(port, "127.0.0.1"))).isInstanceOf(ConnectException.class);
         WebFixture.await(client.close());
         web.options.setPort(port);
         web.startWebOnly();
