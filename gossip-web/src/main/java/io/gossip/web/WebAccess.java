@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web;
 
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.ext.auth.User;
 import io.vertx.ext.web.RoutingContext;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -55,7 +58,20 @@ public final class WebAccess {
      */
     public static WebAccess users(Predicate<User> condition) {
         Objects.requireNonNull(condition, "condition");
-        return new WebAccess(request -> request.user() != null && condition.test(request.user()), List.of());
+        return new WebAccess(request -> request.user() != null && meets(request.user(), condition), List.of());
+    }
+
+    private static boolean meets(User user, Predicate<User> condition) {
+        try {
+            return condition.test(user);
+        } catch (RuntimeException failure) {
+            VertxAwareLoggerFactory.of(WebAccess.class)
+                    .log(
+                            Level.ERROR,
+                            "A request was rejected because the condition passed to WebAccess.users threw an exception",
+                            failure);
+            throw new HttpProblemException(500, "the application's access condition failed; see its log");
+        }
     }
 
     boolean isAnyone() {

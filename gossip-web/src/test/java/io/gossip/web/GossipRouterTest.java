@@ -36,6 +36,7 @@ import io.vertx.ext.web.client.WebClientOptions;
 import io.vertx.ext.web.handler.BasicAuthHandler;
 import io.vertx.ext.web.handler.BodyHandler;
 import io.vertx.ext.web.handler.CorsHandler;
+import io.vertx.ext.web.handler.SimpleAuthenticationHandler;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -275,6 +276,21 @@ class GossipRouterTest {
 
         assertThat(put(KEY, "x".repeat(20_000), AUTH, AS_WRITER)).isEqualTo(500);
         assertThat(status(GET, KEY)).isEqualTo(404);
+    }
+
+    @Test
+    void rejectsARequestIfTheAccessConditionThrows() {
+        application
+                .route()
+                .handler(SimpleAuthenticationHandler.create()
+                        .authenticate(context -> Future.succeededFuture(User.fromName("ada"))));
+        mount.readers(WebAccess.users(user -> {
+            throw new IllegalStateException("no team");
+        }));
+        serve();
+
+        assertThat(status(GET, MEMBERS)).isEqualTo(500);
+        assertThat(text(MEMBERS)).contains("access condition").doesNotContain("no team");
     }
 
     @Test
