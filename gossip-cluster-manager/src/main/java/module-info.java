@@ -4,6 +4,7 @@ module io.gossip.cluster {
     requires transitive io.gossip.transport;
     requires io.gossip.common;
     requires io.netty.common;
+    requires io.netty.handler;
     requires static io.gossip.consistent;
     requires static io.vertx.healthcheck;
     requires static micrometer.core;

@@ -2,6 +2,7 @@
 package io.gossip.cluster;
 
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
+import io.gossip.common.internal.status.BusUsage;
 import io.gossip.common.internal.status.ClusterManagerMeters;
 import io.gossip.common.internal.status.Health;
 import io.gossip.transport.GossipNode;
@@ -33,7 +34,8 @@ public final class ClusterMetrics implements AutoCloseable {
 
     private ClusterMetrics(Vertx vertx, GossipNode node, MeterRegistry registry) {
         this.node = node;
-        meters = new ClusterManagerMeters(registry, node.clusterId(), () -> Health.managerSummary(node));
+        meters = new ClusterManagerMeters(
+                registry, node.clusterId(), () -> Health.managerSummary(node), () -> BusUsage.of(node));
         // Not the caller's context: the meters must outlive the verticle that happened to register them.
         context = ClusterManagerVertxInternals.newEventLoopContext(vertx);
     }

@@ -13,6 +13,7 @@ import io.gossip.cluster.internal.lifecycle.ClusterManagerRuntime;
 import io.gossip.cluster.internal.maps.EventuallyConsistentMap;
 import io.gossip.cluster.internal.maps.KindConflictCheckingMap;
 import io.gossip.cluster.internal.maps.MapKindConflictDetector;
+import io.gossip.cluster.internal.vertx.BusConnections;
 import io.gossip.cluster.internal.vertx.EventBusSharedSecretTls;
 import io.gossip.cluster.internal.vertx.Preloader;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
@@ -203,6 +204,7 @@ public class GossipClusterManager implements ClusterManager {
                 .compose(joined -> {
                     runtime = joined;
                     tls = EventBusSharedSecretTls.of(owner, joined.node());
+                    BusConnections.of(joined.node()).install(tls);
                     if (joined.node().options().getExpectedMembers() != null) {
                         Preloader.CONSISTENT.start(); // the join mostly waits for the other members
                     }

@@ -3,7 +3,7 @@ package io.gossip.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cluster.internal.vertx.EventBusReconnector;
+import io.gossip.cluster.internal.vertx.BusConnections;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
@@ -17,6 +17,7 @@ import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -174,7 +175,8 @@ class JoinAndLeaveIT {
         listen(other, "a").await();
         vertx.eventBus().sender("a").write("before").await();
 
-        new EventBusReconnector(vertx).reconnect(manager(other).getNodeId());
+        BusConnections.of(Objects.requireNonNull(GossipClusterManager.of(vertx).node()))
+                .reconnect(manager(other).getNodeId());
         vertx.eventBus().send("a", "after");
 
         Future.all(reconnected.future(), oldClosed.future()).await();

@@ -764,6 +764,25 @@ public class GossipNodeOptions {
         return set(MAX_MAP_BYTES, value);
     }
 
+    /** {@return the limit in bytes on the event bus messages that wait for other members, or null for the default} */
+    public @Nullable Long getMaxBusQueueBytes() {
+        return values.find(MAX_BUS_QUEUE_BYTES);
+    }
+
+    /**
+     * Sets the limit on the event bus messages that wait to be sent to other members. Their encoded size and 400 bytes per
+     * message count towards it. At the limit, messages to the members that are behind fail at once. The other members share
+     * a reserve of half the limit.
+     *
+     * <p>Only the cluster manager uses this option. A change needs a restart.
+     *
+     * @param value 1,048,576 to 1,099,511,627,776 bytes, or null for the default: an eighth of the maximum heap
+     * @return these options
+     */
+    public GossipNodeOptions setMaxBusQueueBytes(@Nullable Long value) {
+        return set(MAX_BUS_QUEUE_BYTES, value);
+    }
+
     /** {@return the maximum size of an outgoing datagram, in bytes} */
     public int getMaxDatagramBytes() {
         return values.get(MAX_DATAGRAM_BYTES);

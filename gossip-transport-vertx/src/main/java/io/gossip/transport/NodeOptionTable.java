@@ -331,6 +331,16 @@ public final class NodeOptionTable {
                     + "writes that add data fail. A higher limit needs more heap on every member.")
             .fixed();
 
+    static final Option<Long> MAX_BUS_QUEUE_BYTES = OPTIONS.define(
+                    LIMITS, "maxBusQueueBytes", Form.bytes(1L << 20, 1L << 40))
+            .scopes(CLUSTER_MANAGER)
+            .defaultText("1/8 of the heap")
+            .description("The limit on the event bus messages that wait to be sent to other members, "
+                    + "counting 400 extra bytes per message.")
+            .guidance("At the limit, messages to the members that are behind fail at once. "
+                    + "A higher limit absorbs longer bursts, and needs more heap.")
+            .fixed();
+
     static final Option<Integer> MAX_DATAGRAM_BYTES = OPTIONS.define(
                     NETWORK, "maxDatagramBytes", Form.bytes(MIN_DATAGRAM_BYTES, 65_507))
             .key("max-datagram")

@@ -61,6 +61,7 @@ class GossipNodeOptionsTest {
             .put("maxStreamBytes", 70_000)
             .put("maxStateBytes", 2_000_000L)
             .put("maxMapBytes", 3_000_000L)
+            .put("maxBusQueueBytes", 5_000_000L)
             .put("maxDatagramBytes", 1_400)
             .put("replyLimitBytes", 0L)
             .put("receiveBufferBytes", 100_000)

@@ -35,7 +35,7 @@ class ReconfigureTest {
              "clusterId":"other","profile":"jvm","maxDatagramBytes":1400,"receiveBufferBytes":300000,
              "plainSocket":true,"lifeLine":false,"lifeLinePort":9,"expectedMembers":3,"solicitedAnswersOnly":true,"randomSeed":1,
              "secretFile":"another","identityKey":"key","signatureForm":"compatible","maxMapBytes":3000000,
-             "peerPort":9,"silenceTimeoutMillis":9000,"busPort":9,"localDiscovery":false,
+             "peerPort":9,"silenceTimeoutMillis":9000,"busPort":9,"maxBusQueueBytes":5000000,"localDiscovery":false,
              "adminAddress":"10.7.0.1:9","adminReadTokenFile":"read","adminWriteTokenFile":"write",
              "zone":"a","lockLeaseMillis":9000,"bootstrapTimeoutMillis":"never","quorumRecovery":"available",
              "quorumRecoveryTimeoutMillis":9000,"singletonMaxBlockedTimeMillis":9000,"maxConsistentBytes":3000000,

@@ -129,7 +129,9 @@ public record ClusterManagerStatus(
         /** The node's event loop has ended, or stays blocked. */
         LOOP_STOPPED(Severity.RESTART),
         /** A stopped singleton still holds locks, because its work is not known to have ended. */
-        ORPHANED_LOCKS(Severity.DEGRADED);
+        ORPHANED_LOCKS(Severity.DEGRADED),
+        /** In the last minute, event bus messages to a member that is behind were rejected, or a connection made no progress. */
+        BUS_STALLED(Severity.DEGRADED);
 
         private enum Severity {
             DEGRADED,

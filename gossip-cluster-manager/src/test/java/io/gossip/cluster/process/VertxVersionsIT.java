@@ -15,6 +15,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.shareddata.AsyncMap;
@@ -94,6 +95,12 @@ class VertxVersionsIT {
                             .pipeline()
                             .get(SslHandler.class))
                     .isNotNull();
+            assertThat(((NetSocketInternal) before)
+                            .channelHandlerContext()
+                            .executor()
+                            .parent())
+                    .as("the bus stays off the node's event loop")
+                    .isSameAs(((VertxInternal) a.vertx).nettyEventLoopGroup());
 
             relay.partition(Set.of("b"));
             members.forEach(Member::detectFailures);

@@ -144,6 +144,13 @@ class HealthTest {
                     cluster.member(1).pause();
                     register(member, 1);
                 });
+            case BUS_STALLED ->
+                cluster.start(2).and(member -> {
+                    register(cluster.member(1), 1);
+                    cluster.simulation.sleep(ofSeconds(1));
+                    cluster.member(1).stallApplication();
+                    member.call(vertx -> vertx.eventBus().sender(KILOBYTE + 0).write("unread"));
+                });
             case GOSSIP_FALLBACK -> {
                 Host blocked = cluster.simulation.addHost("blocked");
                 blocked.block(Port.PEER);

@@ -48,6 +48,7 @@ public final class ClusterManagerMeters implements AutoCloseable {
     private final MeterRegistry registry;
     private final Tags tags;
     private final Supplier<Optional<ClusterManagerStatus>> current;
+    private final Supplier<BusUsage> bus;
     private final List<Meter> meters = new ArrayList<>();
     private final Set<String> mapTags = new HashSet<>();
     private boolean closed;
@@ -57,7 +58,11 @@ public final class ClusterManagerMeters implements AutoCloseable {
 
     /** Creates the meters of a member of the given cluster. The first {@link #update} registers them. */
     public ClusterManagerMeters(
-            MeterRegistry registry, String clusterId, Supplier<Optional<ClusterManagerStatus>> current) {
+            MeterRegistry registry,
+            String clusterId,
+            Supplier<Optional<ClusterManagerStatus>> current,
+            Supplier<BusUsage> bus) {
+        this.bus = bus;
         this.current = current;
         this.registry = registry;
         this.tags = Tags.of("cluster", clusterId);
@@ -133,6 +138,16 @@ public final class ClusterManagerMeters implements AutoCloseable {
                 "Writes that this member rejected at a limit",
                 tags,
                 ClusterManagerStatus::rejectedWrites);
+        bytes(
+                "gossip.bus.queued.bytes",
+                "Size of the event bus messages that wait for other members",
+                tags,
+                now -> bus.get().queuedBytes());
+        counter(
+                "gossip.bus.rejected.messages",
+                "Event bus messages that this member rejected at the limit of its queues",
+                tags,
+                now -> bus.get().rejectedMessages());
     }
 
     private void updateMaps(List<MapUsage> maps) {

@@ -21,7 +21,11 @@ import org.junit.jupiter.api.Test;
 
 class ClusterManagerMetersTest {
     private final MeterRegistry registry = new SimpleMeterRegistry();
-    private final ClusterManagerMeters meters = new ClusterManagerMeters(registry, "shop", Optional::empty);
+    private final ClusterManagerMeters meters = newMeters();
+
+    private ClusterManagerMeters newMeters() {
+        return new ClusterManagerMeters(registry, "shop", Optional::empty, () -> new BusUsage(800, 6));
+    }
 
     private static ClusterManagerStatus status(List<Problem> problems, List<MapUsage> maps) {
         return new ClusterManagerStatus(
@@ -50,6 +54,8 @@ class ClusterManagerMetersTest {
         assertThat(value("gossip.maps.lagging.members")).isEqualTo(2);
         assertThat(value("gossip.maps.fallback.members")).isEqualTo(1);
         assertThat(value("gossip.maps.rejected.writes")).isEqualTo(5);
+        assertThat(value("gossip.bus.queued.bytes")).isEqualTo(800);
+        assertThat(value("gossip.bus.rejected.messages")).isEqualTo(6);
         assertThat(value("gossip.manager.timeouts", "operation", "write")).isEqualTo(4);
         assertThat(value("gossip.manager.timeouts", "operation", "join")).isZero();
     }
@@ -101,8 +107,8 @@ class ClusterManagerMetersTest {
     @Test
     void aSecondInstanceTakesOverWhenTheFirstIsClosed() {
         ClusterManagerStatus status = status(List.of(), List.of(new MapUsage("sessions", 3, 650)));
-        ClusterManagerMeters second = new ClusterManagerMeters(registry, "shop", Optional::empty);
-        ClusterManagerMeters third = new ClusterManagerMeters(registry, "shop", Optional::empty);
+        ClusterManagerMeters second = newMeters();
+        ClusterManagerMeters third = newMeters();
         List.of(meters, second, third).forEach(each -> each.update(status));
 
         third.close();

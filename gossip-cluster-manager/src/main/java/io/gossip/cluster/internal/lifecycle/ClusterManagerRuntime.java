@@ -10,15 +10,17 @@ import io.gossip.cluster.internal.maps.MapByteBudgetCalculator;
 import io.gossip.cluster.internal.maps.MapKindConflictDetector;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
+import io.gossip.cluster.internal.status.BusBacklog;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.status.ControlKeyWriter;
 import io.gossip.cluster.internal.status.GroupCheck;
 import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
 import io.gossip.cluster.internal.status.StateVersionAckTracker;
+import io.gossip.cluster.internal.vertx.BusConnections;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.gossip.cluster.internal.vertx.EventBusOptionsAccessor;
-import io.gossip.cluster.internal.vertx.EventBusReconnector;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.internal.status.BusUsage;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
@@ -82,6 +84,8 @@ public final class ClusterManagerRuntime {
     private final VoterPromotionBarrier promotion = new VoterPromotionBarrier();
     private final ClusterManagerStatusRecorder statusRecorder;
     private final ControlKeyWriter controlKeys;
+    private final BusBacklog busBacklog;
+    private final BusConnections busConnections;
     private final EventBusReconnectTrigger staleConnections;
     private final MapReplicationRuntime maps;
     private final LocalReplicaMapAccess mapOperations;
@@ -106,8 +110,13 @@ public final class ClusterManagerRuntime {
         statusRecorder = new ClusterManagerStatusRecorder(
                 Environment.of(vertx)::nanoTime, () -> ticks.beat(MapReplicator.REST_TICK_MILLIS));
         controlKeys = new ControlKeyWriter(node, context);
-        staleConnections = new EventBusReconnectTrigger(
-                node.self(), new EventBusReconnector(vertx)::reconnect, controlKeys::setLater);
+        Environment environment = Environment.of(vertx);
+        // A queued message also keeps its body, which can take several times the heap of its encoding.
+        busBacklog = new BusBacklog(
+                Objects.requireNonNullElse(node.options().getMaxBusQueueBytes(), environment.maxHeapBytes() / 8),
+                environment::nanoTime);
+        busConnections = new BusConnections(vertx, busBacklog);
+        staleConnections = new EventBusReconnectTrigger(node.self(), busConnections::reconnect, controlKeys::setLater);
         maps = new MapReplicationRuntime(node, context, controlKeys, statusRecorder, this::onTick);
         announcements = tracker(Operation.REGISTRATION, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
         registrations = tracker(Operation.REGISTRATION, REGISTRATION_TIMEOUT, members::readers);
@@ -170,6 +179,8 @@ public final class ClusterManagerRuntime {
     private Future<ClusterManagerRuntime> observeCluster() {
         ClusterManagerVertxInternals.addCloseHook(vertx, closeHook);
         NodeInternals.of(node).attach(ClusterManagerStatusSupplier.class, statusRecorder);
+        NodeInternals.of(node).attach(BusUsage.Source.class, busBacklog);
+        NodeInternals.of(node).attach(BusConnections.class, busConnections);
         NodeInternals.of(node).beforeClose(this::handOver);
         node.termination().onComplete(ended -> maps.close());
         return maps.start()
@@ -240,6 +251,7 @@ public final class ClusterManagerRuntime {
                                     joinBarrier::problem,
                                     controlKeys::problem,
                                     promotion::problem,
+                                    busBacklog::problem,
                                     new GroupCheck(node::group, maps.replica()::runningMillis)::problem),
                             List.of(announcements, registrations),
                             fallbackWrites));

@@ -14,11 +14,11 @@ public final class MemberNamesAbbreviator {
 
     /** {@return for example "member a" or "members a, b, c, d, e and 3 more"} */
     public static String of(Collection<NodeIdentity> members) {
-        String listed = members.stream()
-                .map(NodeIdentity::nodeId)
-                .sorted()
-                .limit(MAX_LISTED)
-                .collect(Collectors.joining(", "));
+        return ofNames(members.stream().map(NodeIdentity::nodeId).toList());
+    }
+
+    static String ofNames(Collection<String> members) {
+        String listed = members.stream().sorted().limit(MAX_LISTED).collect(Collectors.joining(", "));
         int more = members.size() - MAX_LISTED;
         return (members.size() == 1 ? "member " : "members ") + listed + (more > 0 ? " and " + more + " more" : "");
     }

@@ -2,11 +2,8 @@
 package io.gossip.cluster.internal.vertx;
 
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
-import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.PlainDatagrams;
-import io.gossip.transport.internal.environment.Environment;
-import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.security.ClientTlsHandshake;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
@@ -24,8 +21,6 @@ import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLException;
 
 /**
  * Protects the connections of Vert.x's clustered event bus with TLS that is derived from the node's shared secret.
@@ -38,15 +33,12 @@ import javax.net.ssl.SSLException;
 public final class EventBusSharedSecretTls {
     private static final Logger LOG = ClusterManagerStatusRecorder.LOG;
 
-    private final RateLimitedLog warnings;
-    private final Vertx vertx;
     private final EventBus bus;
     private final ConnectionSecurity security;
+    private volatile boolean isEnabled;
     private volatile boolean isServerUnprotected;
 
     private EventBusSharedSecretTls(Vertx vertx, ConnectionSecurity security) {
-        this.warnings = new RateLimitedLog(LOG, Environment.of(vertx)::nanoTime, TimeUnit.MINUTES.toNanos(1));
-        this.vertx = vertx;
         this.bus = vertx.eventBus();
         this.security = security;
     }
@@ -73,6 +65,7 @@ public final class EventBusSharedSecretTls {
                             + " Once all members have the secret and none uses 'send' (change that to 'accept' first),"
                             + " set it to 'refuse'");
         }
+        isEnabled = true;
         isServerUnprotected = true;
         write("client", withTls((NetClient) read("client")));
         write("options", new EventBusOptions(options) {
@@ -83,6 +76,11 @@ public final class EventBusSharedSecretTls {
                 return super.getPort();
             }
         });
+    }
+
+    /** {@return whether the bus uses the shared secret} */
+    boolean isEnabled() {
+        return isEnabled;
     }
 
     /** Throws if the bus should be protected but is not. Call it once the bus is listening. */
@@ -120,29 +118,14 @@ public final class EventBusSharedSecretTls {
             try {
                 Object result = method.invoke(client, arguments);
                 return method.getName().equals("connect")
-                        ? ((Future<?>) result).compose(socket -> secured((NetSocket) socket))
+                        ? ((Future<?>) result)
+                                .compose(socket -> ClientTlsHandshake.perform(security, (NetSocket) socket))
                         : result;
             } catch (InvocationTargetException thrown) {
                 throw thrown.getTargetException();
             }
         };
         return Proxy.newProxyInstance(NetClient.class.getClassLoader(), new Class<?>[] {NetClient.class}, calls);
-    }
-
-    private Future<NetSocket> secured(NetSocket socket) {
-        return ClientTlsHandshake.perform(security, socket).otherwise(failure -> {
-            if (!(failure instanceof SSLException)) { // the node has already logged those
-                warn("The TLS handshake of the event bus with " + socket.remoteAddress() + " failed: "
-                        + ErrorTextSanitizer.oneLine(failure)
-                        + ". Check that the member there is running,"
-                        + " and that it has the same secret-file and EventBusOptions");
-            }
-            return FailedTlsSocketStub.of(vertx, socket, failure);
-        });
-    }
-
-    private synchronized void warn(String line) {
-        warnings.log(Level.WARNING, this, () -> line);
     }
 
     private Object read(String name) {

@@ -2,6 +2,7 @@
 package io.gossip.eventbus.internal.metrics;
 
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
+import io.gossip.common.internal.status.BusUsage;
 import io.gossip.common.internal.status.ClusterManagerMeters;
 import io.gossip.common.internal.status.ConsistentBytes;
 import io.gossip.common.internal.status.Health;
@@ -112,7 +113,8 @@ public final class NodeMeters {
         this.registry = registry;
         this.node = node;
         this.tags = Tags.of("cluster", node.clusterId());
-        this.managerMeters = new ClusterManagerMeters(registry, node.clusterId(), () -> Health.managerSummary(node));
+        this.managerMeters = new ClusterManagerMeters(
+                registry, node.clusterId(), () -> Health.managerSummary(node), () -> BusUsage.of(node));
         this.singletonMeters = new SingletonMeters(registry, tags, node.self());
         this.sample = first;
     }

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.common.internal.status;
+
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
+
+/**
+ * The state of the queues of the clustered event bus.
+ *
+ * @param queuedBytes the size of the messages that wait for other members, as it counts towards the limit
+ * @param rejectedMessages the number of messages that have failed at the limit, counted once for each recipient
+ */
+public record BusUsage(long queuedBytes, long rejectedMessages) {
+    /** The extension that a cluster manager attaches to its node. Thread-safe. */
+    public interface Source {
+        BusUsage usage();
+    }
+
+    /** {@return the current usage; zero without a cluster manager} */
+    public static BusUsage of(GossipNode node) {
+        return NodeInternals.of(node).extension(Source.class).map(Source::usage).orElse(new BusUsage(0, 0));
+    }
+}

@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.status;
+
+import io.gossip.common.internal.status.BusUsage;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Counts the event bus messages that wait for other members, decides which ones to reject, and reports the members that are behind.
+ *
+ * <p>Below the limit, every message is accepted. One hung member can use all of it, so there is a reserve of half the limit for the
+ * others. Beyond the limit, a queue accepts messages only while it is no longer than what is left of the reserve. The longest queues are
+ * therefore refused first, and an empty one never is. The total exceeds limit and reserve by at most one message for each queue.
+ *
+ * <p><b>Threads:</b> thread-safe.
+ */
+public final class BusBacklog implements BusUsage.Source {
+    /** The promises and queue entries of one message. */
+    static final int OVERHEAD_BYTES = 400;
+
+    /** Longer than the life of a connection to a hung member, so that its replacement does not end the problem. */
+    private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** The size of a closed queue, which stays negative whatever is added or removed. */
+    private static final long CLOSED = Long.MIN_VALUE / 2;
+
+    private final long limitBytes;
+    private final LongSupplier nanoClock;
+    private final AtomicLong totalBytes = new AtomicLong();
+    private final AtomicLong rejectedMessages = new AtomicLong();
+    private final Map<String, Long> rejectedAtNanos = new ConcurrentHashMap<>();
+    private final Map<String, Long> silentAtNanos = new ConcurrentHashMap<>();
+
+    public BusBacklog(long limitBytes, LongSupplier nanoClock) {
+        this.limitBytes = limitBytes;
+        this.nanoClock = nanoClock;
+    }
+
+    /** The share of one connection. */
+    public final class Account {
+        private final AtomicLong bytes = new AtomicLong();
+
+        private Account() {}
+
+        /** Adds a message of that encoded length, or returns false if it must be rejected. */
+        public boolean tryAdd(int length) {
+            long excess = totalBytes.get() - limitBytes;
+            if (excess >= 0 && bytes.get() > Math.max(0, limitBytes / 2 - excess)) {
+                return false;
+            }
+            change((long) length + OVERHEAD_BYTES);
+            return true;
+        }
+
+        /** Removes a message that has been written or has failed. */
+        public void remove(int length) {
+            change(-((long) length + OVERHEAD_BYTES));
+        }
+
+        private void change(long delta) {
+            if (bytes.addAndGet(delta) >= 0) {
+                totalBytes.addAndGet(delta);
+            }
+        }
+
+        public long bytes() {
+            return Math.max(0, bytes.get());
+        }
+
+        /** Removes all messages, and ignores later changes. A write that races with a close may never complete. */
+        public void close() {
+            totalBytes.addAndGet(-Math.max(0, bytes.getAndSet(CLOSED)));
+        }
+    }
+
+    public boolean isFull() {
+        return totalBytes.get() >= limitBytes;
+    }
+
+    public Account newAccount() {
+        return new Account();
+    }
+
+    /** Records that a message to a member was rejected, and returns the explanation for its sender. */
+    public String rejected(String member) {
+        rejectedMessages.incrementAndGet();
+        rejectedAtNanos.put(member, nanoClock.getAsLong());
+        return "The message was not sent, because member " + member + " is behind and " + limitReached();
+    }
+
+    /** Records that a connection to a member was replaced because it made no progress. */
+    public void silent(String member) {
+        silentAtNanos.put(member, nanoClock.getAsLong());
+    }
+
+    @Override
+    public BusUsage usage() {
+        return new BusUsage(totalBytes.get(), rejectedMessages.get());
+    }
+
+    /** {@return the problem, if a member was behind in the last minute} It also forgets older reports. */
+    public Optional<Problem> problem() {
+        List<String> sentences = new ArrayList<>();
+        recent(rejectedAtNanos)
+                .ifPresent(members -> sentences.add(
+                        "Event bus messages to " + members + " were rejected, because " + limitReached()));
+        recent(silentAtNanos)
+                .ifPresent(members -> sentences.add("An event bus connection to " + members
+                        + " made no progress and was replaced, so messages may be lost."
+                        + " Check for blocked event loops there, and for a firewall that drops connections"));
+        return sentences.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Problem(Kind.BUS_STALLED, String.join(". ", sentences)));
+    }
+
+    private Optional<String> recent(Map<String, Long> reports) {
+        if (reports.isEmpty()) {
+            return Optional.empty();
+        }
+        long now = nanoClock.getAsLong();
+        reports.values().removeIf(at -> now - at >= REPORT_NANOS);
+        List<String> members = List.copyOf(reports.keySet());
+        return members.isEmpty() ? Optional.empty() : Optional.of(MemberNamesAbbreviator.ofNames(members));
+    }
+
+    private String limitReached() {
+        return "the queued messages have reached max-bus-queue-bytes (" + limitBytes
+                + "). Check for blocked event loops at both ends, send more slowly, or raise the limit";
+    }
+}

@@ -1,0 +1,303 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.vertx;
+
+import io.gossip.cluster.internal.status.BusBacklog;
+import io.gossip.transport.internal.vertx.Sockets;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.nio.channels.ClosedChannelException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One outgoing connection of the event bus, which Vert.x takes for a socket. Vert.x gets it before it is connected, because the queue in
+ * which Vert.x would wait has no limit. Every message therefore passes the {@link BusBacklog}.
+ *
+ * <p>The connection is watched while a ping of Vert.x is unanswered. It makes progress when a pong arrives, or when the peer makes room in
+ * a full send buffer. Without progress for the ping reply interval, it is <em>retired</em>: new messages use a new connection. A dead
+ * connection looks like a blocked or very slow consumer, so a retired one gets more time to deliver its messages before it is aborted. It
+ * gets none while the backlog is full, or its successors would use up the reserve of the healthy members.
+ *
+ * <p>Time is counted in ticks of the connection's event loop, so a pause of this member is not held against the other.
+ *
+ * <p><b>Threads:</b> thread-safe. The fields that are not volatile are confined to the context.
+ */
+final class BusConnection {
+    static final String UNKNOWN_MEMBER = "(unknown)";
+
+    private static final long TICK_MILLIS = 1_000;
+
+    /** The time after the ping reply interval for which queued messages wait. Their senders may be waiting too. */
+    private static final long GRACE_MILLIS = 100_000;
+
+    /** The same if all messages are in the kernel. They take no heap there, and a slow reader's progress cannot be seen. */
+    private static final long KERNEL_GRACE_MILLIS = 300_000;
+
+    /** Vert.x closes the bus before the member hands over its data, so a hung member must not delay that for long. */
+    private static final long SHUTDOWN_MILLIS = 10_000;
+
+    /** Vert.x encodes into buffers of at least 1 KiB that grow by doubling. A queue of this size keeps exact copies instead. */
+    private static final long COMPACT_BYTES = 256 * 1024;
+
+    /** A frame begins with its length, the protocol version and the id of its codec. */
+    private static final int CODEC_OFFSET = 5;
+
+    private static final byte PING_CODEC = 1;
+
+    private enum State {
+        IN_USE,
+        RETIRED,
+        SHUTTING_DOWN,
+        CLOSED
+    }
+
+    private final BusConnections.Client client;
+    private final ContextInternal context;
+    private final BusBacklog backlog;
+    private final BusBacklog.Account account;
+    private final long pingReplyMillis;
+    private final Supplier<Future<NetSocket>> dialer;
+    private final SocketWriter writer = new SocketWriter();
+    private final Promise<Void> closed;
+    private volatile String member = UNKNOWN_MEMBER;
+    private volatile Handler<Buffer> holder = pong -> {};
+    private volatile boolean awaitsPong;
+    private State state = State.IN_USE;
+    private boolean isWatched;
+    private long silentMillis;
+
+    BusConnection(
+            BusConnections.Client client,
+            ContextInternal context,
+            BusBacklog backlog,
+            long pingReplyMillis,
+            Supplier<Future<NetSocket>> dialer) {
+        this.client = client;
+        this.context = context;
+        this.backlog = backlog;
+        this.account = backlog.newAccount();
+        this.pingReplyMillis = pingReplyMillis;
+        this.dialer = dialer;
+        this.closed = context.promise();
+    }
+
+    /** {@return the Vert.x node id of the recipient} */
+    String member() {
+        return member;
+    }
+
+    Future<Void> closed() {
+        return closed.future();
+    }
+
+    /** Begins to connect, and returns the socket for Vert.x on the context, where Vert.x then starts its ping timer. */
+    Future<NetSocket> open() {
+        Promise<NetSocket> opened = context.promise();
+        context.runOnContext(now -> {
+            // A proxy, because the interface differs between versions of Vert.x.
+            opened.complete((NetSocket) Proxy.newProxyInstance(
+                    NetSocket.class.getClassLoader(), new Class<?>[] {NetSocketInternal.class}, this::invoke));
+            dial();
+        });
+        return opened.future();
+    }
+
+    @SuppressWarnings("unchecked") // the signatures of NetSocket
+    private @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        return switch (method.getName()) {
+            case "write" -> forVertx(write((Buffer) arguments[0]));
+            case "handler" -> {
+                holder = (Handler<Buffer>) arguments[0];
+                member = client.memberOf(holder);
+                yield proxy;
+            }
+            case "closeHandler" -> {
+                closed().onSuccess((Handler<Void>) arguments[0]);
+                yield proxy;
+            }
+            case "close" -> {
+                if (!awaitsPong) { // Vert.x also gives up on a ping that only waits behind a slow transfer
+                    retire();
+                }
+                yield closed();
+            }
+            default -> forward(method, arguments);
+        };
+    }
+
+    private @Nullable Object forward(Method method, Object[] arguments) throws Throwable {
+        Object target = method.getDeclaringClass() == Object.class ? this : writer.socket();
+        if (target == null) {
+            throw new IllegalStateException("The event bus called " + method.getName()
+                    + " on a socket that is not connected yet. Use Vert.x 5.0 to 5.2");
+        }
+        try {
+            return method.invoke(target, arguments);
+        } catch (InvocationTargetException thrown) {
+            throw thrown.getTargetException();
+        }
+    }
+
+    /**
+     * Vert.x passes the result of a write to a promise whose {@code fail} always throws "already completed". That would log a stack trace
+     * for each lost message, or end a publication before its other recipients. The returned future uses {@code tryFail} instead.
+     */
+    private static Object forVertx(Future<Void> written) {
+        if (written.succeeded()) {
+            return written;
+        }
+        return Proxy.newProxyInstance(
+                Future.class.getClassLoader(), new Class<?>[] {Future.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("onComplete") && arguments[0] instanceof Promise<?> promise) {
+                        return written.onComplete(done -> promise.tryComplete(), promise::tryFail);
+                    }
+                    return method.invoke(written, arguments);
+                });
+    }
+
+    private Future<Void> write(Buffer frame) {
+        if (frame.getByte(CODEC_OFFSET) == PING_CODEC) {
+            awaitsPong = true;
+            context.runOnContext(now -> watch());
+            return writer.write(frame);
+        }
+        int length = frame.length();
+        boolean isBehind = account.bytes() > COMPACT_BYTES;
+        if (!account.tryAdd(length)) {
+            // Only this type of exception makes Vert.x fail a request before its timeout. A failure in a later task
+            // would
+            // keep the message until then, without a limit.
+            return Future.failedFuture(new ReplyException(ReplyFailure.ERROR, backlog.rejected(member)));
+        }
+        return writer.write(isBehind ? Buffer.buffer(length).appendBuffer(frame) : frame)
+                .onComplete((written, failure) -> {
+                    account.remove(length);
+                    writer.countWrite();
+                });
+    }
+
+    private void dial() {
+        Promise<NetSocket> dialed = context.promise();
+        dialer.get().onComplete(dialed);
+        dialed.future().onComplete(this::connected, this::connectFailed);
+    }
+
+    private void connected(NetSocket socket) {
+        if (state == State.CLOSED) {
+            Sockets.abort(socket);
+            return;
+        }
+        socket.handler(pong -> {
+            awaitsPong = false;
+            silentMillis = 0;
+            holder.handle(pong);
+        });
+        socket.closeHandler(now -> end(new ClosedChannelException()));
+        silentMillis = 0;
+        writer.connect(socket);
+    }
+
+    private void connectFailed(Throwable cause) {
+        if (state == State.CLOSED || state == State.SHUTTING_DOWN) {
+            end(cause);
+        } else if (cause instanceof SslHandshakeTimeoutException
+                || cause.getCause() instanceof SslHandshakeTimeoutException) {
+            dial(); // a blocked consumer gets as much time as without TLS, and no message has been written yet
+        } else {
+            client.logConnectFailure(member, cause);
+            end(cause);
+        }
+    }
+
+    /** Makes new messages use another connection, and closes this one when it has delivered its own. */
+    void retire() {
+        client.forget(member, holder);
+        advanceTo(State.RETIRED);
+    }
+
+    /** Bounds the time for which the close of the client waits for this connection. */
+    void shutDown() {
+        advanceTo(State.SHUTTING_DOWN);
+    }
+
+    private void advanceTo(State next) {
+        context.runOnContext(now -> {
+            if (state.compareTo(next) < 0) {
+                state = next;
+                watch();
+            }
+        });
+    }
+
+    private void watch() {
+        if (!isWatched && state != State.CLOSED) {
+            isWatched = true;
+            context.setTimer(TICK_MILLIS, timer -> tick());
+        }
+    }
+
+    private void tick() {
+        isWatched = false;
+        if (state == State.CLOSED || (state == State.IN_USE && !awaitsPong)) {
+            writer.forgetPosition();
+            return;
+        }
+        silentMillis = writer.hasAdvanced() ? 0 : silentMillis + TICK_MILLIS;
+        NetSocket socket = writer.socket();
+        if (state == State.IN_USE && silentMillis >= pingReplyMillis) {
+            backlog.silent(member);
+            retire();
+        }
+        if (isOutOfTime()) {
+            abort();
+        } else if (socket != null && account.bytes() == 0 && !awaitsPong) {
+            socket.close(); // a pong to a closed socket would reset it, and discard the messages behind the ping
+        }
+        watch();
+    }
+
+    private boolean isOutOfTime() {
+        if (state == State.SHUTTING_DOWN) {
+            return silentMillis >= SHUTDOWN_MILLIS;
+        }
+        long overdueMillis = silentMillis - pingReplyMillis;
+        if (account.bytes() == 0) {
+            return overdueMillis >= KERNEL_GRACE_MILLIS;
+        }
+        return overdueMillis >= (backlog.isFull() ? 0 : GRACE_MILLIS);
+    }
+
+    private void abort() {
+        String reason = "Aborted an event bus connection to member " + member + " after " + silentMillis / 1_000
+                + " s without progress. The messages in its send buffer and " + account.bytes()
+                + " queued bytes are lost";
+        client.logAbort(reason);
+        NetSocket socket = writer.socket();
+        if (socket != null) {
+            socket.exceptionHandler(discarded -> {}); // Vert.x would log the failed writes
+            Sockets.abort(socket);
+        }
+        end(new IOException(reason));
+    }
+
+    private void end(Throwable cause) {
+        if (state != State.CLOSED) {
+            state = State.CLOSED;
+            account.close();
+            closed.complete(); // first, so that a sender that retries at once gets a new connection
+            writer.fail(cause);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.cluster.internal.status.BusBacklog.Account;
+import org.junit.jupiter.api.Test;
+
+class BusBacklogTest {
+    private static final int COST = 1_000;
+    private static final int LENGTH = COST - BusBacklog.OVERHEAD_BYTES;
+    private static final int LIMIT = 1_000 * COST;
+
+    private final BusBacklog backlog = new BusBacklog(LIMIT, () -> 0);
+
+    private static int fill(Account account) {
+        int accepted = 0;
+        while (accepted < 10_000 && account.tryAdd(LENGTH)) {
+            accepted++;
+        }
+        return accepted;
+    }
+
+    @Test
+    void oneMemberCanUseTheLimitAndLeavesRoomForABurstToAnother() {
+        assertThat(fill(backlog.newAccount())).isEqualTo(1_000);
+        assertThat(fill(backlog.newAccount())).isEqualTo(251);
+    }
+
+    @Test
+    void manyHungMembersStayWithinTheReserveAndNeverBlockAnEmptyQueue() {
+        for (int members = 1; members <= 50; members++) {
+            assertThat(fill(backlog.newAccount())).isPositive();
+            assertThat(backlog.usage().queuedBytes()).isLessThanOrEqualTo(LIMIT * 3L / 2 + (long) members * COST);
+        }
+    }
+
+    @Test
+    void aSingleMessageMayBeLargerThanTheLimit() {
+        Account account = backlog.newAccount();
+
+        assertThat(account.tryAdd(2 * LIMIT)).isTrue();
+        assertThat(account.tryAdd(LENGTH)).isFalse();
+        account.remove(2 * LIMIT);
+        assertThat(account.tryAdd(LENGTH)).isTrue();
+    }
+
+    @Test
+    void writesThatEndAfterTheirConnectionAreNotRemovedTwice() {
+        Account account = backlog.newAccount();
+        fill(account);
+
+        account.close();
+        account.remove(LENGTH);
+
+        assertThat(backlog.usage().queuedBytes()).isZero();
+    }
+}

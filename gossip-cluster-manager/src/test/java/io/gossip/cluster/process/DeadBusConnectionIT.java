@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.cluster.GossipClusterManager;
+import io.gossip.testkit.Waiting;
+import io.gossip.transport.GossipNodeOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.EventBusOptions;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.spi.cluster.NodeInfo;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An event bus connection on real sockets, through a relay that stops forwarding it. It runs with every supported Vert.x. */
+@Tag("slow")
+@Timeout(180)
+class DeadBusConnectionIT {
+    private final Vertx relay = Vertx.vertx();
+    private final NetClient client = relay.createNetClient();
+    private final NetServer server = relay.createNetServer();
+    private final List<NetSocket> relayed = new CopyOnWriteArrayList<>();
+    private final List<Vertx> members = new ArrayList<>();
+    private final GossipNodeOptions options = new GossipNodeOptions()
+            .setClusterId(UUID.randomUUID().toString())
+            .setListenAddress("127.0.0.1:0")
+            .setPhiThreshold(1_000)
+            .setMaxBusQueueBytes(1L << 20);
+
+    @AfterEach
+    void close() {
+        members.forEach(member -> member.close().await());
+        relay.close().await();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeadConnectionIsReplacedWhetherIdleOrBusy(boolean hasSecret, @TempDir Path directory) throws IOException {
+        if (hasSecret) {
+            options.setSecretFile(Files.writeString(directory.resolve("secret"), "0123456789abcdef0123456789abcdef")
+                    .toString());
+        }
+        List<Throwable> unhandled = new CopyOnWriteArrayList<>();
+        Vertx sender = start().exceptionHandler(unhandled::add);
+        Vertx consumer = start();
+        putBehindRelay(GossipClusterManager.of(consumer));
+        consumer.eventBus()
+                .consumer("work", message -> message.reply("!"))
+                .completion()
+                .await();
+        awaitReply(sender);
+
+        relayed.forEach(NetSocket::pause);
+        awaitReply(sender);
+
+        relayed.forEach(NetSocket::pause);
+        Future<Void> stuck = sender.eventBus().sender("work").write(new byte[16 << 20]);
+        assertThat(Waiting.failure(sender.eventBus().request("work", "?")))
+                .isInstanceOfSatisfying(
+                        ReplyException.class,
+                        failure -> assertThat(failure.failureType()).isEqualTo(ReplyFailure.ERROR));
+        awaitReply(sender);
+
+        members.remove(sender);
+        sender.close().await();
+        assertThat(stuck.failed()).isTrue();
+        assertThat(unhandled).isEmpty();
+    }
+
+    private static void awaitReply(Vertx sender) {
+        DeliveryOptions impatient = new DeliveryOptions().setSendTimeout(500);
+        Waiting.until(
+                () -> sender.eventBus()
+                        .request("work", "?", impatient)
+                        .map(true)
+                        .otherwise(false)
+                        .await(),
+                () -> "no reply");
+    }
+
+    private void putBehindRelay(GossipClusterManager manager) {
+        int port = Objects.requireNonNull(manager.getNodeInfo()).port();
+        server.connectHandler(near -> {
+                    near.pause();
+                    client.connect(port, "127.0.0.1").onSuccess(far -> {
+                        relayed.add(near);
+                        far.handler(near::write);
+                        near.handler(far::write).resume();
+                    });
+                })
+                .listen(0, "127.0.0.1")
+                .await();
+        Future.<Void>future(set -> manager.setNodeInfo(new NodeInfo("127.0.0.1", server.actualPort(), null), set))
+                .await();
+    }
+
+    private Vertx start() {
+        GossipClusterManager manager = new GossipClusterManager(options);
+        EventBusOptions bus = new EventBusOptions().setClusterPingInterval(500).setClusterPingReplyInterval(3_000);
+        Vertx vertx = Vertx.builder()
+                .with(new VertxOptions().setEventBusOptions(bus))
+                .withClusterManager(manager)
+                .buildClustered()
+                .await();
+        members.add(vertx);
+        options.addSeedNode(
+                Objects.requireNonNull(manager.node()).listenAddress().toString());
+        return vertx;
+    }
+}
