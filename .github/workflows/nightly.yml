@@ -135,6 +135,11 @@ jobs:
               mvn -pl gossip-cluster-manager -am test -Dtest=ReplicaSimulationTest
               -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.replica.runs=1000
             minutes: 60
+          - name: hung-consumer
+            command: >-
+              mvn -pl gossip-cluster-manager -am test -Dtest=HungConsumerIT -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.hung.seconds=300 -Dgossip.hung.heap=256m
+            minutes: 30
           - name: equal-traces
             command: >-
               mvn -pl testing/explorer -am test -Dtest=FixedSeeds

@@ -26,14 +26,12 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An event bus connection on real sockets, through a relay that stops forwarding it. It runs with every supported Vert.x. */
-@Tag("slow")
 @Timeout(180)
 class DeadBusConnectionIT {
     private final Vertx relay = Vertx.vertx();

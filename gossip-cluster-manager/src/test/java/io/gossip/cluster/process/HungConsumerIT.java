@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A sender with the default limit publishes 3 MB a second beside a member whose application hangs. It ends if it runs out of heap. The long
  * form is {@code -Dgossip.hung.seconds=300 -Dgossip.hung.heap=256m}.
  */
-@Tag("slow")
 @Timeout(1_800)
 class HungConsumerIT {
     private static final int SECONDS = Integer.getInteger("gossip.hung.seconds", 10);
