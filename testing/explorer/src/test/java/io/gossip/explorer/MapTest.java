@@ -385,7 +385,7 @@ class MapTest {
             members.forEach(member -> member.host().block(Port.PEER));
             simulation.sleep(ofSeconds(40));
             AsyncMap<String, String> sessions = simulation.await(call(leaving, Future::succeededFuture));
-            simulation.await(call(leaving, map -> map.put("first", "value")).otherwiseEmpty());
+            simulation.await(call(leaving, map -> map.put("first", "value")));
             simulation.network().delay(heir.host(), ofMillis(300));
             call(leaving, map -> map.put("before", "value"));
             simulation.sleep(ofMillis(1));
@@ -410,8 +410,6 @@ class MapTest {
         large.host().block(Port.PEER);
         small.host().block(Port.PEER);
         simulation.sleep(ofSeconds(40));
-        // The first write after the connection has stalled times out.
-        simulation.await(call(large, map -> map.remove("absent")).otherwiseEmpty());
         return List.of(large, small);
     }
 

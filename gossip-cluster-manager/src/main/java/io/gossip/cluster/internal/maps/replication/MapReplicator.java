@@ -268,8 +268,10 @@ public final class MapReplicator {
     public void receiving(NodeIdentity identity, ReplicationConnection connection) {
         PeerAckAndBackoffState peer = peers.get(identity);
         ReplicationProtocolHandler link = peer == null ? null : peer.link();
-        if (link != null && link.connection().equals(connection)) {
-            link.receiving(runningMillis());
+        if (peer != null && link != null && link.connection().equals(connection)) {
+            long now = runningMillis();
+            peer.heard(now);
+            link.receiving(now);
         }
     }
 
@@ -305,6 +307,7 @@ public final class MapReplicator {
             advanceClocks(monotonicMillis, wallMillis); // a message may come before the tick
         }
         long now = runningAt(monotonicMillis);
+        peer.heard(now);
         boolean wasPeerReady = link.isPeerReady();
         link.received(message, lastWriteSequence, now, wallMillis);
         if (link.isPeerReady()) {

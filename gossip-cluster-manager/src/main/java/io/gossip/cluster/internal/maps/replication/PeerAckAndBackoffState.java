@@ -9,6 +9,9 @@ final class PeerAckAndBackoffState {
     private static final long FIRST_RETRY_MILLIS = 50;
     private static final long MAX_RETRY_MILLIS = 1_000;
 
+    /** Longer than the time between two heartbeats. */
+    private static final long SILENT_MILLIS = 2_000;
+
     private final NodeIdentity identity;
     private @Nullable ReplicationProtocolHandler link;
     private boolean isLive = true;
@@ -18,6 +21,7 @@ final class PeerAckAndBackoffState {
     private long retryMillis = FIRST_RETRY_MILLIS;
     private long nextConnectMillis;
     private long disconnectedAtMillis;
+    private long heardAtMillis;
 
     private boolean isAwaited;
     private boolean wasAwaited;
@@ -99,6 +103,21 @@ final class PeerAckAndBackoffState {
     /** {@return for how long there has been no connection; 0 if there is one} */
     long disconnectedForMillis(long nowMillis) {
         return link != null && link.hasReceivedHello() ? 0 : nowMillis - disconnectedAtMillis;
+    }
+
+    /** Records that a message, or a part of one, has arrived. */
+    void heard(long nowMillis) {
+        heardAtMillis = nowMillis;
+    }
+
+    /** {@return whether the peer is live, but has had no connection for {@link PeerSyncStatusView#UNREACHABLE_MILLIS}} */
+    boolean isUnreachable(long nowMillis) {
+        return isLive && disconnectedForMillis(nowMillis) >= PeerSyncStatusView.UNREACHABLE_MILLIS;
+    }
+
+    /** {@return whether gossip has declared the peer dead, and its connection does not show otherwise} */
+    boolean isDead(long nowMillis) {
+        return !isLive && nowMillis - heardAtMillis >= SILENT_MILLIS;
     }
 
     /** {@return whether writes wait for this peer} */

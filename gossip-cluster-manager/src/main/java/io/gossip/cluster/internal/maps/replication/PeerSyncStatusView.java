@@ -62,7 +62,7 @@ public final class PeerSyncStatusView {
     /** {@return the live peers without a connection for {@link #UNREACHABLE_MILLIS}} */
     public List<NodeIdentity> unreachablePeers() {
         long now = runningMillis.getAsLong();
-        return select(peer -> peer.isLive() && peer.disconnectedForMillis(now) >= UNREACHABLE_MILLIS);
+        return select(peer -> peer.isUnreachable(now));
     }
 
     /** {@return the peers that may lack completed writes of this member, except those that are known to be joining} */

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A write completes when every awaited peer has it. A peer that acknowledges nothing for a second is no longer
  * awaited, so one frozen member delays the others once. The deadline measures a stall rather than the age of a write,
  * so that a burst is slowed down instead of being completed early; a much longer deadline bounds the age.
+ *
+ * <p>A peer that is already known to be dead or unreachable gets no deadline. It stops being awaited with the first write
+ * that it misses and not earlier, because it is the acknowledgement of that write that makes it awaited again.
  */
 final class WriteCompletionTracker {
     /** The time without an acknowledgement after which writes stop waiting for a peer. */
@@ -46,6 +49,9 @@ final class WriteCompletionTracker {
     void add(VersionedMapEntry entry, long nowMillis, Consumer<WriteReplicationOutcome> callback) {
         boolean needsCopy = false;
         for (PeerAckAndBackoffState peer : peers) {
+            if (peer.isDead(nowMillis) || peer.isUnreachable(nowMillis)) {
+                peer.stopAwaiting();
+            }
             needsCopy |= peer.isAwaited() && peer.isReady();
         }
         writes.add(new Write(entry.sequence(), entry.bytes(), nowMillis, needsCopy, callback));

@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.junit.Fault;
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Port;
+import io.gossip.junit.internal.simulation.Simulation;
+import io.gossip.transport.GossipNodeOptions;
+import io.vertx.core.Future;
+import io.vertx.core.shareddata.AsyncMap;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A member does not wait for something that cannot respond, and still waits for what can. All times are virtual. */
+@Tag("slow")
+class NeedlessWaitTest {
+    private static List<Member> cluster(Simulation simulation, int size, GossipNodeOptions options) {
+        List<Host> hosts = IntStream.range(0, size)
+                .mapToObj(i -> simulation.addHost("m" + i))
+                .toList();
+        options.setSeedNodes(hosts.stream().map(Host::gossipAddress).toList());
+        List<Member> members = hosts.stream().map(host -> host.start(options)).toList();
+        members.forEach(member -> simulation.await(member.ready()));
+        simulation.sleep(ofSeconds(15));
+        simulation.await(call(members.get(0), map -> map.put("session", "alice")));
+        return members;
+    }
+
+    private static List<Member> pair(Simulation simulation) {
+        return cluster(simulation, 2, new GossipNodeOptions());
+    }
+
+    private static List<Member> pairInFallback(Simulation simulation) {
+        List<Member> members = pair(simulation);
+        members.forEach(member -> member.host().block(Port.PEER));
+        simulation.sleep(ofSeconds(40));
+        return members;
+    }
+
+    private static <T extends @Nullable Object> Future<T> call(
+            Member member, Function<AsyncMap<String, String>, Future<T>> operation) {
+        return member.call(vertx -> vertx.sharedData()
+                .<String, String>getAsyncMap("vertx-web.sessions")
+                .compose(operation));
+    }
+
+    private static Future<Void> write(Member member) {
+        return call(member, map -> map.put("session", "bob"));
+    }
+
+    private static Future<String> read(Member member) {
+        return call(member, map -> map.get("session"));
+    }
+
+    private static <T extends @Nullable Object> T within(Simulation simulation, Duration limit, Future<T> operation) {
+        assertThat(simulation.runUntil(operation::isComplete, limit))
+                .as("complete within %s", limit)
+                .isTrue();
+        return simulation.await(operation);
+    }
+
+    private static void awaitMembers(Simulation simulation, Member observer, int count) {
+        simulation.await(() -> observer.manager().getNodes().size() == count);
+    }
+
+    @Test
+    void aWriteDoesNotWaitForAMemberThatWasDeclaredDead() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = pair(simulation);
+            members.get(1).host().powerOff();
+            awaitMembers(simulation, members.get(0), 1);
+
+            within(simulation, ofMillis(100), write(members.get(0)));
+        });
+    }
+
+    @Test
+    void aWriteWaitsForADeadMemberWhoseConnectionWorks() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = pair(simulation);
+            members.forEach(member -> member.host().block(Port.GOSSIP));
+            awaitMembers(simulation, members.get(0), 1);
+
+            assertReadsItsWrite(simulation, members);
+        });
+    }
+
+    @Test
+    void writesWaitAgainForAMemberThatReturns() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = pair(simulation);
+            Fault pause = members.get(1).pause();
+            awaitMembers(simulation, members.get(0), 1);
+            within(simulation, ofMillis(100), call(members.get(0), map -> map.put("missed", "value")));
+            pause.end();
+            awaitMembers(simulation, members.get(0), 2);
+            simulation.sleep(ofSeconds(1));
+
+            assertReadsItsWrite(simulation, members);
+        });
+    }
+
+    @Test
+    void theFirstWriteInTheFallbackWaitsOnlyForGossip() {
+        Simulation.run(1, simulation -> assertReadsItsWrite(simulation, pairInFallback(simulation)));
+    }
+
+    private static void assertReadsItsWrite(Simulation simulation, List<Member> members) {
+        simulation.network().delay(members.get(1).host(), ofMillis(100));
+        within(simulation, ofMillis(900), write(members.get(0)));
+        assertThat(simulation.await(read(members.get(1)))).isEqualTo("bob");
+    }
+}
