@@ -246,9 +246,8 @@ public class GossipClusterManager implements ClusterManager {
         ConsistentBackend data = consistent;
         runtime = null;
         consistent = null;
-        (data == null ? Future.<Void>succeededFuture() : data.leave())
-                .transform(handedOver -> (leaving == null ? Future.<Void>succeededFuture() : leaving.leave())
-                        .compose(stopped -> Future.<Void>future(result -> result.handle(handedOver))))
+        Supplier<Future<Void>> leaveGroup = () -> data == null ? Future.succeededFuture() : data.leave();
+        (leaving == null ? leaveGroup.get() : leaving.leave(leaveGroup))
                 .andThen(done -> listeners.release())
                 .onComplete(promise);
     }

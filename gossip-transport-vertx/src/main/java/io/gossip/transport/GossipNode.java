@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -507,7 +508,13 @@ public final class GossipNode {
      * @return completes when the announcement has been sent; fails if the node is closed
      */
     public Future<Void> leave() {
-        return handover.before(() -> invoker.whileRunning(() -> driver.handle(new Input.LeaveRequested())));
+        Callable<Future<Void>> announce = () -> driver.handle(new Input.LeaveRequested());
+        return invoker.whileRunning(() -> {
+            Future<Void> handedOver = handover.before(Future::succeededFuture);
+            return handedOver.isComplete()
+                    ? announce.call()
+                    : handedOver.transform(done -> invoker.whileRunning(announce));
+        });
     }
 
     /**
@@ -519,9 +526,13 @@ public final class GossipNode {
      *     responds
      */
     public Future<Void> close() {
-        return handover.before(() -> driver.ended().isComplete()
-                ? driver.ended()
-                : beforeClose.get().transform(done -> invoker.end(driver::close)));
+        // The steps are chained on the node, because the caller's event loop may block. If there is nothing to hand
+        // over, the node closes before it runs the caller's next call.
+        return invoker.end(() -> {
+            Future<Void> handedOver =
+                    handover.before(() -> driver.ended().isComplete() ? driver.ended() : beforeClose.get());
+            return handedOver.isComplete() ? driver.close() : handedOver.transform(done -> invoker.end(driver::close));
+        });
     }
 
     /**

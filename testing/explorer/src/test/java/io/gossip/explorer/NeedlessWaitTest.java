@@ -15,6 +15,7 @@ import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -119,5 +120,34 @@ class NeedlessWaitTest {
         simulation.network().delay(members.get(1).host(), ofMillis(100));
         within(simulation, ofMillis(900), write(members.get(0)));
         assertThat(simulation.await(read(members.get(1)))).isEqualTo("bob");
+    }
+
+    @Test
+    void aNodeClosesWhileItsCallerIsBlocked() {
+        assertLeavesWhileBlocked(member -> Objects.requireNonNull(member.node()).close());
+    }
+
+    @Test
+    void aNodeLeavesWhileItsCallerIsBlocked() {
+        assertLeavesWhileBlocked(member -> Objects.requireNonNull(member.node()).leave());
+    }
+
+    @Test
+    void aClusterManagerLeavesWhileItsCallerIsBlocked() {
+        assertLeavesWhileBlocked(member -> Future.future(member.manager()::leave));
+    }
+
+    private static void assertLeavesWhileBlocked(Function<Member, Future<Void>> leave) {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 3, new GossipNodeOptions().setExpectedMembers(3));
+            Member leaving = members.get(0);
+            Future<Void> left = simulation.await(leaving.call(vertx -> Future.succeededFuture(leave.apply(leaving))));
+            Fault blocked = leaving.stallApplication();
+
+            awaitMembers(simulation, members.get(1), 2);
+
+            blocked.end();
+            simulation.await(left);
+        });
     }
 }

@@ -339,9 +339,18 @@ public final class ClusterManagerRuntime {
                         .compose(known -> vertx.timer(DRAIN_MILLIS)));
     }
 
-    /** Hands over the map entries, leaves gracefully, and ends the event loop. It stops even if the handover fails. */
-    public Future<Void> leave() {
-        return handOver().eventually(node::close).eventually(loop::close);
+    /**
+     * Leaves the Raft group, hands over the map entries, leaves the cluster, and ends the event loop. It stops even if a
+     * handover fails. The steps until the node has closed do not need the caller's event loop.
+     */
+    public Future<Void> leave(Supplier<Future<Void>> leaveGroup) {
+        return runOnNode(access -> {
+                    Future<Void> group = leaveGroup.get();
+                    return group.transform(left -> handOver())
+                            .eventually(node::close)
+                            .compose(closed -> group);
+                })
+                .eventually(loop::close);
     }
 
     /** Runs once, whether Vert.x or the node is closed first. */
