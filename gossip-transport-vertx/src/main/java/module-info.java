@@ -21,7 +21,9 @@ module io.gossip.transport {
     exports io.gossip.transport.internal.environment to
             io.gossip.cluster,
             io.gossip.consistent,
-            io.gossip.messaging;
+            io.gossip.eventbus,
+            io.gossip.messaging,
+            io.gossip.web;
     exports io.gossip.transport.internal.logging to
             io.gossip.cluster,
             io.gossip.common,

@@ -6,6 +6,9 @@ import io.gossip.common.internal.status.BusUsage;
 import io.gossip.common.internal.status.ClusterManagerMeters;
 import io.gossip.common.internal.status.Health;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.vertx.DedicatedEventLoop;
+import io.gossip.transport.internal.vertx.DedicatedEventLoop.Purpose;
+import io.gossip.transport.internal.vertx.PerVertx;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -36,8 +39,9 @@ public final class ClusterMetrics implements AutoCloseable {
         this.node = node;
         meters = new ClusterManagerMeters(
                 registry, node.clusterId(), () -> Health.managerSummary(node), () -> BusUsage.of(node));
-        // Not the caller's context: the meters must outlive the verticle that happened to register them.
-        context = ClusterManagerVertxInternals.newEventLoopContext(vertx);
+        // The samples must go on while the application is blocked, and its registry must stay off the node's loop.
+        context = PerVertx.get(
+                vertx, "gossip-metrics", Context.class, () -> new DedicatedEventLoop(vertx, Purpose.METRICS).context());
     }
 
     /**

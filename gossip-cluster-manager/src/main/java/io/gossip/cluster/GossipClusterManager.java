@@ -20,6 +20,7 @@ import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.gossip.transport.internal.node.NodeInternals;
@@ -194,7 +195,8 @@ public class GossipClusterManager implements ClusterManager {
         Vertx owner = Objects.requireNonNull(vertx, "Call init before join");
         SharedKeyedBusState keyedBusState = new SharedKeyedBusState(owner.getOrCreateContext(), this);
         keyed = keyedBusState;
-        owner.executeBlocking(options::get) // it may read a file
+        Workers.IO
+                .call(owner, options::get) // it may read a file
                 .compose(own -> admin.listen(owner, own))
                 .compose(own -> ClusterManagerRuntime.start(owner, own, registry -> {
                     listeners.listenTo(registry);

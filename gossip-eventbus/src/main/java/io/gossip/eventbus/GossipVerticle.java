@@ -22,6 +22,7 @@ import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.Subscription;
 import io.gossip.transport.Transport;
 import io.gossip.transport.UdpTransport;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.gossip.transport.internal.node.NodeInternals;
@@ -189,7 +190,8 @@ public class GossipVerticle extends VerticleBase {
         }
         GossipOptions configured = new GossipOptions(config());
         return !configured.isUseManagerNode() && readsProcessSettings(vertx, config())
-                ? vertx.executeBlocking(GossipNodeOptions::ofProcess, false) // may read a file
+                ? Workers.IO
+                        .call(vertx, GossipNodeOptions::ofProcess) // may read a file
                         .compose(node -> startWith(configured.setNode(node)))
                 : startWith(configured);
     }

@@ -30,6 +30,7 @@ import io.gossip.messaging.internal.peers.ProxyAddressAliasTable;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.StreamTransport;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.security.TlsKeyPair;
 import io.gossip.transport.option.Option;
@@ -297,7 +298,8 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
 
     private Future<TlsKeyPair> certificate(MessagingTls files) {
         TlsKeyPair previous = certificate;
-        return vertx.executeBlocking(() -> TlsKeyPair.read(vertx, files.certificatePath(), files.keyPath(), previous))
+        return Workers.IO
+                .call(vertx, () -> TlsKeyPair.read(vertx, files.certificatePath(), files.keyPath(), previous))
                 .onSuccess(read -> certificate = read);
     }
 

@@ -9,6 +9,7 @@ import io.gossip.transport.internal.discovery.HostResolver;
 import io.gossip.transport.internal.discovery.PeriodicSeedRefresher;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.HostRoutingTable;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
 import io.gossip.transport.internal.startup.LocalPorts;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
@@ -132,12 +133,14 @@ final class NodeAddressSelector {
         Seed all =
                 new Seed("the seeds", advertised.port(), seeds.stream().sorted().toList());
         AddressSelectionRules rules = rules(List.of(all), null);
-        context.callBlocking(() -> rules.contradiction(advertised)).onSuccess(warning -> {
-            if (warning.isPresent() && evidence != null) {
-                evidence = null;
-                warn.accept(warning.get());
-            }
-        });
+        Workers.IO
+                .call(context.vertxContext(), () -> rules.contradiction(advertised))
+                .onSuccess(warning -> {
+                    if (warning.isPresent() && evidence != null) {
+                        evidence = null;
+                        warn.accept(warning.get());
+                    }
+                });
     }
 
     /**
@@ -170,7 +173,7 @@ final class NodeAddressSelector {
                 : lookUp(advertise, CHOICE_TIMEOUT_MILLIS).map(Optional::of);
         return rules().compose(rules -> {
             warnings = rules.warnings();
-            return own.compose(known -> context.callBlocking(() -> rules.listen(known.orElse(null))))
+            return own.compose(known -> Workers.IO.call(context.vertxContext(), () -> rules.listen(known.orElse(null))))
                     .compose(choice -> choice.map(found -> onNetwork(rules, found))
                             .orElseGet(() -> Future.succeededFuture(loopback(rules.needsIpv6()))));
         });
@@ -181,7 +184,9 @@ final class NodeAddressSelector {
             return Future.succeededFuture(choice);
         }
         evidence = Set.copyOf(rules.seedAddresses());
-        return context.callBlocking(
+        return Workers.IO
+                .call(
+                        context.vertxContext(),
                         () -> rules.hasOtherVersion(choice.addresses().get(0)))
                 .map(hasBoth -> {
                     isDualStack = hasBoth;
@@ -211,7 +216,7 @@ final class NodeAddressSelector {
             return Future.succeededFuture(listen);
         }
         return lookUp(seeds, CHECK_TIMEOUT_MILLIS)
-                .compose(known -> context.callBlocking(() -> {
+                .compose(known -> Workers.IO.call(context.vertxContext(), () -> {
                     rules(known, null).requireReachableFrom(listen);
                     return listen;
                 }));
@@ -235,7 +240,7 @@ final class NodeAddressSelector {
         isAutomatic = true;
         return rules().compose(rules -> {
                     evidence = hints.clusterHost() == null ? Set.copyOf(rules.seedAddresses()) : null;
-                    return context.callBlocking(() -> rules.advertise(bound));
+                    return Workers.IO.call(context.vertxContext(), () -> rules.advertise(bound));
                 })
                 .map(choice -> {
                     reason = choice.reason();

@@ -14,6 +14,7 @@ import io.gossip.transport.internal.discovery.HostResolver;
 import io.gossip.transport.internal.discovery.PeriodicSeedRefresher;
 import io.gossip.transport.internal.discovery.RetryingHostResolver;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.PeerPortConnectionManager;
@@ -135,7 +136,8 @@ final class NodeStarter {
         String keyFile = options.getIdentityKey();
         return keyFile == null
                 ? openKeyring()
-                : context.callBlocking(() -> IdentityKeyFile.read(Path.of(keyFile)))
+                : Workers.IO
+                        .call(context.vertxContext(), () -> IdentityKeyFile.read(Path.of(keyFile)))
                         .compose(content -> {
                             content.warning().ifPresent(warning -> logger.log(Level.WARNING, warning));
                             identityKey = content.key();

@@ -3,6 +3,7 @@ package io.gossip.transport;
 
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.ProcessSettings;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.startup.ClusterIdCheck;
 import io.gossip.transport.internal.startup.IgnoredSettings;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
@@ -30,7 +31,9 @@ final class SetupCheck {
             return Future.succeededFuture(warnings);
         }
         Scope scope = isClusterManager ? Scope.CLUSTER_MANAGER : Scope.VERTICLE;
-        return context.callBlocking(
+        return Workers.IO
+                .call(
+                        context.vertxContext(),
                         new IgnoredSettings(NodeOptionTable.OPTIONS, options.values, scope, process)::warnings)
                 .map(ignored -> {
                     warnings.addAll(0, ignored); // they may explain the others

@@ -26,7 +26,7 @@ public interface AdminServer {
     /**
      * Starts to serve the node. Call it once, from any thread, when the event bus runs.
      *
-     * @return a future that completes when the node is served and the address is announced
+     * @return a future that completes when the node is served and the address is announced, or the server has stopped
      */
     Future<Void> serve(GossipNode node);
 }

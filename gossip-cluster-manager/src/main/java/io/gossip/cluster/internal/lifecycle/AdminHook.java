@@ -2,14 +2,12 @@
 package io.gossip.cluster.internal.lifecycle;
 
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
-import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.gossip.common.internal.admin.AdminServer;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
-import io.vertx.core.Closeable;
+import io.gossip.transport.internal.environment.Workers;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger.Level;
 import java.util.ServiceLoader;
@@ -24,18 +22,6 @@ import org.jspecify.annotations.Nullable;
 public final class AdminHook {
     private final AtomicReference<@Nullable Listening> waiting = new AtomicReference<>();
 
-    private volatile Future<Void> serving = Future.succeededFuture();
-    private volatile boolean closing;
-
-    /**
-     * Lets the start finish before Vert.x undeploys the server, if it is closed at once. Kept in a field, because Vert.x holds
-     * only weak references to its close hooks.
-     */
-    private final Closeable closeHook = closed -> {
-        closing = true;
-        serving.onComplete(done -> closed.succeed());
-    };
-
     private record Listening(Vertx vertx, AdminServer server) {}
 
     /** {@return the same options, once the admin port is bound} */
@@ -43,7 +29,8 @@ public final class AdminHook {
         if (options.getAdminAddress() == null) {
             return Future.succeededFuture(options);
         }
-        return vertx.executeBlocking(AdminHook::load)
+        return Workers.IO
+                .call(vertx, AdminHook::load)
                 .compose(server -> server.listen(vertx, options).map(bound -> {
                     waiting.set(new Listening(vertx, server));
                     return options;
@@ -75,21 +62,15 @@ public final class AdminHook {
                 busStart.fail(failure);
                 return;
             }
-            Promise<Void> started = Promise.promise();
-            serving = serve(started.future(), listening.server(), node);
-            ClusterManagerVertxInternals.addCloseHook(listening.vertx(), closeHook);
             busStart.succeed();
             // Vert.x may have queued its reaction on the current context.
-            listening.vertx().runOnContext(reacted -> started.complete());
+            listening.vertx().runOnContext(reacted -> serve(listening.server(), node));
         };
     }
 
-    private Future<Void> serve(Future<Void> busStarted, AdminServer server, GossipNode node) {
-        return busStarted.compose(started -> server.serve(node)).onFailure(failure -> {
-            if (!closing) {
-                ClusterManagerStatusRecorder.LOG.log(
-                        Level.ERROR, "The admin server cannot read the member, and responds with status 503", failure);
-            }
-        });
+    private static void serve(AdminServer server, GossipNode node) {
+        server.serve(node)
+                .onFailure(failure -> ClusterManagerStatusRecorder.LOG.log(
+                        Level.ERROR, "The admin server cannot read the member, and responds with status 503", failure));
     }
 }

@@ -5,6 +5,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.startup.NodeStartupInfo;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
@@ -75,8 +76,9 @@ final class SameHostDiscovery {
                 .compose(live -> {
                     observe(live);
                     List<GossipAddress> candidates = silent;
-                    return context.executeBlocking(
-                            () -> candidates.stream().filter(this::isInUse).toList(), false);
+                    return Workers.IO.call(
+                            context,
+                            () -> candidates.stream().filter(this::isInUse).toList());
                 })
                 .map(inUse -> {
                     silent = silent.stream().filter(inUse::contains).toList();

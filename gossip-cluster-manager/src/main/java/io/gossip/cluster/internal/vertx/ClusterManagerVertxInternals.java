@@ -26,11 +26,6 @@ public final class ClusterManagerVertxInternals {
         ((VertxInternal) vertx).closeFuture().add(hook);
     }
 
-    /** {@return a new event loop context that belongs to no verticle} */
-    public static Context newEventLoopContext(Vertx vertx) {
-        return ((VertxInternal) vertx).createEventLoopContext();
-    }
-
     /** {@return a new worker context that belongs to no verticle} */
     public static Context newWorkerContext(Vertx vertx) {
         return ((VertxInternal) vertx).createWorkerContext();

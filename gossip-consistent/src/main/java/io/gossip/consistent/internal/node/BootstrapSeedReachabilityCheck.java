@@ -5,6 +5,7 @@ import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
@@ -155,7 +156,7 @@ final class BootstrapSeedReachabilityCheck {
         }
         isProbing = true;
         List<GossipAddress> members = membership.liveAddresses();
-        context.executeBlocking(() -> aliases(candidates, members), false).onComplete(aliases -> {
+        Workers.IO.call(context, () -> aliases(candidates, members)).onComplete(aliases -> {
             if (aliases.succeeded()) {
                 probe(candidates, aliases.result());
             } else {

@@ -38,6 +38,7 @@ import io.gossip.transport.TransportHealth;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.node.SingletonCandidateAnnouncement;
 import io.vertx.core.Future;
@@ -121,7 +122,7 @@ public final class LocalGossipService implements GossipService {
     @Override
     public Future<BusPicture> bus() {
         return call(ClusterAccess::snapshot)
-                .compose(snapshot -> vertx.executeBlocking(() -> BusPicture.of(snapshot), false));
+                .compose(snapshot -> Workers.RENDER.call(vertx, () -> BusPicture.of(snapshot)));
     }
 
     @Override

@@ -43,6 +43,8 @@ final class VirtualLoop extends AbstractScheduledEventExecutor implements EventL
         ACCEPTOR,
         /** The dedicated event loop of a cluster manager's node. */
         NODE,
+        /** The dedicated event loop of the admin server or of the metrics. */
+        MONITORING,
         /** Any other thread or pool. */
         WORKER
     }

@@ -3,6 +3,7 @@ package io.gossip.junit.internal.vertx;
 
 import io.gossip.junit.internal.vertx.VirtualLoop.Role;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.vertx.DedicatedEventLoop.Purpose;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.EventLoopGroup;
@@ -17,7 +18,6 @@ import java.util.stream.Stream;
 final class VirtualTransport implements Transport, Environment.Source {
     private final VirtualProcess process;
     private final Environment environment;
-    private boolean hasApplicationLoops;
 
     VirtualTransport(VirtualProcess process, Environment environment) {
         this.process = process;
@@ -30,13 +30,17 @@ final class VirtualTransport implements Transport, Environment.Source {
     }
 
     @Override
-    public EventLoopGroup eventLoopGroup(int type, int threads, ThreadFactory unused, int ioRatio) {
-        // Vert.x creates its own loops first, and the cluster manager asks for the dedicated one later.
-        Role role =
-                type == ACCEPTOR_EVENT_LOOP_GROUP ? Role.ACCEPTOR : hasApplicationLoops ? Role.NODE : Role.APPLICATION;
-        hasApplicationLoops |= role == Role.APPLICATION;
+    public EventLoopGroup eventLoopGroup(int type, int threads, ThreadFactory factory, int ioRatio) {
+        Role role = roleOf(type, factory);
         return new VirtualLoopGroup(
                 Stream.generate(() -> process.newLoop(role)).limit(threads).toList());
+    }
+
+    private static Role roleOf(int type, ThreadFactory factory) {
+        if (factory instanceof Purpose purpose) {
+            return purpose == Purpose.NODE ? Role.NODE : Role.MONITORING;
+        }
+        return type == ACCEPTOR_EVENT_LOOP_GROUP ? Role.ACCEPTOR : Role.APPLICATION;
     }
 
     @Override

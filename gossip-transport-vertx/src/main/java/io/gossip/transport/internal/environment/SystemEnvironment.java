@@ -55,7 +55,7 @@ final class SystemEnvironment implements Environment {
     @Override
     public Future<List<byte[]>> resolve(Context context, String host) {
         CacheBypassingHostResolver resolver = resolverOf(context);
-        return context.executeBlocking(() -> resolver.resolve(host, System.nanoTime()), false);
+        return Workers.LOOKUP.call(context, () -> resolver.resolve(host, System.nanoTime()));
     }
 
     /** A resolver remembers the names that it was asked for. In the node's context, it is freed with the node. */

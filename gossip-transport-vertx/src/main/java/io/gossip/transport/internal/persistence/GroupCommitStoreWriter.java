@@ -3,6 +3,7 @@ package io.gossip.transport.internal.persistence;
 
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
@@ -101,7 +102,7 @@ public final class GroupCommitStoreWriter {
 
     /** Opens the store. Fails on a timeout, and then closes the store if it opens later. */
     public Future<MemberMemory> open() {
-        Future<MemberMemory> opening = context.callBlocking(store::open);
+        Future<MemberMemory> opening = Workers.IO.call(context.vertxContext(), store::open);
         return withStartTimeout(opening).onFailure(failed -> opening.onSuccess(late -> release()));
     }
 
@@ -187,7 +188,7 @@ public final class GroupCommitStoreWriter {
         batchInProgress = done.future();
         long startNanos = environment.nanoTime();
         TimerHandle watch = context.setTimer(limits.batchMillis(), () -> overdue(startNanos));
-        Future<Void> append = context.callBlocking(() -> {
+        Future<Void> append = Workers.IO.call(context.vertxContext(), () -> {
             store.append(batch);
             return null;
         });
@@ -287,7 +288,8 @@ public final class GroupCommitStoreWriter {
 
     private Future<Void> release() {
         becomeClosed();
-        return context.<Void>callBlocking(() -> {
+        return Workers.IO
+                .<Void>call(context.vertxContext(), () -> {
                     store.close();
                     return null;
                 })

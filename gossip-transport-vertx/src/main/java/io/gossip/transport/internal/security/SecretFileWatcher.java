@@ -3,6 +3,7 @@ package io.gossip.transport.internal.security;
 
 import io.gossip.config.internal.file.FileContentChangeDetector;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.vertx.core.Future;
@@ -12,7 +13,6 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Polls the secret file, and has the {@link SharedSecretManager} rotate its keys when the file has changed. An invalid file is
@@ -58,22 +58,19 @@ final class SecretFileWatcher {
 
     private void schedulePoll() {
         if (!isStopped) {
-            timer = context.setTimer(pollMillis, () -> {
-                try {
-                    poll().onComplete(polled -> schedulePoll());
-                } catch (RejectedExecutionException closing) {
-                    stop(); // Vert.x stops its workers before its timers
-                }
-            });
+            timer = context.setTimer(pollMillis, () -> poll().onComplete(polled -> schedulePoll()));
         }
     }
 
     /** Rotates the keys if the file has changed and is no longer being written. */
     private Future<?> poll() {
         SecretFile current = keyring.secretFile();
-        return context.callBlocking(() -> changeDetector.hasChanged(List.of(file))
-                        ? Optional.of(read(current))
-                        : Optional.<Rotation>empty())
+        return Workers.IO
+                .call(
+                        context.vertxContext(),
+                        () -> changeDetector.hasChanged(List.of(file))
+                                ? Optional.of(read(current))
+                                : Optional.<Rotation>empty())
                 .onSuccess(rotation -> rotation.ifPresent(this::apply))
                 .onFailure(this::readFailed);
     }

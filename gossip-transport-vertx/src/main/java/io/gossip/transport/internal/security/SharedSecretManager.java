@@ -8,6 +8,7 @@ import io.gossip.core.event.MemberSnapshot;
 import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.Transport;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
@@ -76,7 +77,7 @@ public final class SharedSecretManager {
             Transport delegate,
             Logger logger,
             long pollMillis) {
-        return context.callBlocking(() -> {
+        return Workers.IO.call(context.vertxContext(), () -> {
             Path file = Path.of(fileName);
             FileContentChangeDetector changeDetector =
                     new FileContentChangeDetector(List.of(file)); // before the read, so that no change is missed

@@ -4,6 +4,8 @@ package io.gossip.transport.internal.vertx;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.GenericFutureListener;
+import io.vertx.core.Closeable;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
@@ -18,13 +20,15 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event loop outside the pool of Vert.x, for a node whose heartbeats must not depend on the application. A node that is started
- * on it keeps application code off the loop with {@link CallerContextDispatcher}.
+ * on it keeps application code off the loop with {@link CallerContextDispatcher}. Monitoring has such loops too, because it must work
+ * while the application or the node is blocked.
  *
  * <p>Vert.x closes the resources of its own contexts before it undeploys verticles, whose last messages still need the node. So the
- * context of this loop has a {@link CloseFuture} that is never closed: the owner stops the node and then calls {@link #close}.
+ * context of this loop has a {@link CloseFuture} of its own: the owner stops the node and then calls {@link #close}.
  *
  * <p><b>Threads:</b> thread-safe.
  */
@@ -39,12 +43,37 @@ public final class DedicatedEventLoop {
     private final CallerContextDispatcher callbacks;
     private final Promise<Void> terminated = Promise.promise();
 
+    /** Kept in a field, because Vert.x holds only weak references to its close hooks. */
+    private volatile @Nullable Closeable closeHook;
+
+    /** What a loop is for. A simulated transport recognizes it as the thread factory. */
+    public enum Purpose implements ThreadFactory {
+        NODE("gossip-eventloop-thread-"),
+        ADMIN("gossip-admin-thread-"),
+        METRICS("gossip-metrics-thread-");
+
+        private final String prefix;
+
+        Purpose(String prefix) {
+            this.prefix = prefix;
+        }
+
+        @Override
+        public Thread newThread(Runnable task) {
+            return DedicatedEventLoop.newThread(task, prefix + NEXT_THREAD.getAndIncrement());
+        }
+    }
+
+    /** Creates the loop of a node. */
+    public DedicatedEventLoop(Vertx vertx) {
+        this(vertx, Purpose.NODE);
+    }
+
     /** Creates a loop with the Netty transport of {@code vertx}. If it is not closed earlier, it ends when Vert.x has ended. */
     @SuppressWarnings("FutureReturnValueIgnored") // addListener returns its receiver
-    public DedicatedEventLoop(Vertx vertx) {
+    public DedicatedEventLoop(Vertx vertx, Purpose purpose) {
         this.vertx = (VertxInternal) vertx;
-        ThreadFactory threads = DedicatedEventLoop::newThread;
-        group = this.vertx.transport().eventLoopGroup(Transport.IO_EVENT_LOOP_GROUP, 1, threads, IO_RATIO);
+        group = this.vertx.transport().eventLoopGroup(Transport.IO_EVENT_LOOP_GROUP, 1, purpose, IO_RATIO);
         EventLoop loop = group.next();
         callbacks = CallerContextDispatcher.awayFrom(loop, this.vertx);
         context = this.vertx
@@ -62,10 +91,10 @@ public final class DedicatedEventLoop {
         });
     }
 
-    private static Thread newThread(Runnable task) {
+    private static Thread newThread(Runnable task, String name) {
         Thread thread = VertxThreadFactory.INSTANCE.newVertxThread(
                 task,
-                "gossip-eventloop-thread-" + NEXT_THREAD.getAndIncrement(),
+                name,
                 false,
                 VertxOptions.DEFAULT_MAX_EVENT_LOOP_EXECUTE_TIME,
                 VertxOptions.DEFAULT_MAX_EVENT_LOOP_EXECUTE_TIME_UNIT);
@@ -73,8 +102,24 @@ public final class DedicatedEventLoop {
         return thread;
     }
 
+    public Context context() {
+        return context;
+    }
+
     /**
-     * Runs the task that starts a node on this loop, and closes the loop if the task fails.
+     * Runs a task on this loop when Vert.x starts to close, and then closes the resources of the context, as an undeployment
+     * would. Vert.x waits for both. It may continue on this loop, so do not also call {@link #close}.
+     */
+    public void stopWithVertx(Supplier<Future<?>> stop) {
+        closeHook = closed -> context.runOnContext(now -> Future.succeededFuture()
+                .compose(begun -> stop.get())
+                .eventually(context.closeFuture()::close)
+                .onComplete(stopped -> closed.succeed()));
+        vertx.closeFuture().add(closeHook);
+    }
+
+    /**
+     * Runs the task that starts a node or a server on this loop, and closes the loop if the task fails.
      *
      * @return the result of the task, on the caller's context
      */

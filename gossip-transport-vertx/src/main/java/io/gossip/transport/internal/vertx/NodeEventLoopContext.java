@@ -125,11 +125,6 @@ public final class NodeEventLoopContext implements TimerScheduler, GossipRoundSc
         return context.promise();
     }
 
-    /** Runs a blocking task on a worker thread; completes on this context. */
-    public <T> Future<T> callBlocking(Callable<T> task) {
-        return context.executeBlocking(task, false);
-    }
-
     /**
      * Runs asynchronous code of the application on an event loop of Vert.x, never on a {@link DedicatedEventLoop}. To be called on this
      * context, and completes on it.

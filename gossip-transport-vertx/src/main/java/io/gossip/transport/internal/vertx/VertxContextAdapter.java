@@ -8,11 +8,15 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.DatagramChannel;
 import io.vertx.core.Closeable;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +33,10 @@ public final class VertxContextAdapter {
     /** Returns the caller's context, or a new one if the caller has none. */
     public static VertxContextAdapter current(Vertx vertx) {
         return new VertxContextAdapter((ContextInternal) vertx.getOrCreateContext());
+    }
+
+    public static VertxContextAdapter of(Context context) {
+        return new VertxContextAdapter((ContextInternal) context);
     }
 
     public Vertx vertx() {
@@ -80,6 +88,31 @@ public final class VertxContextAdapter {
     /** Calls the handler on this context, never before this method has returned. */
     public void runOnContext(Handler<Void> handler) {
         context.runOnContext(handler);
+    }
+
+    /** Like {@link Context#executeBlocking}, but on the given threads. The task has this context and its class loader. */
+    public <T extends @Nullable Object> Future<T> executeBlocking(Executor threads, Callable<T> task) {
+        Promise<T> result = context.promise();
+        threads.execute(() -> {
+            Future<T> outcome = callWithContext(task);
+            try {
+                result.handle(outcome);
+            } catch (RejectedExecutionException closed) {
+                // The future is complete, but its listeners belong to a context that has ended.
+            }
+        });
+        return result.future();
+    }
+
+    private <T extends @Nullable Object> Future<T> callWithContext(Callable<T> task) {
+        ContextInternal previous = context.beginDispatch();
+        try {
+            return Future.succeededFuture(task.call());
+        } catch (Throwable failure) { // the caller must also learn of an Error
+            return Future.failedFuture(failure);
+        } finally {
+            context.endDispatch(previous);
+        }
     }
 
     /** Runs the task once, on this context. */

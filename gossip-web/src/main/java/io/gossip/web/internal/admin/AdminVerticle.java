@@ -8,23 +8,32 @@ import io.gossip.eventbus.GossipVerticle;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
 import io.gossip.web.internal.api.HostNames;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The admin server of a cluster manager: the parent of a {@link GossipWebVerticle} and of a {@link GossipVerticle} on the
  * manager's node. They have an address prefix of their own, so the application can still deploy both with their defaults.
+ *
+ * <p>The server must respond while the application or the node is blocked, so all three verticles share a
+ * {@link DedicatedEventLoop}. Vert.x deploys only on its own loops, so this class starts and stops them itself.
  *
  * <p><b>Threads:</b> confined to its context, except for the methods of {@link AdminServer}.
  */
@@ -35,18 +44,55 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
 
     private final Promise<Void> nodeStarted = Promise.promise();
     private volatile GossipNodeOptions options = new GossipNodeOptions();
-    private volatile Future<Void> serving = Future.succeededFuture();
+    private Future<Void> serving = Future.succeededFuture();
+    private final List<VerticleBase> children = new ArrayList<>();
     private @Nullable AdminMeters meters;
+    private Future<Void> starting = Future.succeededFuture();
+    private boolean isStopped;
 
     @Override
     public Future<Void> listen(Vertx owner, GossipNodeOptions given) {
         options = given;
-        return owner.deployVerticle(this).mapEmpty();
+        DedicatedEventLoop loop = new DedicatedEventLoop(owner, DedicatedEventLoop.Purpose.ADMIN);
+        return loop.start(() -> start(this, loop.context()).andThen(started -> {
+            if (started.succeeded()) {
+                loop.stopWithVertx(this::stop);
+            }
+        }));
     }
 
     @Override
     public Future<?> start() {
-        return vertx.executeBlocking(() -> new AdminTokens(options), false).compose(this::deployWeb);
+        return Workers.IO.call(vertx, () -> new AdminTokens(options)).compose(this::deployWeb);
+    }
+
+    private static Future<Void> start(VerticleBase verticle, Context context) {
+        return attempt(() -> verticle.deploy(context));
+    }
+
+    private Future<Void> startChild(VerticleBase child) {
+        return start(child, context).onSuccess(started -> children.add(child));
+    }
+
+    /** Lets a start finish first. The web verticle stops before the member, through which it withdraws its address. */
+    @Override
+    public Future<?> stop() {
+        isStopped = true;
+        return starting.transform(started -> {
+            Future<Void> stopped = Future.succeededFuture();
+            for (VerticleBase child : children) {
+                stopped = stopped.eventually(() -> attempt(child::stop));
+            }
+            return stopped;
+        });
+    }
+
+    private static Future<Void> attempt(Callable<Future<?>> step) {
+        try {
+            return step.call().mapEmpty();
+        } catch (Exception failure) {
+            return Future.failedFuture(failure);
+        }
     }
 
     private Future<?> deployWeb(AdminTokens tokens) {
@@ -61,7 +107,7 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
         GossipWebVerticle web = new GossipWebVerticle(webOptions);
         serving = web.serveAfter(nodeStarted.future());
         measure(web);
-        return vertx.deployVerticle(web)
+        return startChild(web)
                 .recover(failure -> Future.failedFuture(new IllegalStateException(
                         "Cannot start the admin server of admin-addr (GOSSIP_ADMIN_ADDR): " + failure.getMessage(),
                         failure)))
@@ -107,12 +153,11 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
         }
     }
 
-    /** The timer ends with the verticle. */
     private void watch(AdminTokens tokens, GossipWebVerticle web) {
         vertx.setTimer(
                 TOKEN_POLL_MILLIS,
-                timer -> vertx.executeBlocking(tokens::reload, false).onComplete(reloaded -> {
-                    if (!isDeployed()) {
+                timer -> Workers.IO.call(vertx, tokens::reload).onComplete(reloaded -> {
+                    if (isStopped) {
                         return;
                     }
                     watch(tokens, web);
@@ -132,8 +177,15 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
 
     @Override
     public Future<Void> serve(GossipNode node) {
-        context.runOnContext(now -> deployMember(node));
-        return serving;
+        Promise<Void> served = Promise.promise();
+        context.runOnContext(now -> {
+            if (!isStopped) {
+                deployMember(node);
+                starting = serving;
+            }
+            starting.onComplete(done -> served.complete(null, isStopped ? null : done.cause()));
+        });
+        return served.future();
     }
 
     private void deployMember(GossipNode node) {
@@ -143,14 +195,11 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
         if (meters != null) {
             meters.measure(member);
         }
-        vertx.deployVerticle(member).<Void>mapEmpty().onComplete(nodeStarted);
+        startChild(member).onComplete(nodeStarted);
         // The start does not wait for the name, which is only for display and can take a DNS lookup.
-        vertx.executeBlocking(() -> HostNames.own(System.getenv()), false)
+        Workers.LOOKUP
+                .call(vertx, () -> HostNames.own(System.getenv()))
                 .onSuccess(name ->
                         name.ifPresent(found -> node.withState(access -> access.setReserved(HostNames.KEY, name))));
-    }
-
-    private boolean isDeployed() {
-        return vertx.deploymentIDs().contains(deploymentID());
     }
 }

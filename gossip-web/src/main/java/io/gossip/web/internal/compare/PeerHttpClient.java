@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.compare;
 
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -122,7 +123,8 @@ public final class PeerHttpClient {
 
     /** Parses bodies one at a time, because a parsed object takes many times the memory of its text. */
     private Future<JsonObject> parse(Buffer body) {
-        return vertx.executeBlocking(() -> new JsonObject(body), true)
+        return Workers.COMPARE
+                .call(vertx, () -> new JsonObject(body))
                 .recover(failure -> Future.failedFuture(new HttpProblemException(
                         502,
                         "the member's response is not a JSON object;"

@@ -5,6 +5,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
@@ -137,7 +138,8 @@ public final class PeerViewDiffResource {
      */
     private Future<JsonObject> compareWith(Comparison comparison) {
         ClusterPicture picture = cluster.current();
-        return vertx.executeBlocking(() -> comparison.compareWith(picture), true)
+        return Workers.COMPARE
+                .call(vertx, () -> comparison.compareWith(picture))
                 .recover(
                         failure -> Future.failedFuture(
                                 failure instanceof HttpProblemException

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.monitoring;
 
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.HttpResource;
@@ -53,7 +54,7 @@ public final class PrometheusMetricsResource {
     private Future<Buffer> shared(Supplier<String> scrape) {
         Future<Buffer> present = scraping;
         if (present == null) {
-            present = vertx.executeBlocking(() -> Buffer.buffer(scrape.get()), false);
+            present = Workers.RENDER.call(vertx, () -> Buffer.buffer(scrape.get()));
             scraping = present;
             present.onComplete(done -> scraping = null);
         }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.rendering;
 
+import io.gossip.transport.internal.environment.Workers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -72,7 +73,7 @@ public final class CoalescingRenderer<K, T> {
     private Future<T> render(K wanted) {
         running = true;
         renderedIdentity = identity.apply(wanted);
-        Future<T> rendering = vertx.executeBlocking(() -> renderer.apply(wanted), false);
+        Future<T> rendering = Workers.RENDER.call(vertx, () -> renderer.apply(wanted));
         document = rendering;
         rendering.onComplete(done -> renderNext());
         return rendering;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.security;
 
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.security.TlsKeyPair;
 import io.vertx.core.Future;
@@ -86,7 +87,7 @@ public final class CertificateReloader {
 
     private Future<TlsKeyPair> read(String certificate, String key) {
         TlsKeyPair previous = current;
-        return vertx.executeBlocking(() -> TlsKeyPair.read(vertx, certificate, key, previous));
+        return Workers.IO.call(vertx, () -> TlsKeyPair.read(vertx, certificate, key, previous));
     }
 
     private void logFailure(Throwable failure) {

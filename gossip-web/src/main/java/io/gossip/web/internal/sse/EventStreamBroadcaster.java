@@ -3,6 +3,7 @@ package io.gossip.web.internal.sse;
 
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.web.internal.cluster.LocalNodeViewListener;
 import io.gossip.web.internal.rendering.SharedResponseChunks;
@@ -154,7 +155,8 @@ public final class EventStreamBroadcaster implements LocalNodeViewListener {
             encoders.add(() -> SseEventEncoder.of(generation, publication, entry.timeMillis()));
         }
         encoding = true;
-        vertx.executeBlocking(() -> encoders.stream().map(Supplier::get).toList(), false)
+        Workers.RENDER
+                .call(vertx, () -> encoders.stream().map(Supplier::get).toList())
                 .onComplete(frames -> storeFrames(batch, frames), this::onEncodingFailed);
     }
 

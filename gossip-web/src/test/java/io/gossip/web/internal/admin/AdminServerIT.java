@@ -6,6 +6,7 @@ import static io.gossip.testkit.Waiting.result;
 import static io.gossip.web.WebFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.cluster.ClusterMetrics;
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.eventbus.GossipOptions;
@@ -15,12 +16,16 @@ import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
@@ -30,9 +35,14 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,7 +121,6 @@ class AdminServerIT {
     void isOffByDefault() {
         Member member = start(options("a").setAdminAddress(null));
 
-        assertThat(member.vertx().deploymentIDs()).isEmpty();
         assertThat(member.announced()).isEmpty();
     }
 
@@ -265,6 +274,71 @@ class AdminServerIT {
         Files.writeString(readers, "another-0123456789\n");
         await("the old token is revoked", () -> status(port, "/metrics", READER) == 401);
         assertThat(status(port, "/metrics", "another-0123456789")).isEqualTo(200);
+    }
+
+    @Test
+    void worksWhileEveryThreadOfTheApplicationIsBlocked(@TempDir Path directory) throws IOException {
+        Path readers = Files.writeString(directory.resolve("readers"), READER + "\n");
+        Member member = start(options("a").setAdminReadTokenFile(readers.toString()));
+        Member other = start(options("b"));
+        int port = member.port();
+        MeterRegistry registry = new SimpleMeterRegistry();
+        ClusterMetrics.register(member.vertx(), registry);
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        try {
+            blockAllThreads(member.vertx(), released);
+
+            for (String uri : List.of("/health/live", "/health/ready", "/metrics", "/api/v1/members", "/api/v1/bus")) {
+                assertThat(status(port, uri, READER)).as(uri).isEqualTo(200);
+            }
+
+            String seed = "localhost:" + other.node().listenAddress().port();
+            member.node().reconfigure(member.node().options().addSeedNode(seed));
+            await("the seed name is looked up", () -> status(port, "/api/v1/diff?node_id=b", READER) == 200);
+
+            result(other.vertx().sharedData().getAsyncMap("carts").compose(map -> map.put("key", "value")));
+            await(
+                    "the meters are sampled",
+                    () -> registry.getMeters().stream()
+                            .anyMatch(meter -> "carts".equals(meter.getId().getTag("map"))));
+
+            Files.writeString(readers, "another-0123456789\n");
+            await("the old token is revoked", () -> status(port, "/metrics", READER) == 401);
+        } finally {
+            released.complete(null);
+        }
+    }
+
+    private static void blockAllThreads(Vertx vertx, CompletableFuture<Void> released) {
+        VertxInternal internal = (VertxInternal) vertx;
+        List<Executor> threads = new ArrayList<>();
+        internal.nettyEventLoopGroup().forEach(threads::add);
+        threads.addAll(Collections.nCopies(
+                VertxOptions.DEFAULT_WORKER_POOL_SIZE, internal.workerPool().executor()));
+        threads.addAll(Collections.nCopies(
+                VertxOptions.DEFAULT_INTERNAL_BLOCKING_POOL_SIZE,
+                internal.internalWorkerPool().executor()));
+        AtomicInteger blocked = new AtomicInteger();
+        threads.forEach(thread -> thread.execute(() -> {
+            blocked.incrementAndGet();
+            released.join();
+        }));
+        await("all threads are blocked", () -> blocked.get() == threads.size());
+    }
+
+    @Test
+    void closingVertxAtOnceEndsTheServerAndItsThreads() throws IOException {
+        int port = FreePorts.next();
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+
+        result(start(options("a").setAdminAddress("127.0.0.1:" + port)).vertx().close());
+
+        assertFree(port);
+        await(
+                "the threads have ended",
+                () -> Thread.getAllStackTraces().keySet().stream()
+                        .allMatch(thread ->
+                                before.contains(thread) || !thread.getName().startsWith("gossip-")));
     }
 
     @Test
