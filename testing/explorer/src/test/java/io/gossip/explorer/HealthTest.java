@@ -198,9 +198,10 @@ class HealthTest {
         });
     }
 
-    @Test
-    void rareProbesNoticeABlockedLoopAndItsReturn() {
-        run(1, cluster -> {
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void rareProbesNoticeABlockedLoopAndItsReturn(long randomSeed) {
+        run(randomSeed, cluster -> {
             Member member = cluster.start(2).member(0);
             Fault stall = member.stallNode();
             cluster.simulation.sleep(ofSeconds(10));

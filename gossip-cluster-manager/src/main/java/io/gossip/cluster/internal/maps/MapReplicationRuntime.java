@@ -170,7 +170,9 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         if (isResting && !isClosed) {
             isResting = false;
             ticker.cancel();
-            ticker = TimerHandleFactory.setTimer(context, replica.wake(), this::tick);
+            long delayMillis = replica.wake();
+            // A message that ends a pause restarts the replica's clock, but the overdue tick must not wait again.
+            ticker = TimerHandleFactory.setTimer(context, isUpToDate() ? delayMillis : 0, this::tick);
         }
     }
 
