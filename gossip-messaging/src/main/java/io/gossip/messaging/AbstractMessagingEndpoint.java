@@ -298,7 +298,7 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
 
     private Future<TlsKeyPair> certificate(MessagingTls files) {
         TlsKeyPair previous = certificate;
-        return Workers.IO
+        return Workers.CERT
                 .call(vertx, () -> TlsKeyPair.read(vertx, files.certificatePath(), files.keyPath(), previous))
                 .onSuccess(read -> certificate = read);
     }

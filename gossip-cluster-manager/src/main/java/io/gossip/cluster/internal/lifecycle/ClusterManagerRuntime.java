@@ -350,6 +350,7 @@ public final class ClusterManagerRuntime {
                             .eventually(node::close)
                             .compose(closed -> group);
                 })
+                .recover(failure -> node.close().transform(closed -> Future.failedFuture(failure)))
                 .eventually(loop::close);
     }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The application can fill both pools of Vert.x, one with its tasks and the other with file operations. There is a pool
  * for each resource that can hang, so that an outage of DNS delays neither a token reload nor the metrics. Each Vert.x
- * instance has its own pools, whose threads start on demand. The callers limit the number of their waiting tasks.
+ * instance has its own pools, whose threads start on demand.
  *
  * <p><b>Threads:</b> thread-safe.
  */
@@ -23,6 +23,8 @@ public enum Workers {
     LOOKUP("gossip-lookup", 20),
     /** Uses files, or asks the kernel about its addresses and ports. */
     IO("gossip-io", 8),
+    /** Reads certificates, in order, so that a slow read cannot bring back an older one. */
+    CERT("gossip-cert", 1),
     /** Computes metrics and documents. */
     RENDER("gossip-render", 8),
     /** Parses and compares the views of other members. That takes much memory, so the tasks run one at a time. */

@@ -87,7 +87,7 @@ public final class CertificateReloader {
 
     private Future<TlsKeyPair> read(String certificate, String key) {
         TlsKeyPair previous = current;
-        return Workers.IO.call(vertx, () -> TlsKeyPair.read(vertx, certificate, key, previous));
+        return Workers.CERT.call(vertx, () -> TlsKeyPair.read(vertx, certificate, key, previous));
     }
 
     private void logFailure(Throwable failure) {
