@@ -211,7 +211,7 @@ class HealthTest {
             assertThat(cluster.live(member).isOk()).isFalse();
 
             stall.end();
-            cluster.simulation.sleep(ofSeconds(1)); // each periodic task of the node must have run again
+            cluster.simulation.sleep(ofMillis(10));
             assertThat(cluster.live(member).isOk()).isTrue();
             assertThat(cluster.ready(member).isOk()).isTrue();
         });
