@@ -52,9 +52,9 @@ final class ReadmeIT {
 
             class Readme {
                 public static void main(String[] args) throws Exception {
+                    // The program ends with the test's JVM. Until then, it must keep running although main has returned.
+                    ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> System.exit(0));
                     CODE
-                    System.in.read(); // ends with the test's JVM
-                    System.exit(0);
                 }
             }
             """;

@@ -45,12 +45,15 @@ public enum Workers {
 
     /** Runs a task; completes on the given context. */
     public <T extends @Nullable Object> Future<T> call(Context context, Callable<T> task) {
-        Vertx vertx = context.owner();
-        Environment.Pool pool = PerVertx.get(vertx, poolName, Environment.Pool.class, () -> newPool(vertx));
+        Environment.Pool pool = PerVertx.get(context.owner(), poolName, Environment.Pool.class, () -> newPool(context));
         return VertxContextAdapter.of(context).executeBlocking(pool, task);
     }
 
-    private Environment.Pool newPool(Vertx vertx) {
+    private Environment.Pool newPool(Context context) {
+        // These threads are daemons, and event loops start on demand. Without one, the JVM would exit when main
+        // returns.
+        context.runOnContext(started -> {});
+        Vertx vertx = context.owner();
         Environment.Pool pool = Environment.of(vertx).newPool(poolName, threads, Integer.MAX_VALUE);
         PerVertx.onEnd(vertx, pool::release);
         return pool;
