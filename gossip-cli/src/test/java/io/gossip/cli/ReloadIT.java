@@ -114,7 +114,7 @@ final class ReloadIT {
             assertThat(first.err())
                     .contains("Ignoring unknown environment variable GOSSIP_FANUOT")
                     .doesNotContain("GOSSIP_PORT")
-                    .contains("changed: ")
+                    .containsPattern("Configuration reload rejected.*gossip-interval: expected a duration")
                     .contains("Configuration changes that need a restart: cluster-id")
                     .doesNotContain(OLD_TOKEN)
                     .doesNotContain(NEW_TOKEN);
