@@ -199,6 +199,23 @@ class EventBusTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClosingSenderWaitsForAConsumerThatWasAlreadyBlocked(boolean hasSecret) {
+        run(hasSecret, bus -> {
+            bus.stream(1);
+            Fault block = bus.consumer.stallApplication();
+            bus.publish(60, MESSAGE_BYTES);
+            bus.simulation.sleep(ofSeconds(35));
+
+            block.endAfter(ofSeconds(5));
+            bus.sender.stop();
+            bus.simulation.sleep(ofSeconds(15));
+
+            assertThat(bus.received).containsExactlyInAnyOrderElementsOf(bus.all());
+        });
+    }
+
     private void run(boolean hasSecret, Consumer<Bus> body) {
         GossipNodeOptions options = new GossipNodeOptions()
                 .setMaxBusQueueBytes(LIMIT)

@@ -236,6 +236,9 @@ final class BusConnection {
         context.runOnContext(now -> {
             if (state.compareTo(next) < 0) {
                 state = next;
+                if (next == State.SHUTTING_DOWN) {
+                    silentMillis = 0; // a consumer that is already blocked gets the whole time too
+                }
                 watch();
             }
         });

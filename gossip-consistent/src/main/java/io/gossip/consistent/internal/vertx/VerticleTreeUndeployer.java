@@ -79,7 +79,7 @@ public final class VerticleTreeUndeployer {
     private Future<?> undeploy(DeploymentContext deployment) {
         return undeployChildren(deployment)
                 .transform(done -> yieldToClosingVertx(deployment))
-                .transform(done -> deployment.undeploy(caller))
+                .transform(done -> deployment.undeploy(loopOf(deployment)))
                 .recover(failure -> {
                     if (!"Already undeployed".equals(failure.getMessage())) {
                         log.log(
@@ -91,6 +91,14 @@ public final class VerticleTreeUndeployer {
                     deployment.undeploy(caller); // has an effect only if a child that was not listed caused the failure
                     return ended(deployment);
                 });
+    }
+
+    /** A verticle's end is reported on its own loop, so that a blocked root does not delay the stop of its descendants. */
+    private ContextInternal loopOf(DeploymentContext deployment) {
+        return deployment.deployment().contexts().stream()
+                .findFirst()
+                .map(context -> (ContextInternal) EventLoops.beside(context))
+                .orElse(caller);
     }
 
     private Future<Void> yieldToClosingVertx(DeploymentContext deployment) {
