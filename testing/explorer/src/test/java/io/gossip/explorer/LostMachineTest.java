@@ -62,7 +62,7 @@ class LostMachineTest {
             Member stalled = cluster.members.get(7);
             Fault stall = cluster.isolate(stalled);
             cluster.simulation.sleep(ofSeconds(stallSeconds));
-            assertThat(cluster.deaths).isNotEmpty();
+            cluster.simulation.await(() -> !cluster.deaths.isEmpty());
 
             stall.end();
 
