@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * A connection that carries frames, with write batching, flow control and keep-alives.
  *
  * <p>Each side sends a hello first. An idle side sends keep-alive frames, even while it has paused reading, and the
- * connection is aborted if nothing arrives within the silence timeout. After either side has closed it, nothing more is
+ * connection is aborted if nothing arrives within the silence timeout. While reading waits for the write queue to drain,
+ * nothing can arrive, so completed writes count instead. After either side has closed the connection, nothing more is
  * read or written.
  *
  * <p>Confined to the event loop of its socket.
@@ -200,6 +201,9 @@ public final class FrameConnection {
 
     private void written(int length) {
         waitingBytes -= length;
+        if (awaitingDrain) {
+            restartSilence();
+        }
         if (full && waitingBytes <= FULL_BYTES / 2) {
             full = false;
             // Deferred, because a write can complete synchronously and the listener would resend the same frame.
@@ -371,7 +375,7 @@ public final class FrameConnection {
             send(ALIVE);
         }
         sentSinceCheck = false;
-        boolean isAlive = hello != null && (receivedSinceCheck || paused || awaitingDrain);
+        boolean isAlive = hello != null && (receivedSinceCheck || (paused && !awaitingDrain));
         silentChecks = isAlive ? 0 : silentChecks + 1;
         if (isAlive) {
             uncountedMillis = TimeUnit.NANOSECONDS.toMillis(environment.nanoTime() - receivedNanos);
@@ -383,7 +387,8 @@ public final class FrameConnection {
         if (silentChecks < CHECKS_PER_TIMEOUT) {
             aliveTimer = nextCheck();
         } else {
-            sayGoodbye("received " + (hello == null ? "no hello" : "nothing") + " within the silenceTimeout of "
+            String problem = hello == null ? "received no hello" : awaitingDrain ? "could send nothing" : "received nothing";
+            sayGoodbye(problem + " within the silenceTimeout of "
                     + limits.get().silenceMillis()
                     + " ms; check the network, long pauses, and that all members use the same timeout");
             // If only one direction works, the goodbye and a FIN are stuck behind retransmissions, but a reset is not.
