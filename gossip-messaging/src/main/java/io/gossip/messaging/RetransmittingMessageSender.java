@@ -246,14 +246,14 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
     }
 
     private LinkTransmitter path(HostPort address) {
-        return paths.computeIfAbsent(address, to -> new LinkTransmitter(endpoint.link(to), this));
+        return paths.computeIfAbsent(address, to -> new LinkTransmitter(endpoint.self, endpoint.link(to), this));
     }
 
     /** Retransmits all unacknowledged messages on a link that has just connected. */
     void opened(ReconnectingDialer link) {
         LinkTransmitter path = paths.get(link.address());
         if (path != null) {
-            path.retransmitAll();
+            path.opened();
         }
     }
 

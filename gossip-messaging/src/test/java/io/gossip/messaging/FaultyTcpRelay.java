@@ -22,6 +22,7 @@ final class FaultyTcpRelay {
     private final AtomicInteger connections = new AtomicInteger();
     private volatile Handler<Buffer> listener = bytes -> {};
     private volatile boolean stalled;
+    private volatile boolean refusing;
     private volatile long delayMillis;
 
     FaultyTcpRelay(Vertx vertx, int targetPort) {
@@ -39,6 +40,16 @@ final class FaultyTcpRelay {
     /** Returns the number of connections accepted so far. */
     int connections() {
         return connections.get();
+    }
+
+    /** Returns whether no connection is open. */
+    boolean isIdle() {
+        return sockets.isEmpty();
+    }
+
+    /** Sets whether new connections are closed at once. Open connections are not affected. */
+    void refuse(boolean value) {
+        refusing = value;
     }
 
     /** Sets a handler that sees all relayed bytes. */
@@ -74,6 +85,10 @@ final class FaultyTcpRelay {
 
     private void join(NetSocket near) {
         connections.incrementAndGet();
+        if (refusing) {
+            near.close();
+            return;
+        }
         near.pause();
         client.connect(targetPort, "127.0.0.1")
                 .onComplete(

@@ -10,6 +10,7 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -210,6 +211,17 @@ final class MessagingCluster implements AutoCloseable {
                             == others,
                     () -> node.getKey() + " sees " + node.getValue().peers().current());
         }
+    }
+
+    /**
+     * Waits until a message has passed between two nodes, which {@link #awaitPeers} does not imply: a proxy rejects a member
+     * until it has that member's advertisement. Call it before the receiver gets its own handler.
+     */
+    void awaitRoute(MessageNode from, MessageNode to) {
+        to.incoming().handler(message -> {});
+        Waiting.result(from.direct(name(to), Buffer.buffer()));
+        to.incoming().handler(null);
+        Waiting.result(to.statistics()); // runs after the handler has been removed
     }
 
     /** Waits until no node has unacknowledged messages. */

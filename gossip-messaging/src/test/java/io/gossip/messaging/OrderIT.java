@@ -147,6 +147,7 @@ class OrderIT {
         cluster.start("deaf", options);
         List<String> delivered = inbox(c);
         cluster.awaitPeers(2);
+        cluster.awaitRoute(c, a); // if c connected later, it would ask for a retransmission
 
         for (int i = 0; i < 500; i++) {
             a.broadcast(Buffer.buffer("" + i));

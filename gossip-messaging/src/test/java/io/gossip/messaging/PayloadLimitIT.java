@@ -52,6 +52,9 @@ class PayloadLimitIT {
         List<Integer> small = inbox(cluster.start("small", new MessagingOptions(options).setMaxPayloadBytes(1_000)));
         List<Integer> large = inbox(cluster.start("large", options));
         cluster.awaitPeers(2);
+        // A receiver that connects later would ask for a retransmission.
+        cluster.awaitRoute(cluster.node("small"), a);
+        cluster.awaitRoute(cluster.node("large"), a);
 
         Delivery delivery = Waiting.result(a.broadcast(LARGE));
         Waiting.result(a.broadcast(Buffer.buffer("short")));

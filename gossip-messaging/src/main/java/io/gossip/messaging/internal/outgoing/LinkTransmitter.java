@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.internal.outgoing;
 
+import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
+import io.gossip.messaging.frame.Role;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.connection.ReconnectingDialer;
 import io.vertx.core.buffer.Buffer;
@@ -16,9 +18,15 @@ import org.jspecify.annotations.Nullable;
  * Transmits messages on one link to the peers that are routed through it. The messages and the transmission progress
  * are stored in the queues of those peers.
  *
+ * <p>A proxy drops the frames for a member that is not connected to it, and the member's peers do not see that connection
+ * change. So whenever a route through a proxy starts, this member retransmits its own messages and asks the peer to do the
+ * same, which also repairs lost acknowledgements. That costs one small frame per peer. The resend timer remains for losses
+ * that neither member can see, such as those between two proxies.
+ *
  * <p>Confined to one event loop.
  */
 public final class LinkTransmitter {
+    private final PeerId self;
     private final ReconnectingDialer link;
     private final MessageSource source;
     private final Set<PeerId> busy = new LinkedHashSet<>(); // the peers that may have messages to transmit
@@ -39,7 +47,8 @@ public final class LinkTransmitter {
     }
 
     /** Creates a path without peers. */
-    public LinkTransmitter(ReconnectingDialer link, MessageSource source) {
+    public LinkTransmitter(PeerId self, ReconnectingDialer link, MessageSource source) {
+        this.self = self;
         this.link = link;
         this.source = source;
     }
@@ -54,7 +63,7 @@ public final class LinkTransmitter {
         added.removeAll(peers);
         peers = Set.copyOf(newPeers);
         busy.retainAll(peers);
-        added.forEach(this::rewind);
+        added.forEach(this::startRoute);
         drain();
     }
 
@@ -71,9 +80,9 @@ public final class LinkTransmitter {
         }
     }
 
-    /** Retransmits the unacknowledged messages of all peers on this path. */
-    public void retransmitAll() {
-        peers.forEach(this::rewind);
+    /** Starts the routes of all peers on this path again, after its link has connected. */
+    public void opened() {
+        peers.forEach(this::startRoute);
         drain();
     }
 
@@ -81,6 +90,14 @@ public final class LinkTransmitter {
     public void retransmitAll(PeerId peer) {
         rewind(peer);
         drain();
+    }
+
+    private void startRoute(PeerId peer) {
+        FrameConnection open = link.open();
+        if (open != null && open.hello().role() == Role.PROXY) {
+            open.send(new Frame.Ack(self, peer, 0, new long[0]));
+        }
+        rewind(peer);
     }
 
     private void rewind(PeerId peer) {

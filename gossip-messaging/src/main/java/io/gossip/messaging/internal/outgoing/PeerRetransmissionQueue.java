@@ -148,7 +148,9 @@ public final class PeerRetransmissionQueue {
     /** Halves the send window after a loss and restarts transmission. Returns how many messages were in flight. */
     public int shrinkWindow() {
         int again = inFlight;
-        window = Math.max(MIN_WINDOW, window / 2);
+        if (again > 0) { // a peer that connects to a proxy asks without knowing whether anything was lost
+            window = Math.max(MIN_WINDOW, window / 2);
+        }
         rewind();
         return again;
     }

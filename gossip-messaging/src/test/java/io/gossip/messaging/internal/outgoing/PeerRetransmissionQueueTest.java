@@ -68,6 +68,19 @@ class PeerRetransmissionQueueTest {
         assertThat(queue.accepts(message(5, 1_000))).isTrue();
     }
 
+    @Test
+    void retransmissionRequestsKeepTheWindowOfAnIdleQueue() {
+        for (int i = 0; i < 10; i++) {
+            queue.shrinkWindow();
+        }
+
+        for (int i = 1; i <= MAX_MESSAGES; i++) {
+            queue.add(message(i, 10));
+            assertThat(queue.next()).isNotNull();
+            queue.sent(i);
+        }
+    }
+
     private static SingleMessageDeliveryState message(long sequence, int bytes) {
         Frame.Data data = new Frame.Data(
                 SELF, PEER, false, sequence, 0, Frame.Kind.PLAIN, 0, 0, false, Buffer.buffer(new byte[bytes]));
