@@ -161,7 +161,7 @@ public final class GossipProcess extends ChildProcess implements AutoCloseable {
         }
     }
 
-    private String errSoFar() {
+    String errSoFar() {
         try {
             // Files.readString would reject a character that is only half written.
             return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);

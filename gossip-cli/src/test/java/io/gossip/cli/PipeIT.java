@@ -89,7 +89,10 @@ final class PipeIT {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aFullDiskIsAFailure() throws IOException, InterruptedException {
-        assertThat(output(bash("gossip decode --hex 53b00003 >/dev/full; echo $?")))
+        // The reason comes from the C library, which translates it. LC_ALL would also change the encoding of paths.
+        String english = "export LANGUAGE=C; ";
+
+        assertThat(output(bash(english + "gossip decode --hex 53b00003 >/dev/full; echo $?")))
                 .isEqualTo("gossip: cannot write to standard output: No space left on device\n1\n");
     }
 }

@@ -60,7 +60,10 @@ final class ReloadIT {
             String secondGossip = second.awaitOut("gossip +udp://(\\S+)");
             String secondUrl = second.awaitOut("(http://\\S+)/members");
             LocalNode.await("both are live", () -> liveCount(url, OLD_TOKEN) == 2 && liveCount(secondUrl, "") == 2);
+            List<String> appliedByRequest = new ArrayList<>();
             try (Traffic traffic = new Traffic(List.of(url, secondUrl))) {
+                assertThat(first.errSoFar()).doesNotContain(" DEBUG ");
+
                 // Change all reloadable settings at once, and one setting that needs a restart.
                 write("gossip.yaml", """
                         gossip-interval: 200ms
@@ -99,19 +102,19 @@ final class ReloadIT {
                         "gossip-interval: 100ms\nnode-id: renamed\n" + HIGH_PHI_THRESHOLD
                                 + REST.replace("node-id: first", ""));
                 JsonNode report = json(reload(url).body());
-                assertThat(report.path("applied").toString())
-                        .contains("\"gossip-interval\"", "\"seed\"", "\"service\"", "\"log\"")
-                        .doesNotContain("fanout");
+                report.required("applied").forEach(key -> appliedByRequest.add(key.asText()));
                 assertThat(report.path("need_restart")).hasToString("[\"node-id\"]");
                 assertThat(traffic.stop()).isEmpty();
             }
             assertThat(liveCount(url, NEW_TOKEN)).isEqualTo(2);
             first.terminate();
             assertThat(first.exitStatus()).isZero();
-            String[] beforeAndAfter = first.err().split("Configuration reloaded", 2);
-            assertThat(beforeAndAfter[0]).doesNotContain(" DEBUG ");
-            assertThat(beforeAndAfter[1]).contains(" DEBUG ");
+            List<String> applied = lastAppliedKeys(first.err());
+            assertThat(applied).contains("gossip-interval", "seed", "service", "log").doesNotContain("fanout");
+            // If the member polled its files before the request arrived, nothing was left to apply.
+            assertThat(appliedByRequest).isIn(applied, List.of());
             assertThat(first.err())
+                    .contains(" DEBUG ")
                     .contains("Ignoring unknown environment variable GOSSIP_FANUOT")
                     .doesNotContain("GOSSIP_PORT")
                     .containsPattern("Configuration reload rejected.*gossip-interval: expected a duration")
@@ -187,6 +190,7 @@ final class ReloadIT {
 
         Traffic(List<String> urls) {
             thread = new Thread(() -> run(urls), "traffic");
+            thread.setUncaughtExceptionHandler((ended, failure) -> failures.add(failure + ": " + failure.getCause()));
             thread.start();
         }
 
@@ -218,6 +222,12 @@ final class ReloadIT {
         public void close() {
             stop();
         }
+    }
+
+    private static List<String> lastAppliedKeys(String log) {
+        String prefix = "Configuration reloaded, applied: ";
+        String rest = log.substring(log.lastIndexOf(prefix) + prefix.length());
+        return List.of(rest.lines().findFirst().orElseThrow().split(", "));
     }
 
     private static boolean bothAlive(String body) {

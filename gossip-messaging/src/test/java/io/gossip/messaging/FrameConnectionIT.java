@@ -11,6 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +23,8 @@ class FrameConnectionIT {
     private final Vertx vertx = Vertx.vertx();
     private final EventLoopExecutor loop =
             new EventLoopExecutor(vertx.getOrCreateContext(), false, IllegalStateException::new);
+    private final NetServer server = vertx.createNetServer();
+    private final NetClient client = vertx.createNetClient(); // Vert.x closes an unreferenced client
     private final Promise<NetSocket> reader = Promise.promise();
     private final Promise<Void> drained = Promise.promise();
 
@@ -31,11 +34,11 @@ class FrameConnectionIT {
     }
 
     private FrameConnection connect() {
-        NetServer server = vertx.createNetServer().connectHandler(socket -> reader.complete(socket.pause()));
+        server.connectHandler(socket -> reader.complete(socket.pause()));
         int port = Waiting.result(server.listen(0, "127.0.0.1")).actualPort();
-        return Waiting.result(loop.call(() -> vertx.createNetClient()
+        return Waiting.result(loop.call(() -> client
                 .connect(port, "127.0.0.1")
-                .map(socket -> new FrameConnection(vertx, socket, new MessagingOptions()::limits, new Writer()))));
+                .map(socket -> new FrameConnection(vertx, socket, MessagingCluster.longTimeoutOptions()::limits, new Writer()))));
     }
 
     @Test

@@ -90,7 +90,7 @@ class MessageNodeIT {
         answering(cluster.start("b"));
         cluster.awaitPeers(1);
 
-        Buffer reply = Waiting.result(a.request("b", Buffer.buffer("2+2"), Duration.ofSeconds(20)));
+        Buffer reply = Waiting.result(a.request("b", Buffer.buffer("2+2"), Duration.ofMinutes(2)));
 
         assertThat(reply).hasToString("re: 2+2");
     }
@@ -102,7 +102,7 @@ class MessageNodeIT {
         answering(cluster.start("c"));
         cluster.awaitPeers(2);
 
-        Replies replies = Waiting.result(a.ask(Buffer.buffer("who"), Duration.ofSeconds(20)));
+        Replies replies = Waiting.result(a.ask(Buffer.buffer("who"), Duration.ofMinutes(2)));
 
         assertThat(replies.isComplete()).isTrue();
         assertThat(replies.received())

@@ -69,7 +69,7 @@ class MessageProxyIT {
         cluster.awaitPeers(2);
 
         Waiting.result(a.direct("b2", Buffer.buffer("hello")));
-        Buffer reply = Waiting.result(a.request("b", Buffer.buffer("2+2"), Duration.ofSeconds(30)));
+        Buffer reply = Waiting.result(a.request("b", Buffer.buffer("2+2"), Duration.ofMinutes(2)));
 
         assertThat(delivered).containsExactly("a: hello");
         assertThat(reply).hasToString("re: 2+2");

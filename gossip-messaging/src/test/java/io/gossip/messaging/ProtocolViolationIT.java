@@ -174,8 +174,12 @@ class ProtocolViolationIT {
         try {
             while (true) {
                 Socket socket = server.accept();
-                socket.getOutputStream().write(hello.getBytes());
-                accepted.add(socket);
+                try {
+                    socket.getOutputStream().write(hello.getBytes());
+                    accepted.add(socket);
+                } catch (IOException reset) { // this thread was late, and the member will connect again
+                    socket.close();
+                }
             }
         } catch (IOException closed) {
             for (Socket socket : accepted) {

@@ -33,9 +33,10 @@ class ProxyAliasIT {
         String name = "127.0.0.1:" + relay.port();
         MessageNode a = cluster.start("a", MessagingCluster.longTimeoutOptions().setProxies(List.of(name, proxy)));
         MessageNode b = cluster.start("b", MessagingCluster.longTimeoutOptions().setProxies(List.of(proxy)));
+        cluster.awaitPeers(1);
+        cluster.awaitRoute(a, b);
         List<String> deliveredToA = inbox(a);
         List<String> deliveredToB = inbox(b);
-        cluster.awaitPeers(1);
         int whileJoining = relay.connections(); // rejected until gossip has spread the advertisements
 
         exchangeMessages(a, b);
@@ -58,8 +59,9 @@ class ProxyAliasIT {
         MessageNode c = cluster.start("c", MessagingCluster.longTimeoutOptions().setProxies(List.of(proxy)));
         List<String> deliveredToB = inbox(b);
         List<String> deliveredToC = inbox(c);
-        inbox(a);
         cluster.awaitPeers(2);
+        cluster.awaitRoute(b, a);
+        inbox(a);
         int whileJoining = relay.connections(); // rejected until gossip has spread the advertisements
 
         exchangeMessages(a, b);
@@ -105,9 +107,10 @@ class ProxyAliasIT {
                 "a", MessagingCluster.longTimeoutOptions().setProxies(List.of("127.0.0.1:" + relay.port())));
         MessageNode b = cluster.start(
                 "b", MessagingCluster.longTimeoutOptions().setProxies(List.of("localhost:" + port(proxy))));
+        cluster.awaitPeers(1);
+        cluster.awaitRoute(a, b);
         inbox(a);
         inbox(b);
-        cluster.awaitPeers(1);
         int whileJoining = relay.connections(); // rejected until gossip has spread the advertisements
 
         exchangeMessages(a, b);

@@ -7,17 +7,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.eventbus.GossipService;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameCodec;
+import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.frame.Role;
 import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.HostPort;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -52,16 +55,8 @@ class ProxyFailureIT {
                 .serveMessages("{\"address\":\"127.0.0.1:1\",\"run\":5,\"proxies\":[\"" + proxy.address() + "\"]}"));
         cluster.awaitPeers(2);
         int count = 400;
-        try (Socket deaf = new Socket()) {
-            deaf.setReceiveBufferSize(4_096);
-            deaf.connect(new InetSocketAddress(
-                    InetAddress.getLoopbackAddress(),
-                    HostPort.parse("proxy", proxy.address()).port()));
-            deaf.getOutputStream()
-                    .write(FrameCodec.encode(new Frame.Hello(Role.SUBSCRIBER, "test", RawFrameClient.id(a, "deaf")))
-                            .getBytes());
-            Waiting.until(() -> available(deaf) > 0, () -> "no hello from the proxy");
-
+        Socket deaf = subscribe(proxy, RawFrameClient.id(a, "deaf"));
+        try (deaf) {
             for (int i = 0; i < count; i++) {
                 a.broadcast(payload(i));
             }
@@ -156,12 +151,29 @@ class ProxyFailureIT {
         assertThat(inboxes.get(1)).last().isEqualTo("through the first again");
     }
 
-    private static int available(Socket socket) {
-        try {
-            return socket.getInputStream().available();
-        } catch (IOException failure) {
-            throw new AssertionError(failure);
-        }
+    /** Connects until the proxy accepts the member, which it does once it has that member's advertisement. */
+    private static Socket subscribe(MessageProxy proxy, PeerId member) {
+        InetSocketAddress address = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), HostPort.parse("proxy", proxy.address()).port());
+        Buffer hello = FrameCodec.encode(new Frame.Hello(Role.SUBSCRIBER, "test", member));
+        Promise<Socket> accepted = Promise.promise();
+        Waiting.untilPasses(Duration.ofSeconds(Waiting.TIMEOUT_SECONDS), () -> {
+            Socket socket = new Socket();
+            try {
+                socket.setReceiveBufferSize(4_096);
+                socket.setSoTimeout(60_000);
+                socket.connect(address);
+                socket.getOutputStream().write(hello.getBytes());
+                assertThat(Buffer.buffer(socket.getInputStream().readNBytes(9)).toString())
+                        .as("the start of the proxy's hello")
+                        .endsWith("GMSG");
+                accepted.complete(socket);
+            } catch (IOException | AssertionError rejected) {
+                socket.close();
+                throw rejected;
+            }
+        });
+        return Waiting.result(accepted.future());
     }
 
     private static Buffer payload(int number) {
