@@ -110,7 +110,9 @@ final class ReloadIT {
             first.terminate();
             assertThat(first.exitStatus()).isZero();
             List<String> applied = lastAppliedKeys(first.err());
-            assertThat(applied).contains("gossip-interval", "seed", "service", "log").doesNotContain("fanout");
+            assertThat(applied)
+                    .contains("gossip-interval", "seed", "service", "log")
+                    .doesNotContain("fanout");
             // If the member polled its files before the request arrived, nothing was left to apply.
             assertThat(appliedByRequest).isIn(applied, List.of());
             assertThat(first.err())

@@ -36,9 +36,9 @@ class FrameConnectionIT {
     private FrameConnection connect() {
         server.connectHandler(socket -> reader.complete(socket.pause()));
         int port = Waiting.result(server.listen(0, "127.0.0.1")).actualPort();
-        return Waiting.result(loop.call(() -> client
-                .connect(port, "127.0.0.1")
-                .map(socket -> new FrameConnection(vertx, socket, MessagingCluster.longTimeoutOptions()::limits, new Writer()))));
+        return Waiting.result(loop.call(() -> client.connect(port, "127.0.0.1")
+                .map(socket -> new FrameConnection(
+                        vertx, socket, MessagingCluster.longTimeoutOptions()::limits, new Writer()))));
     }
 
     @Test

@@ -56,7 +56,10 @@ class FullWriteQueueTest {
     }
 
     private void connect(Handler<ByteStream> reader) {
-        StreamTransport streams = new InMemoryNetwork(new Random(1)).transportWithStreams().streams().orElseThrow();
+        StreamTransport streams = new InMemoryNetwork(new Random(1))
+                .transportWithStreams()
+                .streams()
+                .orElseThrow();
         GossipAddress member = GossipAddress.parse("127.0.0.1:1");
         HostPort address = new HostPort("127.0.0.1", 2);
         MessagingOptions options = new MessagingOptions().setSilenceTimeout(Duration.ofMillis(SILENCE_MILLIS));
@@ -64,9 +67,11 @@ class FullWriteQueueTest {
             peer.write(RawFrameClient.hello(new PeerId("peer", 1, 1)));
             reader.handle(peer);
         };
-        Waiting.result(Waiting.onContext(vertx, () -> streams.listen(vertx, member, address, greeter)
-                .compose(listening -> streams.connect(vertx, member, address))
-                .map(stream -> new FrameConnection(vertx, stream, options::limits, new Filler()))));
+        Waiting.result(Waiting.onContext(
+                vertx,
+                () -> streams.listen(vertx, member, address, greeter)
+                        .compose(listening -> streams.connect(vertx, member, address))
+                        .map(stream -> new FrameConnection(vertx, stream, options::limits, new Filler()))));
     }
 
     private final class Filler implements FrameConnection.Listener {

@@ -154,7 +154,8 @@ class ProxyFailureIT {
     /** Connects until the proxy accepts the member, which it does once it has that member's advertisement. */
     private static Socket subscribe(MessageProxy proxy, PeerId member) {
         InetSocketAddress address = new InetSocketAddress(
-                InetAddress.getLoopbackAddress(), HostPort.parse("proxy", proxy.address()).port());
+                InetAddress.getLoopbackAddress(),
+                HostPort.parse("proxy", proxy.address()).port());
         Buffer hello = FrameCodec.encode(new Frame.Hello(Role.SUBSCRIBER, "test", member));
         Promise<Socket> accepted = Promise.promise();
         Waiting.untilPasses(Duration.ofSeconds(Waiting.TIMEOUT_SECONDS), () -> {

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /** Changes the receiver's connection to a proxy while the sender's stays open. The resend timer never fires. */
 class ProxyReconnectIT {
     private final MessagingCluster cluster = new MessagingCluster();
-    private final String proxy = cluster.startProxy("p", MessagingCluster.longTimeoutOptions()).address();
+    private final String proxy =
+            cluster.startProxy("p", MessagingCluster.longTimeoutOptions()).address();
     private final MessageNode sender = start("sender", List.of(proxy));
 
     @AfterEach
@@ -64,7 +65,9 @@ class ProxyReconnectIT {
     }
 
     private MessageNode startReceiver(FaultyTcpRelay... relays) {
-        MessageNode receiver = start("receiver", Stream.of(relays).map(relay -> "127.0.0.1:" + relay.port()).toList());
+        MessageNode receiver = start(
+                "receiver",
+                Stream.of(relays).map(relay -> "127.0.0.1:" + relay.port()).toList());
         cluster.awaitPeers(cluster.nodes().size() - 1);
         return receiver;
     }

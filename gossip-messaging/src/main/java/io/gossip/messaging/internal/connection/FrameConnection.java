@@ -387,7 +387,8 @@ public final class FrameConnection {
         if (silentChecks < CHECKS_PER_TIMEOUT) {
             aliveTimer = nextCheck();
         } else {
-            String problem = hello == null ? "received no hello" : awaitingDrain ? "could send nothing" : "received nothing";
+            String problem =
+                    hello == null ? "received no hello" : awaitingDrain ? "could send nothing" : "received nothing";
             sayGoodbye(problem + " within the silenceTimeout of "
                     + limits.get().silenceMillis()
                     + " ms; check the network, long pauses, and that all members use the same timeout");
