@@ -2,6 +2,7 @@
 package io.gossip.transport;
 
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.vertx.PerVertx;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -13,7 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Closes Vert.x when the JVM shuts down, as on SIGTERM, so that its members leave the cluster gracefully.
+ * Closes Vert.x when the JVM shuts down, as on SIGTERM, so that its members leave the cluster gracefully. If the application has
+ * already begun to close Vert.x, the hook waits for that.
  *
  * <p>The hook has a time limit, because Vert.x cannot close while an event loop is blocked. A verticle that calls {@link System#exit}
  * blocks its loop until the hooks have ended, so a hook without a limit would keep the process running for ever. At the limit, the hook
@@ -53,14 +55,19 @@ public final class ShutdownHook {
             throw new IllegalArgumentException(
                     "The time limit of the shutdown hook must be between 1 ms and 1 day, but is " + limit);
         }
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> close(vertx, limit.toMillis()), "gossip-shutdown"));
+        // A second close() succeeds at once, so only the end of the event loops shows that the members have left.
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        PerVertx.onEnd(vertx, () -> ended.complete(null));
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> close(vertx, ended, limit.toMillis()), "gossip-shutdown"));
     }
 
-    private static void close(Vertx vertx, long limitMillis) {
+    private static void close(Vertx vertx, CompletableFuture<Void> ended, long limitMillis) {
         try {
             // close() runs some close hooks on the calling thread, and they can block too.
             CompletableFuture.supplyAsync(vertx::close, task -> new Thread(task, "gossip-close").start())
                     .thenCompose(closing -> closing.toCompletionStage())
+                    .thenCompose(closed -> ended)
                     .get(limitMillis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             String text = "Vert.x did not close within " + limitMillis + " ms. The process ends anyway, so data that"
