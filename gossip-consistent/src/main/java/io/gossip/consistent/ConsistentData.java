@@ -301,7 +301,7 @@ public final class ConsistentData implements GroupPart {
         return operations.run(() -> CompletableFuture.completedFuture(environment.status(operations.rejected())));
     }
 
-    <T> Future<T> submit(StateMachineOperation command, Function<StateMachineResponse, T> reader) {
+    <R extends StateMachineResponse, T> Future<T> submit(StateMachineOperation<R> command, Function<R, T> reader) {
         return command.length() > MAX_CHARACTERS
                 ? Future.failedFuture(
                         new IllegalArgumentException("The operation is too large: its name, key and values have "

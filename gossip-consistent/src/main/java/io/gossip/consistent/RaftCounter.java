@@ -4,7 +4,8 @@ package io.gossip.consistent;
 import io.gossip.consistent.internal.state.StateMachineOperation.Add;
 import io.gossip.consistent.internal.state.StateMachineOperation.GetCounter;
 import io.gossip.consistent.internal.state.StateMachineOperation.SetIfEqual;
-import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineResponse.CounterValue;
+import io.gossip.consistent.internal.state.StateMachineResponse.SetResult;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Counter;
 
@@ -12,7 +13,7 @@ import io.vertx.core.shareddata.Counter;
 record RaftCounter(ConsistentData data, String name) implements Counter {
     @Override
     public Future<Long> get() {
-        return data.submit(new GetCounter(name), StateMachineResponse::number);
+        return data.submit(new GetCounter(name), CounterValue::value);
     }
 
     @Override
@@ -32,16 +33,16 @@ record RaftCounter(ConsistentData data, String name) implements Counter {
 
     @Override
     public Future<Long> addAndGet(long amount) {
-        return data.submit(new Add(name, amount), StateMachineResponse::number);
+        return data.submit(new Add(name, amount), CounterValue::value);
     }
 
     @Override
     public Future<Long> getAndAdd(long amount) {
-        return data.submit(new Add(name, amount), response -> response.number() - amount);
+        return data.submit(new Add(name, amount), response -> response.value() - amount);
     }
 
     @Override
     public Future<Boolean> compareAndSet(long expected, long value) {
-        return data.submit(new SetIfEqual(name, expected, value), StateMachineResponse::isDone);
+        return data.submit(new SetIfEqual(name, expected, value), SetResult::isApplied);
     }
 }

@@ -4,13 +4,13 @@ package io.gossip.consistent;
 import io.gossip.common.internal.serialization.AbstractSerializingMap;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
 import io.gossip.common.internal.serialization.MapValueFormat;
-import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineOperation.Clear;
 import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
 import io.gossip.consistent.internal.state.StateMachineOperation.Get;
 import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import io.gossip.consistent.internal.state.StateMachineOperation.Size;
-import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineResponse.MapValue;
+import io.gossip.consistent.internal.state.StateMachineResponse.PutResult;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.Map;
@@ -30,7 +30,7 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
 
     @Override
     protected Future<@Nullable String> getEncoded(String key) {
-        return data.submit(new Get(name, key), StateMachineResponse::text);
+        return data.submit(new Get(name, key), MapValue::value);
     }
 
     @Override
@@ -40,7 +40,7 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
 
     @Override
     protected Future<@Nullable String> removeEncoded(String key) {
-        return data.submit(new Put(Condition.ALWAYS, name, key, null, null, NO_EXPIRY), StateMachineResponse::text);
+        return data.submit(new Put(Condition.ALWAYS, name, key, null, null, NO_EXPIRY), PutResult::previous);
     }
 
     @Override
@@ -60,7 +60,7 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
 
     @Override
     public Future<Integer> size() {
-        return data.submit(new Size(name), response -> (int) response.number());
+        return data.submit(new Size(name), response -> (int) response.size());
     }
 
     @Override
@@ -106,7 +106,7 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
 
     private Future<@Nullable String> putIf(Condition condition, String key, V value, long ttlMillis) {
         return data.submit(
-                new Put(condition, name, key, null, encodeValue(value), ttl(ttlMillis)), StateMachineResponse::text);
+                new Put(condition, name, key, null, encodeValue(value), ttl(ttlMillis)), PutResult::previous);
     }
 
     private Future<Boolean> compareAndSet(String key, V expected, @Nullable String value, long ttlMillis) {
@@ -147,11 +147,11 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
                         + "' conflicted with concurrent writes " + MAX_ATTEMPTS
                         + " times and changed nothing. Try again."));
             }
-            StateMachineOperation command = new Put(Condition.IF_EQUAL, name, key, form, value, ttlMillis);
+            Put command = new Put(Condition.IF_EQUAL, name, key, form, value, ttlMillis);
             return data.submit(command, response -> response).compose(response -> {
-                String current = response.text();
-                if (response.isDone() || current == null) {
-                    return Future.succeededFuture(response.isDone());
+                String current = response.previous();
+                if (response.isApplied() || current == null) {
+                    return Future.succeededFuture(response.isApplied());
                 }
                 return isExpected(current)
                         .compose(isEqual ->

@@ -8,7 +8,8 @@ import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.state.StateMachineOperation.Acquire;
 import io.gossip.consistent.internal.state.StateMachineOperation.LockStatus;
 import io.gossip.consistent.internal.state.StateMachineOperation.Release;
-import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineResponse.AcquireResult;
+import io.gossip.consistent.internal.state.StateMachineResponse.Renewal;
 import io.gossip.transport.internal.timer.TimerHandle;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -72,7 +73,7 @@ public final class LockAcquireReleaseTracker {
         final CompletableFuture<Void> lost = new CompletableFuture<>();
 
         /** The acquire call, until its response arrives. */
-        RaftGroupClient.@Nullable Call call;
+        RaftGroupClient.@Nullable Call<AcquireResult> call;
 
         /** The session in which the group has recorded this request, or 0 if it is not known to have done so. */
         long session;
@@ -101,7 +102,7 @@ public final class LockAcquireReleaseTracker {
             session = 0;
             token = 0;
             deferred.remove(this);
-            RaftGroupClient.Call submitted =
+            RaftGroupClient.Call<AcquireResult> submitted =
                     client.submit(new Acquire(lock, number, isOverdue), RaftGroupClient.NO_TIMEOUT);
             call = submitted;
             submitted.response.whenComplete((response, failure) -> {
@@ -114,12 +115,12 @@ public final class LockAcquireReleaseTracker {
             });
         }
 
-        private void completed(long inSession, StateMachineResponse response) {
-            session = response.isDone() ? inSession : 0;
+        private void completed(long inSession, AcquireResult response) {
+            session = response.isRecorded() ? inSession : 0;
             if (isReleased) {
                 sendRelease();
-            } else if (response.number() > 0) {
-                granted(response.number());
+            } else if (response.token() > 0) {
+                granted(response.token());
             } else if (isOverdue && token == 0) {
                 timeOut();
             }
@@ -264,9 +265,8 @@ public final class LockAcquireReleaseTracker {
     }
 
     /** Handles the grants that are listed in the response to a session's keep-alive. */
-    public void keepAliveCompleted(long session, StateMachineResponse response) {
-        response.entries()
-                .forEach((request, token) -> granted(session, Long.parseLong(request), Long.parseLong(token)));
+    public void keepAliveCompleted(long session, Renewal response) {
+        response.tokens().forEach((request, token) -> granted(session, request, token));
         if (lease.isFresh()) {
             List.copyOf(deferred).forEach(request -> request.granted(request.token));
         }
@@ -318,8 +318,8 @@ public final class LockAcquireReleaseTracker {
                     .response
                     .whenComplete((response, failure) -> {
                         openPolls--;
-                        if (failure == null && response.number() > 0) {
-                            granted(session, request.number, response.number());
+                        if (failure == null && response.token() > 0) {
+                            granted(session, request.number, response.token());
                         }
                     });
         }

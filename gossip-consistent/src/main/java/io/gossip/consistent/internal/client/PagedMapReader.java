@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.client;
 
-import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
 import io.gossip.consistent.internal.state.StateMachineOperation.NextPage;
 import io.gossip.consistent.internal.state.StateMachineOperation.Paging;
-import io.gossip.consistent.internal.state.StateMachineResponse;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -17,12 +15,12 @@ public final class PagedMapReader {
     private static final int MAX_STARTS = 5;
 
     private final RaftGroupClient client;
-    private final StateMachineOperation firstPage;
+    private final Entries firstPage;
     private final CompletableFuture<Map<String, String>> result = new CompletableFuture<>();
     private final Map<String, String> entries = new LinkedHashMap<>();
     private int starts;
 
-    private PagedMapReader(RaftGroupClient client, StateMachineOperation firstPage) {
+    private PagedMapReader(RaftGroupClient client, Entries firstPage) {
         this.client = client;
         this.firstPage = firstPage;
     }
@@ -40,27 +38,29 @@ public final class PagedMapReader {
             result.completeExceptionally(new IllegalStateException("Reading the whole map was interrupted " + MAX_STARTS
                     + " times by a change of the Raft leader or a slow connection. Try again"));
         } else {
-            await(client.submit(firstPage, RaftGroupClient.TIMEOUT_NANOS).response, this::add);
+            await(
+                    client.submit(firstPage, RaftGroupClient.TIMEOUT_NANOS).response,
+                    page -> add(page.entries(), page.listing()));
         }
     }
 
-    private void add(StateMachineResponse page) {
-        entries.putAll(page.entries());
-        if (page.number() == 0) {
+    private void add(Map<String, String> page, long listing) {
+        entries.putAll(page);
+        if (listing == 0) {
             result.complete(entries);
             return;
         }
         // Ahead of the queue, where first pages may be waiting for this listing to end.
-        await(client.callUrgently(new NextPage(page.number(), entries.size())), next -> {
-            if (next.text() == null) {
-                start();
+        await(client.callUrgently(new NextPage(listing, entries.size())), next -> {
+            if (next.isFound()) {
+                add(next.entries(), next.listing());
             } else {
-                add(next);
+                start();
             }
         });
     }
 
-    private void await(CompletableFuture<StateMachineResponse> response, Consumer<StateMachineResponse> action) {
+    private <R> void await(CompletableFuture<R> response, Consumer<R> action) {
         response.thenAccept(action).whenComplete((done, failure) -> {
             if (failure != null) {
                 result.completeExceptionally(failure);

@@ -9,14 +9,17 @@ import io.gossip.consistent.internal.group.RejectedOperationException;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Outcome;
 import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.EncodedResponse;
 import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineOperation.Acquire;
 import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
 import io.gossip.consistent.internal.state.StateMachineOperation.GetCounter;
 import io.gossip.consistent.internal.state.StateMachineOperation.OpenSession;
 import io.gossip.consistent.internal.state.StateMachineOperation.Release;
-import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
 import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineResponse.AcquireResult;
+import io.gossip.consistent.internal.state.StateMachineResponse.Renewal;
+import io.gossip.consistent.internal.state.StateMachineResponse.StateFull;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -63,14 +66,14 @@ public final class RaftGroupClient {
     /** The replicas keep each response, including the previous value, until a later write of the session settles it. */
     private static final long MAX_UNSETTLED_CHARACTERS = 100_000;
 
-    private static final StateMachineOperation NO_OP = new Release("", 0);
-    private static final StateMachineOperation PROBE = new GetCounter("");
+    private static final StateMachineOperation<?> NO_OP = new Release("", 0);
+    private static final StateMachineOperation<?> PROBE = new GetCounter("");
 
     /** One operation, from its submission to its outcome. */
-    public static final class Call {
-        public final CompletableFuture<StateMachineResponse> response = new CompletableFuture<>();
+    public static final class Call<R extends StateMachineResponse> {
+        public final CompletableFuture<R> response = new CompletableFuture<>();
         private final long timeoutNanos;
-        private StateMachineOperation command;
+        private StateMachineOperation<R> command;
         private long startNanos;
         private boolean isWindowed;
 
@@ -91,7 +94,7 @@ public final class RaftGroupClient {
 
         private long firstSentNanos;
 
-        private Call(StateMachineOperation command, long timeoutNanos, long nowNanos) {
+        private Call(StateMachineOperation<R> command, long timeoutNanos, long nowNanos) {
             this.command = command;
             this.timeoutNanos = timeoutNanos;
             this.startNanos = nowNanos;
@@ -107,7 +110,7 @@ public final class RaftGroupClient {
         }
 
         /** Replaces the command, which is only allowed while the call is queued. */
-        void replace(StateMachineOperation replacement) {
+        void replace(StateMachineOperation<R> replacement) {
             command = replacement;
         }
 
@@ -123,9 +126,9 @@ public final class RaftGroupClient {
     private final LongConsumer sessionListener;
     private final Supplier<String> bootstrapStatus;
     private final LeaderLocator locator;
-    private final Deque<Call> queue = new ArrayDeque<>();
+    private final Deque<Call<?>> queue = new ArrayDeque<>();
     /** By request number, in ascending order. */
-    private final Map<Long, Call> inFlight = new LinkedHashMap<>();
+    private final Map<Long, Call<?>> inFlight = new LinkedHashMap<>();
 
     private int windowCalls;
     private long windowCharacters;
@@ -226,8 +229,8 @@ public final class RaftGroupClient {
     }
 
     /** Queues a call. To withdraw a queued call, complete its response. */
-    public Call submit(StateMachineOperation command, long timeoutNanos) {
-        Call call = new Call(command, timeoutNanos, environment.nanoTime());
+    public <R extends StateMachineResponse> Call<R> submit(StateMachineOperation<R> command, long timeoutNanos) {
+        Call<R> call = new Call<>(command, timeoutNanos, environment.nanoTime());
         if (command instanceof Release) {
             call.session = session; // it means nothing in a later one
         }
@@ -237,8 +240,8 @@ public final class RaftGroupClient {
     }
 
     /** Sends a call ahead of the queue. Only for calls without a session, of which few exist at a time. */
-    public CompletableFuture<StateMachineResponse> callUrgently(StateMachineOperation command) {
-        Call call = new Call(command, TIMEOUT_NANOS, environment.nanoTime());
+    public <R extends StateMachineResponse> CompletableFuture<R> callUrgently(StateMachineOperation<R> command) {
+        Call<R> call = new Call<>(command, TIMEOUT_NANOS, environment.nanoTime());
         call.number = nextNumber++;
         inFlight.put(call.number, call);
         RaftMessageRoute route = locator.leader();
@@ -269,7 +272,7 @@ public final class RaftGroupClient {
 
     /** {@return whether the head of the queue was removed} */
     private boolean startNext() {
-        Call call = queue.peek();
+        Call<?> call = queue.peek();
         if (call == null || locator.leader() == null) {
             return false;
         }
@@ -297,7 +300,7 @@ public final class RaftGroupClient {
         return true;
     }
 
-    private void send(Call call, RaftMessageRoute route) {
+    private void send(Call<?> call, RaftMessageRoute route) {
         long sessionToSend = call.command.verb().needsSession() ? call.session : session;
         call.sentNanos = environment.nanoTime();
         if (call.route == null) {
@@ -322,14 +325,14 @@ public final class RaftGroupClient {
         callUrgently(new OpenSession(self, lease.millis())).whenComplete((response, failure) -> {
             isOpening = false;
             if (failure == null) {
-                session = response.number();
+                session = response.session();
             }
         });
     }
 
     /** Sends the calls that are due, and those that were last sent to another member. */
     private void resend() {
-        for (Call call : List.copyOf(inFlight.values())) {
+        for (Call<?> call : List.copyOf(inFlight.values())) {
             RaftMessageRoute route = locator.leader();
             if (route != null && inFlight.containsKey(call.number) && (call.isDue || !isSentTo(call, route))) {
                 send(call, route);
@@ -337,12 +340,12 @@ public final class RaftGroupClient {
         }
     }
 
-    private static boolean isSentTo(Call call, RaftMessageRoute route) {
+    private static boolean isSentTo(Call<?> call, RaftMessageRoute route) {
         return call.route != null && call.route.member().equals(route.member());
     }
 
     public void replied(RaftMessageRoute from, ConsistentDataMessage.Reply reply) {
-        Call call = inFlight.get(reply.number());
+        Call<?> call = inFlight.get(reply.number());
         boolean isProbe = reply.number() == ClientRequest.PROBE_NUMBER;
         if (call == null && !isProbe) {
             return;
@@ -370,12 +373,12 @@ public final class RaftGroupClient {
         fillWindow();
     }
 
-    private void settle(Call call, RaftMessageRoute from, ConsistentDataMessage.Reply reply) {
-        StateMachineResponse response = reply.response();
+    private void settle(Call<?> call, RaftMessageRoute from, ConsistentDataMessage.Reply reply) {
+        EncodedResponse response = reply.response();
         switch (reply.outcome()) {
             case SUCCESS -> {
                 if (response != null) {
-                    completed(call, response);
+                    completed(call, from, response);
                 }
             }
             case SESSION_ENDED -> endSession(call.session);
@@ -388,26 +391,43 @@ public final class RaftGroupClient {
                 fail(
                         call,
                         RaftFailureMessages.stateLimit(
-                                response == null ? 0 : response.number(), --call.openAttempts == 0));
+                                response == null
+                                        ? 0
+                                        : StateFull.decode(response).limitBytes(),
+                                --call.openAttempts == 0));
             case LOCK_HELD -> {
-                if (--call.openAttempts == 0) {
-                    remove(call);
-                    call.response.complete(StateMachineResponse.of(false, 0));
-                } else {
-                    // Another attempt may still be queued at the leader, and only the log can decide.
-                    if (call.command instanceof Acquire acquire) {
-                        call.command = new Acquire(acquire.lock(), acquire.requestId(), false);
-                    }
-                    call.isDue = true;
+                if (call.command instanceof Acquire acquire) {
+                    lockHeld(call, acquire);
                 }
             }
         }
     }
 
-    private void completed(Call call, StateMachineResponse response) {
+    @SuppressWarnings("unchecked") // the command's type fixes that of the response
+    private void lockHeld(Call<?> rejected, Acquire acquire) {
+        Call<AcquireResult> call = (Call<AcquireResult>) rejected;
+        if (--call.openAttempts == 0) {
+            remove(call);
+            call.response.complete(AcquireResult.REJECTED);
+        } else {
+            // Another attempt may still be queued at the leader, and only the log can decide.
+            call.command = new Acquire(acquire.lock(), acquire.requestId(), false);
+            call.isDue = true;
+        }
+    }
+
+    private <R extends StateMachineResponse> void completed(
+            Call<R> call, RaftMessageRoute from, EncodedResponse encoded) {
+        R response;
+        try {
+            response = call.command.decode(encoded);
+        } catch (NumberFormatException malformed) {
+            environment.malformedMessage(from.member(), "it has a malformed decimal number");
+            return;
+        }
         silentTicks = 0;
         if (call.command.verb().needsSession()) {
-            unsettledCharacters += call.command.length() + response.length();
+            unsettledCharacters += call.command.length() + encoded.length();
         }
         if (confirmsSession(call, response)) {
             lease.renew(call.firstSentNanos);
@@ -417,20 +437,20 @@ public final class RaftGroupClient {
     }
 
     /** {@return whether a response proves that the current session was alive after the call was first sent} */
-    private boolean confirmsSession(Call call, StateMachineResponse response) {
-        Verb verb = call.command.verb();
-        boolean needsLiveSession = verb.needsSession() || (verb == Verb.KEEP_ALIVE && response.isDone());
+    private boolean confirmsSession(Call<?> call, StateMachineResponse response) {
+        boolean needsLiveSession =
+                call.command.verb().needsSession() || (response instanceof Renewal renewal && renewal.isSessionAlive());
         return needsLiveSession && session != 0 && call.firstSession == session;
     }
 
-    private void remove(Call call) {
+    private void remove(Call<?> call) {
         if (inFlight.remove(call.number) != null && call.isWindowed) {
             windowCalls--;
             windowCharacters -= call.command.length();
         }
     }
 
-    private void fail(Call call, Throwable failure) {
+    private void fail(Call<?> call, Throwable failure) {
         remove(call);
         call.response.completeExceptionally(failure);
     }
@@ -458,7 +478,7 @@ public final class RaftGroupClient {
             return;
         }
         session = 0;
-        List<Call> calls = allCalls(call -> call.session == ended);
+        List<Call<?>> calls = allCalls(call -> call.session == ended);
         queue.removeIf(call -> call.session == ended);
         calls.forEach(this::remove);
         sessionListener.accept(ended);
@@ -466,7 +486,7 @@ public final class RaftGroupClient {
         calls.forEach(call -> fail(call, failure));
     }
 
-    private List<Call> allCalls(Predicate<Call> condition) {
+    private List<Call<?>> allCalls(Predicate<Call<?>> condition) {
         return Stream.concat(inFlight.values().stream(), queue.stream())
                 .filter(condition)
                 .toList();
@@ -491,7 +511,7 @@ public final class RaftGroupClient {
         silentTicks = hasCalls() || session != 0 ? silentTicks + 1 : 0;
         long nowNanos = environment.nanoTime();
         failOverdueCalls(nowNanos);
-        for (Call call : inFlight.values()) {
+        for (Call<?> call : inFlight.values()) {
             long waitedNanos = call.isDue ? 0 : nowNanos - call.sentNanos;
             if (waitedNanos > SILENCE_NANOS && nowNanos - leaderHeardNanos > SILENCE_NANOS) {
                 locator.suspectLeader();
@@ -514,11 +534,11 @@ public final class RaftGroupClient {
     }
 
     private void failOverdueCalls(long nowNanos) {
-        List<Call> overdue = allCalls(call -> call.isOverdue(nowNanos));
+        List<Call<?>> overdue = allCalls(call -> call.isOverdue(nowNanos));
         if (!overdue.isEmpty()) {
             IllegalStateException withoutEffect = timeoutFailure(true);
             IllegalStateException unknown = timeoutFailure(false);
-            for (Call call : overdue) {
+            for (Call<?> call : overdue) {
                 fail(call, call.openAttempts == 0 || call.command.verb().isRead() ? withoutEffect : unknown);
             }
         }
@@ -528,7 +548,7 @@ public final class RaftGroupClient {
     /** Fails all calls. */
     public void stop() {
         session = 0;
-        List<Call> calls = allCalls(call -> true);
+        List<Call<?>> calls = allCalls(call -> true);
         queue.clear();
         IllegalStateException failure = new IllegalStateException(RaftFailureMessages.LEFT);
         calls.forEach(call -> fail(call, failure));

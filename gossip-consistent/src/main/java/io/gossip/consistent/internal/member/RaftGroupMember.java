@@ -28,6 +28,8 @@ import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
 import io.gossip.consistent.internal.state.StateMachineOperation.KeepAlive;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.Counter;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.MapEntry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -392,8 +394,8 @@ public final class RaftGroupMember {
         }
         return exportedState.stream()
                 .flatMap(List::stream)
-                .anyMatch(item -> item.kind() == StateMachineSnapshotEntry.Kind.ENTRY
-                        || item.kind() == StateMachineSnapshotEntry.Kind.COUNTER);
+                .anyMatch(item -> item instanceof MapEntry
+                        || item instanceof Counter);
     }
 
     private void becomeVoter(
@@ -539,7 +541,7 @@ public final class RaftGroupMember {
         String sentIn = group;
         client.callUrgently(new KeepAlive(self, admission, gracefulLeave != null, locks.heldCount(), floor))
                 .thenAccept(response -> {
-                    if (response.isDone()) {
+                    if (response.isSessionAlive()) {
                         locks.keepAliveCompleted(session, response);
                     } else {
                         client.endSession(session);
@@ -547,7 +549,7 @@ public final class RaftGroupMember {
                     if (floor == tokenFloor && Objects.equals(sentIn, group)) {
                         tokenFloor = 0;
                     }
-                    if (response.number() == 0 && node != null && node == voter) {
+                    if (!response.isReplica() && node != null && node == voter) {
                         stopVoting(); // it was removed without being notified
                     }
                 });
@@ -567,7 +569,7 @@ public final class RaftGroupMember {
      * Submits a command. The future fails with a {@link RejectedOperationException} or another {@link IllegalStateException} that gives
      * the reason.
      */
-    public CompletableFuture<StateMachineResponse> call(StateMachineOperation command) {
+    public <R extends StateMachineResponse> CompletableFuture<R> call(StateMachineOperation<R> command) {
         return unlessUnavailable(() -> client.submit(command, RaftGroupClient.TIMEOUT_NANOS).response);
     }
 

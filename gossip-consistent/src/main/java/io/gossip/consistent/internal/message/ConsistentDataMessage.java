@@ -2,8 +2,8 @@
 package io.gossip.consistent.internal.message;
 
 import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.EncodedResponse;
 import io.gossip.consistent.internal.state.ListingQuery;
-import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.WireCode;
 import io.microraft.model.message.RaftMessage;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +57,7 @@ public sealed interface ConsistentDataMessage {
             long number,
             Outcome outcome,
             @Nullable String leader,
-            @Nullable StateMachineResponse response) implements ConsistentDataMessage {}
+            @Nullable EncodedResponse response) implements ConsistentDataMessage {}
 
     /** The outcome of one attempt of a request. */
     enum Outcome implements WireCode {
@@ -72,7 +72,7 @@ public sealed interface ConsistentDataMessage {
         DECLINED(3),
 
         /**
-         * This attempt was rejected, because the state would exceed the limit that is given in the response's number.
+         * This attempt was rejected, because the state would exceed the limit that is given in the response.
          * Never sent to 0.2.0.
          */
         STATE_FULL(4),

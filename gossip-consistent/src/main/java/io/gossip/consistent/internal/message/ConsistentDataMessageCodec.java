@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.message;
 
-import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.EncodedResponse;
 
 /**
  * Encodes and decodes {@link ConsistentDataMessage}s. Each is a type code followed by its fields in order. The
@@ -33,7 +33,7 @@ public final class ConsistentDataMessageCodec {
             out.number(reply.number());
             out.code(reply.outcome().code());
             out.textOrNull(reply.leader());
-            StateMachineResponse response = reply.response();
+            EncodedResponse response = reply.response();
             out.flag(response != null);
             if (response != null) {
                 StateMachineCodec.write(out, response);

@@ -249,11 +249,11 @@ final class MicroRaftMessageCodec {
 
     @SuppressWarnings("unchecked") // the only lists in the log are chunks of snapshot records
     private static void writeRecords(RaftWireWriter out, Object records) {
-        out.all((List<StateMachineSnapshotEntry>) records, item -> StateMachineCodec.write(out, item));
+        out.all((List<StateMachineSnapshotEntry>) records, item -> SnapshotCodec.write(out, item));
     }
 
     private static List<StateMachineSnapshotEntry> readRecords(RaftWireReader in) {
-        return in.all(() -> StateMachineCodec.readRecord(in));
+        return in.all(() -> SnapshotCodec.read(in));
     }
 
     private static LogEntry readLogEntry(RaftWireReader in) {

@@ -50,7 +50,7 @@ final class OperationCodec {
 
     private OperationCodec() {}
 
-    static void write(RaftWireWriter out, StateMachineOperation operation) {
+    static void write(RaftWireWriter out, StateMachineOperation<?> operation) {
         Fields fields = fields(operation);
         out.code(operation.verb().code());
         out.text(fields.name);
@@ -60,7 +60,7 @@ final class OperationCodec {
         out.number(fields.number);
     }
 
-    private static Fields fields(StateMachineOperation operation) {
+    private static Fields fields(StateMachineOperation<?> operation) {
         if (operation instanceof Get get) {
             return new Fields(get.map(), get.key(), 0);
         } else if (operation instanceof Size size) {
@@ -107,7 +107,7 @@ final class OperationCodec {
         throw new AssertionError("Unknown operation: " + operation.verb());
     }
 
-    static StateMachineOperation read(RaftWireReader in) {
+    static StateMachineOperation<?> read(RaftWireReader in) {
         Verb verb = in.code(VERBS);
         String name = in.text();
         String key = in.text();
@@ -149,7 +149,7 @@ final class OperationCodec {
     }
 
     @SuppressWarnings("UnusedException") // the cause quotes the text, which may be part of a key or a value
-    private static long decimal(@Nullable String text) {
+    static long decimal(@Nullable String text) {
         try {
             return Long.parseLong(text == null ? "" : text);
         } catch (NumberFormatException malformed) {

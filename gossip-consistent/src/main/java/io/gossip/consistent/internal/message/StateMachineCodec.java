@@ -2,16 +2,13 @@
 package io.gossip.consistent.internal.message;
 
 import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.EncodedResponse;
 import io.gossip.consistent.internal.state.RaftLogRequest;
-import io.gossip.consistent.internal.state.StateMachineResponse;
-import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Encodes and decodes the requests, responses and snapshot records of the state machine. */
+/** Encodes and decodes the requests and responses of the state machine. */
 final class StateMachineCodec {
-    private static final StateMachineSnapshotEntry.Kind[] KINDS = StateMachineSnapshotEntry.Kind.values();
-
     private StateMachineCodec() {}
 
     static void write(RaftWireWriter out, ClientRequest request) {
@@ -34,8 +31,8 @@ final class StateMachineCodec {
         return new RaftLogRequest(in.number(), readRequest(in));
     }
 
-    static void write(RaftWireWriter out, StateMachineResponse response) {
-        out.flag(response.isDone());
+    static void write(RaftWireWriter out, EncodedResponse response) {
+        out.flag(response.flag());
         out.number(response.number());
         out.textOrNull(response.text());
         out.all(response.entries().entrySet(), entry -> {
@@ -44,26 +41,12 @@ final class StateMachineCodec {
         });
     }
 
-    static StateMachineResponse readResponse(RaftWireReader in) {
-        boolean isDone = in.flag();
+    static EncodedResponse readResponse(RaftWireReader in) {
+        boolean flag = in.flag();
         long number = in.number();
         String text = in.textOrNull();
         Map<String, String> entries = new LinkedHashMap<>();
         in.all(() -> entries.put(in.text(), in.text()));
-        return new StateMachineResponse(isDone, number, text, entries);
-    }
-
-    static void write(RaftWireWriter out, StateMachineSnapshotEntry item) {
-        out.code(item.kind().code());
-        out.text(item.name());
-        out.text(item.key());
-        out.textOrNull(item.text());
-        out.number(item.number());
-        out.number(item.second());
-    }
-
-    static StateMachineSnapshotEntry readRecord(RaftWireReader in) {
-        return new StateMachineSnapshotEntry(
-                in.code(KINDS), in.text(), in.text(), in.textOrNull(), in.number(), in.number());
+        return new EncodedResponse(flag, number, text, entries);
     }
 }

@@ -9,6 +9,7 @@ import io.gossip.consistent.internal.message.ConsistentDataMessage.Outcome;
 import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.microraft.PatchedMicroRaftNode;
 import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.EncodedResponse;
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.RaftStateMachine;
 import io.gossip.consistent.internal.state.StateMachineOperation;
@@ -22,6 +23,9 @@ import io.gossip.consistent.internal.state.StateMachineOperation.Paging;
 import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import io.gossip.consistent.internal.state.StateMachineOperation.Tick;
 import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineResponse.PutResult;
+import io.gossip.consistent.internal.state.StateMachineResponse.Renewal;
+import io.gossip.consistent.internal.state.StateMachineResponse.StateFull;
 import io.microraft.exception.CannotReplicateException;
 import java.util.HashMap;
 import java.util.Map;
@@ -147,7 +151,7 @@ final class LeaderClientRequestHandler {
     }
 
     void serve(RaftMessageRoute from, ClientRequest request) {
-        StateMachineOperation command = request.command();
+        StateMachineOperation<?> command = request.command();
         if (!expiry.renew(request.session(), environment.nanoTime())) {
             decline(from, request);
             return;
@@ -174,7 +178,7 @@ final class LeaderClientRequestHandler {
         }
     }
 
-    private static boolean isOrdered(StateMachineOperation command) {
+    private static boolean isOrdered(StateMachineOperation<?> command) {
         return command.verb().needsSession() || command instanceof EndSession;
     }
 
@@ -205,12 +209,12 @@ final class LeaderClientRequestHandler {
     }
 
     private void write(RaftMessageRoute from, ClientRequest request) {
-        StateMachineOperation command = request.command();
+        StateMachineOperation<?> command = request.command();
         long growth = state.growth(command);
         long free = settings.maxStateBytes() - state.bytes();
         if (growth > 0 && growth > free - pendingGrowth && !state.isSettled(request) && supportsRaftV2(from)) {
             if (growth > free) {
-                reply(from, request, Outcome.STATE_FULL, StateMachineResponse.of(false, settings.maxStateBytes()));
+                reply(from, request, Outcome.STATE_FULL, new StateFull(settings.maxStateBytes()).encode());
             } else {
                 decline(from, request); // the pending writes may overlap, and grow the state by less
             }
@@ -226,12 +230,12 @@ final class LeaderClientRequestHandler {
         pending++;
         pendingBytes += bytes;
         pendingGrowth += growth;
-        raft.<@Nullable StateMachineResponse>replicate(new RaftLogRequest(clock.millis(), request))
+        raft.<@Nullable EncodedResponse>replicate(new RaftLogRequest(clock.millis(), request))
                 .whenComplete((result, failure) -> {
                     pending--;
                     pendingBytes -= bytes;
                     pendingGrowth -= growth;
-                    StateMachineResponse response = failure == null ? result.getResult() : null;
+                    EncodedResponse response = failure == null ? result.getResult() : null;
                     if (failure instanceof CannotReplicateException) {
                         decline(from, request);
                     } else if (failure != null) {
@@ -243,7 +247,7 @@ final class LeaderClientRequestHandler {
                         boolean isPut = request.command() instanceof Put put
                                 && put.condition() == Condition.ALWAYS
                                 && put.value() != null;
-                        respond(from, request, isPut ? StateMachineResponse.of(response.isDone(), 0) : response);
+                        respond(from, request, isPut ? new PutResult(true, null).encode() : response);
                     }
                 });
     }
@@ -263,13 +267,13 @@ final class LeaderClientRequestHandler {
                     if (response == null) {
                         decline(from, request);
                     } else {
-                        respond(from, request, response);
+                        respond(from, request, response.encode());
                     }
                 });
     }
 
     private @Nullable StateMachineResponse readNow(RaftMessageRoute from, ClientRequest request) {
-        StateMachineOperation command = request.command();
+        StateMachineOperation<?> command = request.command();
         if (command instanceof Entries entries && entries.paging() != Paging.NONE) {
             boolean isOverBudget = responseBytes.getOrDefault(from.member(), 0L) > MAX_RESPONSE_BYTES_PER_TICK;
             return isOverBudget ? null : pager.first(entries);
@@ -278,8 +282,10 @@ final class LeaderClientRequestHandler {
             return pager.next(page);
         }
         StateMachineResponse response = state.read(request);
-        return command instanceof KeepAlive alive && isInGroup(new VoterId(alive.member(), alive.admission()))
-                ? new StateMachineResponse(response.isDone(), 1, null, response.entries())
+        return command instanceof KeepAlive alive
+                        && response instanceof Renewal renewal
+                        && isInGroup(new VoterId(alive.member(), alive.admission()))
+                ? new Renewal(renewal.isSessionAlive(), true, renewal.tokens())
                 : response;
     }
 
@@ -288,12 +294,13 @@ final class LeaderClientRequestHandler {
                 || raft.node().getEffectiveMembers().getMembers().contains(voter);
     }
 
-    private void respond(RaftMessageRoute from, ClientRequest request, StateMachineResponse response) {
-        StateMachineOperation command = request.command();
+    private void respond(RaftMessageRoute from, ClientRequest request, EncodedResponse response) {
+        StateMachineOperation<?> command = request.command();
         // A listing has only one page in flight, and a keep-alive must not be delayed.
         boolean isExempt = command instanceof KeepAlive
                 || command instanceof NextPage
-                || (command instanceof Entries && response.number() != 0);
+                || (command instanceof Entries entries
+                        && entries.decode(response).listing() != 0);
         long bytes = isExempt ? 0 : response.length();
         if (bytes > LARGE_RESPONSE_BYTES
                 && responseBytes.merge(from.member(), bytes, Long::sum) - bytes > MAX_RESPONSE_BYTES_PER_TICK) {
@@ -316,7 +323,7 @@ final class LeaderClientRequestHandler {
     }
 
     private void reply(
-            RaftMessageRoute to, ClientRequest request, Outcome outcome, @Nullable StateMachineResponse response) {
+            RaftMessageRoute to, ClientRequest request, Outcome outcome, @Nullable EncodedResponse response) {
         sender.accept(to, new ConsistentDataMessage.Reply(request.number(), outcome, leader.get(), response));
     }
 }

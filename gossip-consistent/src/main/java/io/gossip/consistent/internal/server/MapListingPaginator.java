@@ -6,7 +6,8 @@ import io.gossip.consistent.internal.state.RaftStateMachine;
 import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
 import io.gossip.consistent.internal.state.StateMachineOperation.NextPage;
 import io.gossip.consistent.internal.state.StateMachineOperation.Paging;
-import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineResponse.FirstPage;
+import io.gossip.consistent.internal.state.StateMachineResponse.LaterPage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,9 +32,6 @@ final class MapListingPaginator {
 
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** Distinguishes a later page from the whole map, with which a leader that runs 0.2.0 would respond. */
-    private static final String PAGE_MARKER = "page";
-
     private static final class Listing {
         final List<String> keys = new ArrayList<>();
         final List<String> values = new ArrayList<>();
@@ -52,7 +50,7 @@ final class MapListingPaginator {
 
     /** {@return the first page, or null if too many listings are open} */
     @Nullable
-    StateMachineResponse first(Entries command) {
+    FirstPage first(Entries command) {
         boolean isFull = open.size() >= MAX_OPEN;
         if (isFull && state.size(command.map()) > PAGE_BYTES / BYTES_PER_ENTRY) {
             return null;
@@ -67,19 +65,20 @@ final class MapListingPaginator {
         if (isFull && listing.bytes > PAGE_BYTES) {
             return null;
         }
-        return page(1 + environment.random().nextLong(Long.MAX_VALUE), listing, 0);
+        LaterPage page = page(1 + environment.random().nextLong(Long.MAX_VALUE), listing, 0);
+        return new FirstPage(page.entries(), page.listing());
     }
 
-    /** {@return a later page, or a response without text if the listing was dropped} */
-    StateMachineResponse next(NextPage command) {
+    /** {@return a later page, or {@link LaterPage#DROPPED}} */
+    LaterPage next(NextPage command) {
         Listing listing = open.get(command.listing());
         long offset = command.offset();
         return listing == null || offset < 0 || offset > listing.keys.size()
-                ? StateMachineResponse.of(false, 0)
+                ? LaterPage.DROPPED
                 : page(command.listing(), listing, (int) offset);
     }
 
-    private StateMachineResponse page(long id, Listing listing, int offset) {
+    private LaterPage page(long id, Listing listing, int offset) {
         Map<String, String> entries = new LinkedHashMap<>();
         int end = offset;
         for (long bytes = 0; end < listing.keys.size() && bytes < PAGE_BYTES; end++) {
@@ -93,7 +92,7 @@ final class MapListingPaginator {
             listing.usedNanos = environment.nanoTime();
             open.put(id, listing);
         }
-        return new StateMachineResponse(true, isLast ? 0 : id, offset == 0 ? null : PAGE_MARKER, entries);
+        return new LaterPage(true, entries, isLast ? 0 : id);
     }
 
     private static long bytes(String key, String value) {

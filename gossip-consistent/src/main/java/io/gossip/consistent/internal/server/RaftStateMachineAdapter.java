@@ -2,10 +2,10 @@
 package io.gossip.consistent.internal.server;
 
 import io.gossip.consistent.internal.microraft.PatchedMicroRaftNode;
+import io.gossip.consistent.internal.state.EncodedResponse;
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.RaftStateMachine;
 import io.gossip.consistent.internal.state.StateMachineOperation.Tick;
-import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ final class RaftStateMachineAdapter implements PatchedMicroRaftNode.Host {
 
     @Override
     public @Nullable Object apply(long index, Object operation) {
-        StateMachineResponse response = null;
+        EncodedResponse response = null;
         if (operation instanceof RaftLogRequest entry) {
             response = state.apply(index, entry);
         } else {

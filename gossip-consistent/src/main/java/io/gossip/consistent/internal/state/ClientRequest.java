@@ -9,7 +9,7 @@ package io.gossip.consistent.internal.state;
  * @param settledBelow the client no longer needs the responses to requests below this number
  * @param command the command
  */
-public record ClientRequest(long session, long number, long settledBelow, StateMachineOperation command) {
+public record ClientRequest(long session, long number, long settledBelow, StateMachineOperation<?> command) {
     /** The number of the probes with which a client looks for the leader. No other request of a client has it. */
     public static final long PROBE_NUMBER = 0;
 

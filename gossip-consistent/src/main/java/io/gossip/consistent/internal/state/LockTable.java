@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.state;
 
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.LockEntry;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -111,12 +112,12 @@ final class LockTable {
         return own == null || !own.all.contains(request) ? -1 : own.tokens.getOrDefault(request, 0L);
     }
 
-    /** {@return the tokens of a session's locks by request id, both as text; empty if it holds as many as expected} */
-    Map<String, String> tokensUnlessCountIs(long session, long expected) {
+    /** {@return the tokens of a session's locks by request id; empty if it holds as many as expected} */
+    Map<Long, Long> tokensUnlessCountIs(long session, long expected) {
         SessionRequests own = sessions.get(session);
-        Map<String, String> tokens = new LinkedHashMap<>();
+        Map<Long, Long> tokens = new LinkedHashMap<>();
         if (own != null && own.tokens.size() != expected) {
-            own.tokens.forEach((request, token) -> tokens.put(Long.toString(request.number), Long.toString(token)));
+            own.tokens.forEach((request, token) -> tokens.put(request.number, token));
         }
         return tokens;
     }
@@ -143,13 +144,12 @@ final class LockTable {
 
     void snapshot(Consumer<StateMachineSnapshotEntry> records) {
         queues.forEach((lock, queue) -> queue.forEach(request -> {
-            String token = Long.toString(token(lock, request.session, request.number));
-            records.accept(new StateMachineSnapshotEntry(
-                    StateMachineSnapshotEntry.Kind.LOCK_REQUEST, lock, token, null, request.session, request.number));
+            long token = token(lock, request.session, request.number);
+            records.accept(new LockEntry(lock, request.session, request.number, token));
         }));
     }
 
-    void restore(StateMachineSnapshotEntry request) {
-        add(new LockRequest(request.name(), request.number(), request.second()), Long.parseLong(request.key()));
+    void restore(LockEntry request) {
+        add(new LockRequest(request.lock(), request.session(), request.requestId()), request.token());
     }
 }

@@ -9,7 +9,7 @@ package io.gossip.consistent.internal.state;
  */
 public record RaftLogRequest(long timeMillis, ClientRequest request) {
     /** {@return an entry that the leader creates itself, outside any session} */
-    public static RaftLogRequest byLeader(long timeMillis, StateMachineOperation command) {
+    public static RaftLogRequest byLeader(long timeMillis, StateMachineOperation<?> command) {
         return new RaftLogRequest(timeMillis, new ClientRequest(0, 0, 0, command));
     }
 }

@@ -15,6 +15,22 @@ import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import io.gossip.consistent.internal.state.StateMachineOperation.Release;
 import io.gossip.consistent.internal.state.StateMachineOperation.SetIfEqual;
 import io.gossip.consistent.internal.state.StateMachineOperation.Size;
+import io.gossip.consistent.internal.state.StateMachineResponse.AcquireResult;
+import io.gossip.consistent.internal.state.StateMachineResponse.CounterValue;
+import io.gossip.consistent.internal.state.StateMachineResponse.Done;
+import io.gossip.consistent.internal.state.StateMachineResponse.FirstPage;
+import io.gossip.consistent.internal.state.StateMachineResponse.LockToken;
+import io.gossip.consistent.internal.state.StateMachineResponse.MapSize;
+import io.gossip.consistent.internal.state.StateMachineResponse.MapValue;
+import io.gossip.consistent.internal.state.StateMachineResponse.Renewal;
+import io.gossip.consistent.internal.state.StateMachineResponse.SessionOpened;
+import io.gossip.consistent.internal.state.StateMachineResponse.SetResult;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.CachedResponse;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.Counter;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.LockEntry;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.MapEntry;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.SessionEntry;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.Time;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +75,7 @@ public final class RaftStateMachine {
     private static final class Session {
         private final String member;
         private final long leaseMillis;
-        private final TreeMap<Long, StateMachineResponse> responses = new TreeMap<>();
+        private final TreeMap<Long, EncodedResponse> responses = new TreeMap<>();
         private long settledBelow;
 
         Session(String member, long leaseMillis, long settledBelow) {
@@ -120,7 +136,7 @@ public final class RaftStateMachine {
      * @param index the index of the entry, which is greater than all earlier ones
      * @return the response, or null if the session has ended and the entry had no effect
      */
-    public @Nullable StateMachineResponse apply(long index, RaftLogRequest entry) {
+    public @Nullable EncodedResponse apply(long index, RaftLogRequest entry) {
         if (offset == 0) {
             offset = entry.timeMillis() * INDEXES_PER_MILLI;
         }
@@ -128,60 +144,60 @@ public final class RaftStateMachine {
         return applyAt(lastIndex, entry);
     }
 
-    private @Nullable StateMachineResponse applyAt(long index, RaftLogRequest entry) {
+    private @Nullable EncodedResponse applyAt(long index, RaftLogRequest entry) {
         nowMillis = Math.max(nowMillis, entry.timeMillis()); // a new leader's clock may be behind
         maps.expire(nowMillis);
         ClientRequest request = entry.request();
-        StateMachineOperation command = request.command();
+        StateMachineOperation<?> command = request.command();
         if (command.verb().needsSession()) {
             Session session = sessions.get(request.session());
             return session == null ? null : applyOnce(index, request, session);
         }
         if (command instanceof OpenSession open) {
             sessions.put(index, new Session(open.member(), open.leaseMillis(), 0));
-            return StateMachineResponse.of(true, index);
+            return new SessionOpened(index).encode();
         }
         if (command instanceof EndSession end && sessions.remove(end.session()) != null) {
             locks.releaseAll(end.session(), index);
         }
-        return StateMachineResponse.DONE;
+        return new Done().encode();
     }
 
-    private StateMachineResponse applyOnce(long index, ClientRequest request, Session session) {
-        StateMachineResponse known = session.responses.get(request.number());
+    private EncodedResponse applyOnce(long index, ClientRequest request, Session session) {
+        EncodedResponse known = session.responses.get(request.number());
         if (known != null) {
             return known;
         }
         if (request.number() < session.settledBelow) {
-            return StateMachineResponse.DONE; // a late duplicate, whose response the client ignores
+            return new Done().encode(); // a late duplicate, whose response the client ignores
         }
         session.settleBelow(request.settledBelow());
-        StateMachineResponse response = perform(index, request);
+        EncodedResponse response = perform(index, request).encode();
         session.responses.put(request.number(), response);
         return response;
     }
 
     private StateMachineResponse perform(long index, ClientRequest request) {
-        StateMachineOperation command = request.command();
+        StateMachineOperation<?> command = request.command();
         if (command instanceof Put put) {
             return maps.put(put, nowMillis);
         } else if (command instanceof Clear clear) {
             maps.clear(clear.map());
-            return StateMachineResponse.DONE;
+            return new Done();
         } else if (command instanceof Add add) {
-            return StateMachineResponse.of(true, setCounter(add.counter(), counter(add.counter()) + add.amount()));
+            return new CounterValue(setCounter(add.counter(), counter(add.counter()) + add.amount()));
         } else if (command instanceof SetIfEqual set) {
             boolean isEqual = counter(set.counter()) == set.expected();
             if (isEqual) {
                 setCounter(set.counter(), set.value());
             }
-            return StateMachineResponse.of(isEqual, 0);
+            return new SetResult(isEqual);
         } else if (command instanceof Acquire acquire) {
-            return StateMachineResponse.of(
+            return new AcquireResult(
                     true, locks.acquire(acquire.lock(), request.session(), acquire.requestId(), index));
         } else if (command instanceof Release release) {
             locks.release(release.lock(), request.session(), release.requestId(), index);
-            return StateMachineResponse.DONE;
+            return new Done();
         }
         throw new IllegalArgumentException(
                 command.verb() + " was applied as a session command. Please report this bug");
@@ -218,23 +234,23 @@ public final class RaftStateMachine {
 
     /** {@return the response to a read-only command} */
     public StateMachineResponse read(ClientRequest request) {
-        StateMachineOperation command = request.command();
+        StateMachineOperation<?> command = request.command();
         if (command instanceof Get get) {
-            return StateMachineResponse.ofText(true, maps.get(get.map(), get.key()));
+            return new MapValue(maps.get(get.map(), get.key()));
         } else if (command instanceof Size size) {
-            return StateMachineResponse.of(true, maps.size(size.map()));
+            return new MapSize(maps.size(size.map()));
         } else if (command instanceof Entries all) {
             Map<String, String> entries = new LinkedHashMap<>();
             maps.forEach(all.map(), entries::put);
-            return new StateMachineResponse(true, 0, null, entries);
+            return new FirstPage(entries, 0);
         } else if (command instanceof GetCounter get) {
-            return StateMachineResponse.of(true, counter(get.counter()));
+            return new CounterValue(counter(get.counter()));
         } else if (command instanceof LockStatus status) {
-            return StateMachineResponse.of(true, locks.token(status.lock(), request.session(), status.requestId()));
+            return new LockToken(locks.token(status.lock(), request.session(), status.requestId()));
         } else if (command instanceof KeepAlive alive) {
             long held = alive.heldLocks();
-            Map<String, String> tokens = held < 0 ? Map.of() : locks.tokensUnlessCountIs(request.session(), held);
-            return new StateMachineResponse(sessions.containsKey(request.session()), 0, null, tokens);
+            Map<Long, Long> tokens = held < 0 ? Map.of() : locks.tokensUnlessCountIs(request.session(), held);
+            return new Renewal(sessions.containsKey(request.session()), false, tokens);
         }
         throw new IllegalArgumentException(command.verb() + " was read from the state. Please report this bug");
     }
@@ -268,7 +284,7 @@ public final class RaftStateMachine {
     }
 
     /** {@return by how much a command would increase {@link #bytes()} now, or 0 if it would not} */
-    public long growth(StateMachineOperation command) {
+    public long growth(StateMachineOperation<?> command) {
         if (command instanceof Put put) {
             return Math.max(0, maps.growth(put));
         } else if (command instanceof Add add) {
@@ -298,8 +314,7 @@ public final class RaftStateMachine {
 
     /** {@return a chunk that sets the time, and makes all later tokens greater than {@code floor}} */
     public static List<StateMachineSnapshotEntry> raiseTokens(long timeMillis, long floor) {
-        return List.of(
-                new StateMachineSnapshotEntry(StateMachineSnapshotEntry.Kind.TIME, "", "", null, timeMillis, floor));
+        return List.of(new Time(timeMillis, floor));
     }
 
     /** {@return the lease with which a session was opened, or 0 if 0.2.0 opened it or took a snapshot of it} */
@@ -352,14 +367,13 @@ public final class RaftStateMachine {
 
     private void addValues(List<StateMachineSnapshotEntry> all) {
         maps.snapshot(all::add);
-        counters.forEach((name, value) -> all.add(
-                new StateMachineSnapshotEntry(StateMachineSnapshotEntry.Kind.COUNTER, name, "", null, value, 0)));
+        counters.forEach((name, value) -> all.add(new Counter(name, value)));
     }
 
     /** {@return the whole state in chunks, which are equal on all replicas and unaffected by later entries} */
     public List<List<StateMachineSnapshotEntry>> snapshot() {
         List<StateMachineSnapshotEntry> all = new ArrayList<>();
-        all.add(new StateMachineSnapshotEntry(StateMachineSnapshotEntry.Kind.TIME, "", "", null, nowMillis, offset));
+        all.add(new Time(nowMillis, offset));
         addValues(all);
         addSessions(all);
         return chunks(all);
@@ -367,16 +381,8 @@ public final class RaftStateMachine {
 
     private void addSessions(List<StateMachineSnapshotEntry> all) {
         sessions.forEach((number, session) -> {
-            String lease = Long.toString(session.leaseMillis);
-            all.add(new StateMachineSnapshotEntry(
-                    StateMachineSnapshotEntry.Kind.SESSION, session.member, lease, null, number, session.settledBelow));
-            session.responses.forEach((request, response) -> all.add(new StateMachineSnapshotEntry(
-                    StateMachineSnapshotEntry.Kind.RESPONSE,
-                    "",
-                    Boolean.toString(response.isDone()),
-                    response.text(),
-                    request,
-                    response.number())));
+            all.add(new SessionEntry(number, session.member, session.leaseMillis, session.settledBelow));
+            session.responses.forEach((request, response) -> all.add(new CachedResponse(request, response)));
         });
         locks.snapshot(all::add);
     }
@@ -411,24 +417,22 @@ public final class RaftStateMachine {
 
     private void restore(List<StateMachineSnapshotEntry> chunk) {
         for (StateMachineSnapshotEntry item : chunk) {
-            switch (item.kind()) {
-                case TIME -> {
-                    nowMillis = item.number();
-                    offset = Math.max(offset, item.second());
-                }
-                case ENTRY -> maps.restore(item);
-                case COUNTER -> setCounter(item.name(), item.number());
-                case LOCK_REQUEST -> locks.restore(item);
-                case SESSION -> {
-                    restored = new Session(
-                            item.name(), item.key().isEmpty() ? 0 : Long.parseLong(item.key()), item.second());
-                    sessions.put(item.number(), restored);
-                }
-                case RESPONSE ->
-                    restored.responses.put(
-                            item.number(),
-                            new StateMachineResponse(
-                                    Boolean.parseBoolean(item.key()), item.second(), item.text(), Map.of()));
+            if (item instanceof Time time) {
+                nowMillis = time.millis();
+                offset = Math.max(offset, time.indexOffset());
+            } else if (item instanceof MapEntry entry) {
+                maps.restore(entry);
+            } else if (item instanceof Counter counter) {
+                setCounter(counter.name(), counter.value());
+            } else if (item instanceof LockEntry request) {
+                locks.restore(request);
+            } else if (item instanceof SessionEntry session) {
+                restored = new Session(session.member(), session.leaseMillis(), session.settledBelow());
+                sessions.put(session.id(), restored);
+            } else if (item instanceof CachedResponse cached) {
+                restored.responses.put(cached.request(), cached.response());
+            } else {
+                throw new AssertionError("Unknown snapshot record: " + item);
             }
         }
     }

@@ -2,6 +2,8 @@
 package io.gossip.consistent.internal.state;
 
 import io.gossip.consistent.internal.state.StateMachineOperation.Put;
+import io.gossip.consistent.internal.state.StateMachineResponse.PutResult;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.MapEntry;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -89,7 +91,7 @@ final class ReplicatedMapTable {
         };
     }
 
-    StateMachineResponse put(Put command, long nowMillis) {
+    PutResult put(Put command, long nowMillis) {
         String former = get(command.map(), command.key());
         boolean matches = matches(command, former);
         if (matches) {
@@ -98,7 +100,7 @@ final class ReplicatedMapTable {
             long expiresAtMillis = ttlMillis == 0 ? 0 : nowMillis + ttlMillis;
             set(command.map(), command.key(), text == null ? null : new Value(text, expiresAtMillis));
         }
-        return StateMachineResponse.ofText(matches, former);
+        return new PutResult(matches, former);
     }
 
     void clear(String map) {
@@ -150,12 +152,11 @@ final class ReplicatedMapTable {
     }
 
     void snapshot(Consumer<StateMachineSnapshotEntry> listener) {
-        maps.forEach((map, entries) -> entries.forEach((key, value) -> listener.accept(new StateMachineSnapshotEntry(
-                StateMachineSnapshotEntry.Kind.ENTRY, map, key, value.text, value.expiresAtMillis, 0))));
+        maps.forEach((map, entries) -> entries.forEach(
+                (key, value) -> listener.accept(new MapEntry(map, key, value.text, value.expiresAtMillis))));
     }
 
-    void restore(StateMachineSnapshotEntry entry) {
-        String text = entry.text();
-        set(entry.name(), entry.key(), text == null ? null : new Value(text, entry.number()));
+    void restore(MapEntry entry) {
+        set(entry.map(), entry.key(), new Value(entry.value(), entry.expiresAtMillis()));
     }
 }

@@ -1,6 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.state;
 
+import io.gossip.consistent.internal.state.StateMachineResponse.AcquireResult;
+import io.gossip.consistent.internal.state.StateMachineResponse.CounterValue;
+import io.gossip.consistent.internal.state.StateMachineResponse.Done;
+import io.gossip.consistent.internal.state.StateMachineResponse.FirstPage;
+import io.gossip.consistent.internal.state.StateMachineResponse.LaterPage;
+import io.gossip.consistent.internal.state.StateMachineResponse.LockToken;
+import io.gossip.consistent.internal.state.StateMachineResponse.MapSize;
+import io.gossip.consistent.internal.state.StateMachineResponse.MapValue;
+import io.gossip.consistent.internal.state.StateMachineResponse.PutResult;
+import io.gossip.consistent.internal.state.StateMachineResponse.Renewal;
+import io.gossip.consistent.internal.state.StateMachineResponse.SessionOpened;
+import io.gossip.consistent.internal.state.StateMachineResponse.SetResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,8 +22,17 @@ import org.jspecify.annotations.Nullable;
  * <p>The verbs and their effects are those of 0.2.0, so that replicas of both versions stay equal. Later additions are
  * hints in fields that 0.2.0 ignores for the verb, and only the leader acts on them. {@code OperationCodec} defines those
  * fields.
+ *
+ * @param <R> the type of its response
  */
-public sealed interface StateMachineOperation {
+public sealed interface StateMachineOperation<R extends StateMachineResponse> {
+    /**
+     * {@return the response to this operation}
+     *
+     * @throws NumberFormatException if the response is malformed
+     */
+    R decode(EncodedResponse response);
+
     /** {@return the type of this operation on the wire} */
     Verb verb();
 
@@ -91,7 +112,12 @@ public sealed interface StateMachineOperation {
     }
 
     /** Reads the value of a map entry. */
-    record Get(String map, String key) implements StateMachineOperation {
+    record Get(String map, String key) implements StateMachineOperation<MapValue> {
+        @Override
+        public MapValue decode(EncodedResponse response) {
+            return MapValue.decode(response);
+        }
+
         @Override
         public Verb verb() {
             return Verb.GET;
@@ -110,7 +136,12 @@ public sealed interface StateMachineOperation {
     }
 
     /** Reads the number of entries in a map. */
-    record Size(String map) implements StateMachineOperation {
+    record Size(String map) implements StateMachineOperation<MapSize> {
+        @Override
+        public MapSize decode(EncodedResponse response) {
+            return MapSize.decode(response);
+        }
+
         @Override
         public Verb verb() {
             return Verb.SIZE;
@@ -122,8 +153,13 @@ public sealed interface StateMachineOperation {
         }
     }
 
-    /** Reads a map or its first page. The response's number identifies the listing, or is 0 if there are no more pages. */
-    record Entries(String map, Paging paging) implements StateMachineOperation {
+    /** Reads a map or its first page. */
+    record Entries(String map, Paging paging) implements StateMachineOperation<FirstPage> {
+        @Override
+        public FirstPage decode(EncodedResponse response) {
+            return FirstPage.decode(response);
+        }
+
         @Override
         public Verb verb() {
             return Verb.ENTRIES;
@@ -135,11 +171,13 @@ public sealed interface StateMachineOperation {
         }
     }
 
-    /**
-     * Reads the page of a listing that begins after {@code offset} entries. The response has a text unless the listing
-     * was dropped.
-     */
-    record NextPage(long listing, long offset) implements StateMachineOperation {
+    /** Reads the page of a listing that begins after {@code offset} entries. */
+    record NextPage(long listing, long offset) implements StateMachineOperation<LaterPage> {
+        @Override
+        public LaterPage decode(EncodedResponse response) {
+            return LaterPage.decode(response);
+        }
+
         @Override
         public Verb verb() {
             return Verb.ENTRIES;
@@ -152,7 +190,12 @@ public sealed interface StateMachineOperation {
     }
 
     /** Reads the value of a counter. */
-    record GetCounter(String counter) implements StateMachineOperation {
+    record GetCounter(String counter) implements StateMachineOperation<CounterValue> {
+        @Override
+        public CounterValue decode(EncodedResponse response) {
+            return CounterValue.decode(response);
+        }
+
         @Override
         public Verb verb() {
             return Verb.GET_COUNTER;
@@ -164,11 +207,13 @@ public sealed interface StateMachineOperation {
         }
     }
 
-    /**
-     * Reads the status of a lock request. The response's number is the token, 0 while the request waits, or -1 if it is
-     * unknown.
-     */
-    record LockStatus(String lock, long requestId) implements StateMachineOperation {
+    /** Reads the status of a lock request. */
+    record LockStatus(String lock, long requestId) implements StateMachineOperation<LockToken> {
+        @Override
+        public LockToken decode(EncodedResponse response) {
+            return LockToken.decode(response);
+        }
+
         @Override
         public Verb verb() {
             return Verb.LOCK_STATUS;
@@ -181,15 +226,19 @@ public sealed interface StateMachineOperation {
     }
 
     /**
-     * Renews a lease. The response says whether the session is alive, and its number is 1 while the member is a replica
-     * with this admission number.
+     * Renews a lease.
      *
      * @param heldLocks the number of locks that the member knows it holds, or -1 if it waits for none. If the group
      *     counts differently, the response lists the token of each request that holds a lock
      * @param tokenFloor a bound on the tokens of a previous group, which later tokens must exceed; 0 for none
      */
     record KeepAlive(String member, long admission, boolean isLeaving, long heldLocks, long tokenFloor)
-            implements StateMachineOperation {
+            implements StateMachineOperation<Renewal> {
+        @Override
+        public Renewal decode(EncodedResponse response) {
+            return Renewal.decode(response);
+        }
+
         @Override
         public Verb verb() {
             return Verb.KEEP_ALIVE;
@@ -201,8 +250,13 @@ public sealed interface StateMachineOperation {
         }
     }
 
-    /** Opens a session with a lease. The response's number is the session id. 0.2.0 sends a lease of 0. */
-    record OpenSession(String member, long leaseMillis) implements StateMachineOperation {
+    /** Opens a session with a lease. 0.2.0 sends a lease of 0. */
+    record OpenSession(String member, long leaseMillis) implements StateMachineOperation<SessionOpened> {
+        @Override
+        public SessionOpened decode(EncodedResponse response) {
+            return SessionOpened.decode(response);
+        }
+
         @Override
         public Verb verb() {
             return Verb.OPEN_SESSION;
@@ -215,7 +269,12 @@ public sealed interface StateMachineOperation {
     }
 
     /** Ends a session, and releases its locks. */
-    record EndSession(long session) implements StateMachineOperation {
+    record EndSession(long session) implements StateMachineOperation<Done> {
+        @Override
+        public Done decode(EncodedResponse response) {
+            return new Done();
+        }
+
         @Override
         public Verb verb() {
             return Verb.END_SESSION;
@@ -228,7 +287,12 @@ public sealed interface StateMachineOperation {
     }
 
     /** Advances the time of the state machine, and has no other effect. */
-    record Tick() implements StateMachineOperation {
+    record Tick() implements StateMachineOperation<Done> {
+        @Override
+        public Done decode(EncodedResponse response) {
+            return new Done();
+        }
+
         @Override
         public Verb verb() {
             return Verb.TICK;
@@ -241,7 +305,7 @@ public sealed interface StateMachineOperation {
     }
 
     /**
-     * Writes a map entry if the condition holds. The response has the previous value.
+     * Writes a map entry if the condition holds. The leader omits the previous value if a value is stored unconditionally.
      *
      * @param expected the value that {@link Condition#IF_EQUAL} requires
      * @param value the new value; null removes the entry
@@ -254,7 +318,12 @@ public sealed interface StateMachineOperation {
             @Nullable String expected,
             @Nullable String value,
             long ttlMillis)
-            implements StateMachineOperation {
+            implements StateMachineOperation<PutResult> {
+        @Override
+        public PutResult decode(EncodedResponse response) {
+            return PutResult.decode(response);
+        }
+
         @Override
         public Verb verb() {
             return switch (condition) {
@@ -281,7 +350,12 @@ public sealed interface StateMachineOperation {
     }
 
     /** Removes all entries of a map. */
-    record Clear(String map) implements StateMachineOperation {
+    record Clear(String map) implements StateMachineOperation<Done> {
+        @Override
+        public Done decode(EncodedResponse response) {
+            return new Done();
+        }
+
         @Override
         public Verb verb() {
             return Verb.CLEAR;
@@ -293,8 +367,13 @@ public sealed interface StateMachineOperation {
         }
     }
 
-    /** Adds to a counter. The response's number is the new value. */
-    record Add(String counter, long amount) implements StateMachineOperation {
+    /** Adds to a counter. */
+    record Add(String counter, long amount) implements StateMachineOperation<CounterValue> {
+        @Override
+        public CounterValue decode(EncodedResponse response) {
+            return CounterValue.decode(response);
+        }
+
         @Override
         public Verb verb() {
             return Verb.ADD;
@@ -307,7 +386,12 @@ public sealed interface StateMachineOperation {
     }
 
     /** Sets a counter if it has the expected value. */
-    record SetIfEqual(String counter, long expected, long value) implements StateMachineOperation {
+    record SetIfEqual(String counter, long expected, long value) implements StateMachineOperation<SetResult> {
+        @Override
+        public SetResult decode(EncodedResponse response) {
+            return SetResult.decode(response);
+        }
+
         @Override
         public Verb verb() {
             return Verb.SET_IF_EQUAL;
@@ -320,12 +404,16 @@ public sealed interface StateMachineOperation {
     }
 
     /**
-     * Requests a lock, with an id that is unique in the session. The response's number is the token, or 0 if the
-     * request was queued.
+     * Requests a lock, with an id that is unique in the session.
      *
      * @param isOnlyIfFree whether the leader may reject it without a log entry if the lock is held
      */
-    record Acquire(String lock, long requestId, boolean isOnlyIfFree) implements StateMachineOperation {
+    record Acquire(String lock, long requestId, boolean isOnlyIfFree) implements StateMachineOperation<AcquireResult> {
+        @Override
+        public AcquireResult decode(EncodedResponse response) {
+            return AcquireResult.decode(response);
+        }
+
         @Override
         public Verb verb() {
             return Verb.ACQUIRE;
@@ -338,7 +426,12 @@ public sealed interface StateMachineOperation {
     }
 
     /** Releases a lock, or withdraws a request that is still waiting for it. */
-    record Release(String lock, long requestId) implements StateMachineOperation {
+    record Release(String lock, long requestId) implements StateMachineOperation<Done> {
+        @Override
+        public Done decode(EncodedResponse response) {
+            return new Done();
+        }
+
         @Override
         public Verb verb() {
             return Verb.RELEASE;

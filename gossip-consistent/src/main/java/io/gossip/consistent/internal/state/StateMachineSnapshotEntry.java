@@ -1,67 +1,78 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.state;
 
-import org.jspecify.annotations.Nullable;
-
 /**
- * One record of a snapshot of the state machine. Related records, such as a session and its responses, are adjacent.
- *
- * @param kind the type of the record, which defines the meaning of the other fields
- * @param name the name of a map, a counter, a lock or a member
- * @param key the key of a map entry, or as defined by the kind
- * @param text a value
- * @param number the first number, as defined by the kind
- * @param second the second number, as defined by the kind
+ * One record of a snapshot of the state machine. No {@code toString} shows the application's names, keys or values, because
+ * MicroRaft logs operations and snapshots at level DEBUG.
  */
-public record StateMachineSnapshotEntry(
-        Kind kind, String name, String key, @Nullable String text, long number, long second) {
-    /** The record types. */
-    public enum Kind implements WireCode {
-        /**
-         * The clock. {@code number} is the time in milliseconds, and {@code second} is the offset that is added to each
-         * log index.
-         */
-        TIME(0),
-        /** A map entry. {@code number} is its expiry time, or 0 for none. */
-        ENTRY(1),
-        /** A counter. {@code number} is its value. */
-        COUNTER(2),
-        /**
-         * A lock request, in queue order. {@code number} is the session, {@code second} the request id, and {@code key}
-         * the token.
-         */
-        LOCK_REQUEST(3),
-        /**
-         * A session. {@code number} is its id, requests below {@code second} are settled, and {@code key} is its lease
-         * in milliseconds, if known.
-         */
-        SESSION(4),
-        /**
-         * A cached response of the preceding session. {@code number} is the request number, {@code second} the
-         * response's number, and {@code key} whether the command took effect.
-         */
-        RESPONSE(5);
+public sealed interface StateMachineSnapshotEntry {
+    /** What a record counts beside the fields that are sent as text. */
+    int BASE_LENGTH = 32;
 
-        private final int code;
+    /** {@return the approximate size in characters} It decides where a chunk ends, which is the same in all releases. */
+    int length();
 
-        Kind(int code) {
-            this.code = code;
+    /** The clock, and the offset that is added to each log index. */
+    record Time(long millis, long indexOffset) implements StateMachineSnapshotEntry {
+        @Override
+        public int length() {
+            return BASE_LENGTH;
+        }
+    }
+
+    /** A map entry. {@code expiresAtMillis} is 0 if it never expires. */
+    record MapEntry(String map, String key, String value, long expiresAtMillis) implements StateMachineSnapshotEntry {
+        @Override
+        public int length() {
+            return BASE_LENGTH + map.length() + key.length() + value.length();
         }
 
         @Override
-        public int code() {
-            return code;
+        public String toString() {
+            return "MapEntry (" + length() + " characters)";
         }
     }
 
-    /** {@return the approximate size in characters} */
-    public int length() {
-        return 32 + name.length() + key.length() + (text == null ? 0 : text.length());
+    /** A counter. */
+    record Counter(String name, long value) implements StateMachineSnapshotEntry {
+        @Override
+        public int length() {
+            return BASE_LENGTH + name.length();
+        }
+
+        @Override
+        public String toString() {
+            return "Counter (" + length() + " characters)";
+        }
     }
 
-    /** Omits keys and values, because MicroRaft logs operations and snapshots at level DEBUG. */
-    @Override
-    public String toString() {
-        return kind + " (" + length() + " characters)";
+    /** A lock request. Those of one lock are in queue order, and {@code token} is 0 for all that wait. */
+    record LockEntry(String lock, long session, long requestId, long token) implements StateMachineSnapshotEntry {
+        @Override
+        public int length() {
+            return BASE_LENGTH + lock.length() + Long.toString(token).length();
+        }
+
+        @Override
+        public String toString() {
+            return "LockEntry (" + length() + " characters)";
+        }
+    }
+
+    /** A session, whose requests below {@code settledBelow} are settled. {@code leaseMillis} is 0 if it is unknown. */
+    record SessionEntry(long id, String member, long leaseMillis, long settledBelow)
+            implements StateMachineSnapshotEntry {
+        @Override
+        public int length() {
+            return BASE_LENGTH + member.length() + Long.toString(leaseMillis).length();
+        }
+    }
+
+    /** The response to a write of the preceding session, which may be in an earlier chunk. */
+    record CachedResponse(long request, EncodedResponse response) implements StateMachineSnapshotEntry {
+        @Override
+        public int length() {
+            return BASE_LENGTH + Boolean.toString(response.flag()).length() + (int) response.length();
+        }
     }
 }

@@ -10,7 +10,8 @@ import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.state.StateMachineOperation.Add;
-import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineResponse.CounterValue;
+import io.gossip.consistent.internal.state.StateMachineResponse.PutResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,12 +36,12 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
         increment(client);
         countCallsOf(client);
 
-        List<CompletableFuture<StateMachineResponse>> burst = IntStream.range(0, 10_000)
+        List<CompletableFuture<CounterValue>> burst = IntStream.range(0, 10_000)
                 .mapToObj(i -> client.member.call(new Add("counter", 1)))
                 .toList();
 
         assertThat(calls).isEqualTo(RaftGroupClient.WINDOW_CALLS);
-        assertThat(await(burst.get(9_999)).number()).isEqualTo(10_001);
+        assertThat(await(burst.get(9_999)).value()).isEqualTo(10_001);
         assertThat(calls).as("besides keep-alives").isLessThan(10_010);
     }
 
@@ -51,10 +52,10 @@ class ClientOverloadTest extends SimulatedGroupTestBase {
         HeldLock held = await(client.member.acquire("lock", 1_000));
         world.delayMessagesTo(client, 400);
 
-        List<CompletableFuture<StateMachineResponse>> burst = IntStream.range(0, 12_000)
+        List<CompletableFuture<CounterValue>> burst = IntStream.range(0, 12_000)
                 .mapToObj(i -> client.member.call(new Add("counter", 1)))
                 .toList();
-        CompletableFuture<StateMachineResponse> other = put(world.leader(), "key", "value");
+        CompletableFuture<PutResult> other = put(world.leader(), "key", "value");
         world.run(100);
         assertThat(other).isCompleted();
         world.run(7_000);

@@ -11,7 +11,7 @@ import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.state.StateMachineOperation.Add;
 import io.gossip.consistent.internal.state.StateMachineOperation.KeepAlive;
-import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineResponse.CounterValue;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -32,9 +32,9 @@ class QuorumRecoveryTest extends SimulatedGroupTestBase {
         for (int round = 1; round <= 6; round++) {
             Machine victim = machines.remove(world.random.nextInt(2));
             // If the victim leads, the survivor has this entry but does not know that it is committed.
-            CompletableFuture<StateMachineResponse> last = victim.member.call(new Add("counter", 1));
+            CompletableFuture<CounterValue> last = victim.member.call(new Add("counter", 1));
             last.thenRun(() -> world.partition(List.of(victim)));
-            assertThat(await(last).number()).isEqualTo(2L * round - 1);
+            assertThat(await(last).value()).isEqualTo(2L * round - 1);
             world.kill(victim);
             world.heal();
             world.run(world.random.nextLong(3_000));

@@ -54,7 +54,7 @@ class RaftGroupMemberTest {
     }
 
     private long increment(Machine machine) {
-        return get(machine.member.call(new Add("counter", 1))).number();
+        return get(machine.member.call(new Add("counter", 1))).value();
     }
 
     private void assertFails(Machine machine, String reason) {
@@ -177,7 +177,7 @@ class RaftGroupMemberTest {
         world.run(3_000);
 
         assertThat(newMember.member.view().voters()).contains("m2");
-        assertThat(get(newMember.member.call(new Size("map"))).number()).isEqualTo(20);
+        assertThat(get(newMember.member.call(new Size("map"))).size()).isEqualTo(20);
     }
 
     @Test

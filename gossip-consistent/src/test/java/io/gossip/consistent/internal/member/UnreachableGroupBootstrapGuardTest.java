@@ -30,7 +30,7 @@ class UnreachableGroupBootstrapGuardTest {
         world = new SimulatedWorld(randomSeed, TestSettings.of(3, 5_000, 1_000));
         List<Machine> first = Stream.of("a", "b", "c").map(world::start).toList();
         survivor = first.get(0);
-        assertThat(get(survivor.member.call(new Add("counter", 1))).number()).isOne();
+        assertThat(get(survivor.member.call(new Add("counter", 1))).value()).isOne();
         world.run(2_000);
         for (Machine leaving : first.subList(1, 3)) {
             get(leaving.member.leave());
@@ -50,8 +50,7 @@ class UnreachableGroupBootstrapGuardTest {
         assertThat(added).allMatch(machine -> machine.member.view().group() == null);
 
         world.heal();
-        assertThat(get(added.get(0).member.call(new Add("counter", 1))).number())
-                .isEqualTo(2);
+        assertThat(get(added.get(0).member.call(new Add("counter", 1))).value()).isEqualTo(2);
         assertThat(world.warnings).isEmpty();
         assertThat(world.bugs).isEmpty();
     }

@@ -5,14 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.EncodedResponse;
 import io.gossip.consistent.internal.state.ListingQuery;
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
 import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import io.gossip.consistent.internal.state.StateMachineOperation.SetIfEqual;
-import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.MapEntry;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.SessionEntry;
 import io.gossip.consistent.internal.state.WireCode;
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
@@ -27,6 +29,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ConsistentDataMessageCodecTest {
@@ -55,7 +58,7 @@ class ConsistentDataMessageCodecTest {
                                 6,
                                 ConsistentDataMessage.Outcome.SUCCESS,
                                 null,
-                                new StateMachineResponse(true, -1, "text", Map.of("key", "value"))),
+                                new EncodedResponse(true, -1, "text", Map.of("key", "value"))),
                         new ConsistentDataMessage.LockGranted(1, 2, 3),
                         new ConsistentDataMessage.Forward("b", new ConsistentDataMessage.Call("group", REQUEST)),
                         new ConsistentDataMessage.Forwarded("a", new ConsistentDataMessage.LockGranted(1, 2, 3))));
@@ -108,8 +111,7 @@ class ConsistentDataMessageCodecTest {
                                 .setSnapshotChunkIndex(2)
                                 .setSnapshotChunkCount(3)
                                 .setGroupMembersView(view)
-                                .setOperation(List.of(new StateMachineSnapshotEntry(
-                                        StateMachineSnapshotEntry.Kind.ENTRY, "map", "key", "value", 0, 0)))
+                                .setOperation(List.of(new MapEntry("map", "key", "value", 0)))
                                 .build())
                         .setSnapshottedMembers(VOTERS)
                         .setGroupMembersView(view)
@@ -164,11 +166,35 @@ class ConsistentDataMessageCodecTest {
                 .isEqualTo(
                         "[GET, SIZE, ENTRIES, GET_COUNTER, LOCK_STATUS, KEEP_ALIVE, OPEN_SESSION, END_SESSION, TICK, PUT,"
                                 + " PUT_IF_ABSENT, PUT_IF_PRESENT, PUT_IF_EQUAL, CLEAR, ADD, SET_IF_EQUAL, ACQUIRE, RELEASE]");
-        assertThat(inOrderOfCodes(StateMachineSnapshotEntry.Kind.values()))
+        assertThat(inOrderOfCodes(SnapshotCodec.Kind.values()))
                 .isEqualTo("[TIME, ENTRY, COUNTER, LOCK_REQUEST, SESSION, RESPONSE]");
         assertThat(inOrderOfCodes(ConsistentDataMessage.Outcome.values()))
                 .isEqualTo("[SUCCESS, RETRY, SESSION_ENDED, DECLINED, STATE_FULL, LOCK_HELD]");
         assertThat(inOrderOfCodes(ListingQuery.Kind.values())).isEqualTo("[NOTHING, LOCKS, MAPS, COUNTERS]");
+    }
+
+    @Test
+    void readsASessionWhoseLeaseAnEarlierReleaseHasNotRecorded() {
+        assertThat(snapshotRecord(SnapshotCodec.Kind.SESSION, "")).isEqualTo(new SessionEntry(5, "name", 0, 6));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ENTRY", "LOCK_REQUEST", "SESSION"})
+    void rejectsASnapshotRecordWithoutItsValueOrNumber(SnapshotCodec.Kind kind) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> snapshotRecord(kind, "secret"))
+                .withMessageNotContaining("secret");
+    }
+
+    private static StateMachineSnapshotEntry snapshotRecord(SnapshotCodec.Kind kind, String key) {
+        RaftWireWriter out = new RaftWireWriter();
+        out.code(kind.code());
+        out.text("name");
+        out.text(key);
+        out.textOrNull(null);
+        out.number(5);
+        out.number(6);
+        return SnapshotCodec.read(new RaftWireReader(out.bytes()));
     }
 
     private static String inOrderOfCodes(WireCode[] constants) {

@@ -7,6 +7,7 @@ import io.gossip.consistent.internal.message.ConsistentDataMessage.Call;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Outcome;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Raft;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Reply;
+import io.gossip.consistent.internal.state.EncodedResponse;
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.RaftStateMachine;
 import io.gossip.consistent.internal.state.StateMachineOperation;
@@ -14,7 +15,6 @@ import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
 import io.gossip.consistent.internal.state.StateMachineOperation.Paging;
 import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
-import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.Kind;
 import io.microraft.MembershipChangeMode;
 import io.microraft.model.RaftModelFactory;
 import io.microraft.model.groupop.RaftGroupOp;
@@ -29,6 +29,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +87,8 @@ class GoldenBytesTest {
 
         assertThat(state.snapshot()).containsExactly(storedSnapshot());
         assertThat(List.of("get", "size", "getCounter", "lockStatus", "lockStatus-waiting", "keepAlive", "firstPage"))
-                .allSatisfy(read -> assertThat(state.read(((Call) decoded("call/" + read)).request()))
+                .allSatisfy(read -> assertThat(state.read(((Call) decoded("call/" + read)).request())
+                                .encode())
                         .isEqualTo(((Reply) decoded("reply/" + read)).response()));
     }
 
@@ -123,8 +125,9 @@ class GoldenBytesTest {
     /** An operation can add a hint to an existing verb, which changes the bytes as much as a new verb does. */
     @Test
     void coversEveryTypeOfOperation() {
-        List<StateMachineOperation> operations =
-                messages(Call.class).map(call -> call.request().command()).toList();
+        List<StateMachineOperation<?>> operations = messages(Call.class)
+                .<StateMachineOperation<?>>map(call -> call.request().command())
+                .toList();
 
         assertThat(StateMachineOperation.class.getPermittedSubclasses())
                 .isNotEmpty()
@@ -135,7 +138,31 @@ class GoldenBytesTest {
 
     @Test
     void coversEveryKindOfSnapshotRecord() {
-        assertThat(storedSnapshot()).extracting(StateMachineSnapshotEntry::kind).contains(Kind.values());
+        assertThat(StateMachineSnapshotEntry.class.getPermittedSubclasses())
+                .isNotEmpty()
+                .allSatisfy(type -> assertThat(storedSnapshot()).hasAtLeastOneElementOfType(type));
+    }
+
+    @Test
+    void snapshotRecordsKeepTheLengthsThatDecideWhereAChunkEnds() {
+        assertThat(storedSnapshot())
+                .extracting(StateMachineSnapshotEntry::length)
+                .containsExactly(32, 41, 38, 39, 37, 39, 39, 36, 36, 36, 37, 36, 36, 36, 36, 52, 37);
+    }
+
+    @Test
+    void everyTypeOfOperationDecodesItsStoredResponsesWithoutLoss() {
+        Set<Class<?>> covered = new HashSet<>();
+        for (String name : STORED.keySet()) {
+            String call = name.replaceFirst("^(reply|leader)/", "call/").replace("-dropped", "");
+            if (decoded(name) instanceof Reply reply && decoded(call) instanceof Call request) {
+                StateMachineOperation<?> operation = request.request().command();
+                EncodedResponse stored = Objects.requireNonNull(reply.response());
+                assertThat(operation.decode(stored).encode()).as(name).isEqualTo(stored);
+                covered.add(operation.getClass());
+            }
+        }
+        assertThat(covered).contains(StateMachineOperation.class.getPermittedSubclasses());
     }
 
     /** MicroRaft's types are not sealed, but its factory has a builder for each, which is nested in the type. */

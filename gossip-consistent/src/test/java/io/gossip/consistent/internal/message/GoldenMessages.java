@@ -19,6 +19,7 @@ import io.gossip.consistent.internal.message.ConsistentDataMessage.Raft;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Reply;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.StartReplica;
 import io.gossip.consistent.internal.state.ClientRequest;
+import io.gossip.consistent.internal.state.EncodedResponse;
 import io.gossip.consistent.internal.state.Listing;
 import io.gossip.consistent.internal.state.ListingQuery;
 import io.gossip.consistent.internal.state.RaftLogRequest;
@@ -43,6 +44,10 @@ import io.gossip.consistent.internal.state.StateMachineOperation.SetIfEqual;
 import io.gossip.consistent.internal.state.StateMachineOperation.Size;
 import io.gossip.consistent.internal.state.StateMachineOperation.Tick;
 import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineResponse.FirstPage;
+import io.gossip.consistent.internal.state.StateMachineResponse.LaterPage;
+import io.gossip.consistent.internal.state.StateMachineResponse.Renewal;
+import io.gossip.consistent.internal.state.StateMachineResponse.StateFull;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
@@ -123,12 +128,11 @@ final class GoldenMessages {
         add("client/retry", new Reply(6, Outcome.RETRY, "b", null));
         add("client/session-ended", new Reply(6, Outcome.SESSION_ENDED, null, null));
         add("client/declined", new Reply(6, Outcome.DECLINED, "b", null));
-        add("client/state-full", new Reply(6, Outcome.STATE_FULL, "b", StateMachineResponse.of(false, 64 << 20)));
+        add("client/state-full", new Reply(6, Outcome.STATE_FULL, "b", new StateFull(64 << 20).encode()));
         add("client/lock-held", new Reply(6, Outcome.LOCK_HELD, "b", null));
         Map<String, ConsistentDataMessage> relayed = new LinkedHashMap<>();
         relayed.put("call", new Call(GROUP, new ClientRequest(5, 6, 4, new Add("counter", 7))));
-        relayed.put(
-                "reply", new Reply(6, Outcome.SUCCESS, "b", new StateMachineResponse(true, -1, "", Map.of("k", "v"))));
+        relayed.put("reply", new Reply(6, Outcome.SUCCESS, "b", new EncodedResponse(true, -1, "", Map.of("k", "v"))));
         relayed.put("lock-granted", new LockGranted(5, 6, Long.MAX_VALUE));
         relayed.forEach((name, message) -> {
             add("client/" + name, message);
@@ -244,8 +248,8 @@ final class GoldenMessages {
 
     private void addWrites() {
         long ended =
-                perform("openSession-without-lease", new OpenSession("b", 0)).number();
-        session = perform("openSession", new OpenSession("a", 5_000)).number();
+                perform("openSession-without-lease", new OpenSession("b", 0)).session();
+        session = perform("openSession", new OpenSession("a", 5_000)).session();
         perform("endSession", new EndSession(ended));
         perform("tick", new Tick());
         perform("put", new Put(Condition.ALWAYS, "map", "k", null, "one", 0));
@@ -278,6 +282,10 @@ final class GoldenMessages {
         // The leader answers these two itself.
         call("firstPage-of-keys", new Entries("map", Paging.KEYS));
         call("nextPage", new NextPage(17, 500));
+        reply("firstPage", new FirstPage(Map.of("k", "v"), 17));
+        reply("nextPage", new LaterPage(true, Map.of("k", "v"), 17));
+        reply("nextPage-dropped", LaterPage.DROPPED);
+        reply("keepAlive", new Renewal(false, true, Map.of(42L, 77L)));
     }
 
     private void addSnapshots() {
@@ -290,21 +298,25 @@ final class GoldenMessages {
     }
 
     /** Adds the call of an operation, its log entry if it is a write, and the response of the state machine. */
-    private StateMachineResponse perform(String name, StateMachineOperation operation) {
+    private <R extends StateMachineResponse> R perform(String name, StateMachineOperation<R> operation) {
         ClientRequest request = call(name, operation);
-        StateMachineResponse response;
+        EncodedResponse response;
         if (operation.verb().isRead()) {
-            response = state.read(request);
+            response = state.read(request).encode();
         } else {
             RaftLogRequest logged = new RaftLogRequest(TIME_MILLIS + index, request);
             add("log/" + name, append(entry(logged)));
             response = Objects.requireNonNull(state.apply(index, logged));
         }
         add("reply/" + name, new Reply(request.number(), Outcome.SUCCESS, null, response));
-        return response;
+        return operation.decode(response);
     }
 
-    private ClientRequest call(String name, StateMachineOperation operation) {
+    private void reply(String name, StateMachineResponse response) {
+        add("leader/" + name, new Reply(6, Outcome.SUCCESS, null, response.encode()));
+    }
+
+    private ClientRequest call(String name, StateMachineOperation<?> operation) {
         // Requests from 19 on stay unsettled, so that the snapshot has responses with and without a text.
         requestNumber++;
         ClientRequest request = new ClientRequest(session, requestNumber, Math.min(requestNumber - 1, 19), operation);

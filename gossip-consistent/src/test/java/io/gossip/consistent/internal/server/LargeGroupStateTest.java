@@ -13,7 +13,7 @@ import io.gossip.consistent.internal.simulation.TestSettings;
 import io.gossip.consistent.internal.state.StateMachineOperation.Clear;
 import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
 import io.gossip.consistent.internal.state.StateMachineOperation.Put;
-import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineResponse.PutResult;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotRequest;
 import java.util.List;
@@ -54,7 +54,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         start(1, limited(1_000_000), 3);
         Machine client = follower();
 
-        List<CompletableFuture<StateMachineResponse>> puts = IntStream.range(0, 12)
+        List<CompletableFuture<PutResult>> puts = IntStream.range(0, 12)
                 .mapToObj(i -> put(client, "key " + i, LARGE))
                 .toList();
         world.run(2_000);

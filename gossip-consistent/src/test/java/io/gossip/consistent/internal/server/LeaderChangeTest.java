@@ -78,7 +78,7 @@ class LeaderChangeTest {
 
     private void assertWorks() {
         world.run(10_000);
-        assertThat(get(leader.member.call(new Add("counter", 1))).isDone()).isTrue();
+        assertThat(get(leader.member.call(new Add("counter", 1))).value()).isPositive();
         assertThat(world.bugs).isEmpty();
     }
 
@@ -170,8 +170,8 @@ class LeaderChangeTest {
         world.kill(world.leader());
         world.run(4_860);
 
-        assertThat(get(leader.member.call(new Get("map", "key"))).text()).isEqualTo("value");
+        assertThat(get(leader.member.call(new Get("map", "key"))).value()).isEqualTo("value");
         world.run(300);
-        assertThat(get(leader.member.call(new Get("map", "key"))).text()).isNull();
+        assertThat(get(leader.member.call(new Get("map", "key"))).value()).isNull();
     }
 }

@@ -12,6 +12,8 @@ import io.gossip.consistent.internal.state.StateMachineOperation.Add;
 import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
 import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineResponse.CounterValue;
+import io.gossip.consistent.internal.state.StateMachineResponse.PutResult;
 import io.microraft.MembershipChangeMode;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.message.AppendEntriesRequest;
@@ -45,7 +47,7 @@ class VoterReplacementTest {
         List<Machine> machines =
                 Stream.of("a", "b", "c", "d", "e").map(world::start).toList();
         world.run(4_000);
-        List<CompletableFuture<StateMachineResponse>> sessions = incrementAtEach(machines);
+        List<CompletableFuture<CounterValue>> sessions = incrementAtEach(machines);
         world.run(1_000);
         assertThat(sessions).allMatch(VoterReplacementTest::succeeded);
         Machine leaving = machines.stream()
@@ -56,7 +58,7 @@ class VoterReplacementTest {
         world.beforeSend((sender, message) -> partition(world, sender, message));
         CompletableFuture<Void> left = leaving.member.leave();
         world.runUntil(() -> leaders.size() == 2, 5_000);
-        List<CompletableFuture<StateMachineResponse>> puts = machines.stream()
+        List<CompletableFuture<PutResult>> puts = machines.stream()
                 .map(machine -> machine.member.call(new Put(Condition.IF_ABSENT, "map", "key", null, machine.name, 0)))
                 .toList();
         world.run(2_500);
@@ -65,7 +67,7 @@ class VoterReplacementTest {
 
         world.heal();
         world.run(10_000);
-        List<CompletableFuture<StateMachineResponse>> later = incrementAtEach(
+        List<CompletableFuture<CounterValue>> later = incrementAtEach(
                 machines.stream().filter(machine -> machine != leaving).toList());
         world.run(2_000);
         assertThat(later).allMatch(VoterReplacementTest::succeeded);
@@ -97,15 +99,15 @@ class VoterReplacementTest {
         }
     }
 
-    private static List<CompletableFuture<StateMachineResponse>> incrementAtEach(List<Machine> machines) {
+    private static List<CompletableFuture<CounterValue>> incrementAtEach(List<Machine> machines) {
         return machines.stream()
                 .map(machine -> machine.member.call(new Add("counter", 1)))
                 .toList();
     }
 
-    private static boolean succeeded(CompletableFuture<StateMachineResponse> response) {
+    private static boolean succeeded(CompletableFuture<? extends StateMachineResponse> response) {
         return response.isDone()
                 && !response.isCompletedExceptionally()
-                && response.join().isDone();
+                && !(response.join() instanceof PutResult put && !put.isApplied());
     }
 }

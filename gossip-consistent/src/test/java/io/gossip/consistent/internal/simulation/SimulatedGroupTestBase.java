@@ -10,7 +10,7 @@ import io.gossip.consistent.internal.state.StateMachineOperation.Add;
 import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
 import io.gossip.consistent.internal.state.StateMachineOperation.Get;
 import io.gossip.consistent.internal.state.StateMachineOperation.Put;
-import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineResponse.PutResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -69,16 +69,16 @@ public abstract class SimulatedGroupTestBase {
     }
 
     protected long increment(Machine machine) {
-        return await(machine.member.call(new Add("counter", 1))).number();
+        return await(machine.member.call(new Add("counter", 1))).value();
     }
 
-    protected static CompletableFuture<StateMachineResponse> put(Machine machine, String key, @Nullable String value) {
+    protected static CompletableFuture<PutResult> put(Machine machine, String key, @Nullable String value) {
         return machine.member.call(new Put(Condition.ALWAYS, "map", key, null, value, 0));
     }
 
     @Nullable
     protected String get(Machine machine, String key) {
-        return await(machine.member.call(new Get("map", key))).text();
+        return await(machine.member.call(new Get("map", key))).value();
     }
 
     protected static RejectedOperationException.@Nullable Kind rejectionOf(CompletableFuture<?> future) {

@@ -144,7 +144,7 @@ final class SimulatedWorkload {
         return track(
                 machine,
                 machine.member.call(new Add(checker.name, 1)),
-                response -> checker.incremented(floor, response.number()),
+                response -> checker.incremented(floor, response.value()),
                 checker::incrementRejected);
     }
 
@@ -153,7 +153,7 @@ final class SimulatedWorkload {
         return track(
                 machine,
                 machine.member.call(new GetCounter(checker.name)),
-                response -> checker.read(floor, response.number()));
+                response -> checker.read(floor, response.value()));
     }
 
     private CompletableFuture<?> race(Machine machine) {
@@ -162,7 +162,7 @@ final class SimulatedWorkload {
         return track(
                 machine,
                 machine.member.call(new Put(Condition.IF_ABSENT, "races", key, null, value, 0)),
-                response -> small.raced(key, response.isDone() ? value : String.valueOf(response.text())));
+                response -> small.raced(key, response.isApplied() ? value : String.valueOf(response.previous())));
     }
 
     private CompletableFuture<?> put(Machine machine, String map, MapChecker checker, int keys, int maxLength) {
@@ -184,7 +184,7 @@ final class SimulatedWorkload {
         return track(
                 machine,
                 machine.member.call(new Get("small", key)),
-                response -> small.read(key, beginNanos, response.text()));
+                response -> small.read(key, beginNanos, response.value()));
     }
 
     private CompletableFuture<?> list(Machine machine, String map, MapChecker checker) {

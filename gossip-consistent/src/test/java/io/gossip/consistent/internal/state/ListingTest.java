@@ -14,6 +14,8 @@ import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
 import io.gossip.consistent.internal.state.StateMachineOperation.OpenSession;
 import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import io.gossip.consistent.internal.state.StateMachineOperation.Release;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.Counter;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.MapEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -26,13 +28,13 @@ import org.junit.jupiter.api.Test;
 class ListingTest {
     private final RaftStateMachine state = new RaftStateMachine((member, session, requestId, token) -> {});
     private long index;
-    private final long first = apply(0, new OpenSession("first", 5_000)).number();
-    private final long second = apply(0, new OpenSession("second", 5_000)).number();
+    private final long first = apply(0, new OpenSession("first", 5_000)).session();
+    private final long second = apply(0, new OpenSession("second", 5_000)).session();
 
-    private StateMachineResponse apply(long session, StateMachineOperation command) {
+    private <R extends StateMachineResponse> R apply(long session, StateMachineOperation<R> command) {
         index++;
-        return Objects.requireNonNull(state.apply(
-                index, new RaftLogRequest(1_000 + index, new ClientRequest(session, index, index, command))));
+        return command.decode(Objects.requireNonNull(state.apply(
+                index, new RaftLogRequest(1_000 + index, new ClientRequest(session, index, index, command)))));
     }
 
     private static List<Row> all(RaftStateMachine source, Kind kind, String prefix, int limit) {
@@ -49,7 +51,7 @@ class ListingTest {
 
     @Test
     void followsALockFromHolderToHolder() {
-        long token = apply(first, new Acquire("door", 1, false)).number();
+        long token = apply(first, new Acquire("door", 1, false)).token();
         apply(second, new Acquire("door", 1, false));
         assertThat(all(state, Kind.LOCKS, "", 1)).containsExactly(new Row("door", "first", 1, token));
 
@@ -67,22 +69,15 @@ class ListingTest {
         for (int i = 0; i < 3_000; i++) {
             String name = Integer.toString(random.nextInt(30), 3);
             String value = random.nextBoolean() ? null : "x".repeat(random.nextInt(20));
-            apply(
-                    first,
-                    switch (random.nextInt(10)) {
-                        case 0 -> new Clear(name);
-                        case 1 -> new Add(name, 7);
-                        case 2 -> new Acquire(name, 1 + random.nextInt(2), false);
-                        case 3 -> new Release(name, 1 + random.nextInt(2));
-                        default ->
-                            new Put(
-                                    Condition.ALWAYS,
-                                    name,
-                                    "k" + random.nextInt(3),
-                                    null,
-                                    value,
-                                    random.nextInt(3) * 40L);
-                    });
+            StateMachineOperation<?> command = switch (random.nextInt(10)) {
+                case 0 -> new Clear(name);
+                case 1 -> new Add(name, 7);
+                case 2 -> new Acquire(name, 1 + random.nextInt(2), false);
+                case 3 -> new Release(name, 1 + random.nextInt(2));
+                default ->
+                    new Put(Condition.ALWAYS, name, "k" + random.nextInt(3), null, value, random.nextInt(3) * 40L);
+            };
+            apply(first, command);
             copy.install(index, state.snapshot());
             String prefix = List.of("", "1", "20", "3").get(random.nextInt(4));
             assertThat(all(copy, Kind.LOCKS, prefix, 2)).isEqualTo(all(state, Kind.LOCKS, prefix, 1_000));
@@ -105,15 +100,15 @@ class ListingTest {
     private List<Row> fromSnapshot(Kind kind) {
         TreeMap<String, Row> rows = new TreeMap<>();
         state.snapshot().stream().flatMap(List::stream).forEach(item -> {
-            Row row = rows.getOrDefault(
-                    item.name(), new Row(item.name(), "", 0, 200L + item.name().length()));
-            if (kind == Kind.COUNTERS && item.kind() == StateMachineSnapshotEntry.Kind.COUNTER) {
-                rows.put(item.name(), row);
-            } else if (kind == Kind.MAPS && item.kind() == StateMachineSnapshotEntry.Kind.ENTRY) {
-                long bytes = 200L
-                        + item.key().length()
-                        + Objects.requireNonNull(item.text()).length();
-                rows.put(item.name(), new Row(item.name(), "", row.count() + 1, row.amount() + bytes));
+            if (kind == Kind.COUNTERS && item instanceof Counter counter) {
+                rows.put(
+                        counter.name(),
+                        new Row(counter.name(), "", 0, 200L + counter.name().length()));
+            } else if (kind == Kind.MAPS && item instanceof MapEntry entry) {
+                String map = entry.map();
+                Row row = rows.getOrDefault(map, new Row(map, "", 0, 200L + map.length()));
+                long bytes = 200L + entry.key().length() + entry.value().length();
+                rows.put(map, new Row(map, "", row.count() + 1, row.amount() + bytes));
             }
         });
         return List.copyOf(rows.values());
