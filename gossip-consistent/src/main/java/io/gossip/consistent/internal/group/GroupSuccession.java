@@ -56,6 +56,11 @@ public final class GroupSuccession {
         return own;
     }
 
+    /** {@return what the other members announced at the last update} */
+    public PeerRaftRoleTable peers() {
+        return peers;
+    }
+
     public void update(PeerRaftRoleTable announced) {
         peers = announced;
         if (own != null) {

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
-import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.consistent.internal.client.ClientSessionLease;
 import io.gossip.consistent.internal.client.HeldLock;
 import io.gossip.consistent.internal.client.LockAcquireReleaseTracker;
@@ -18,7 +17,6 @@ import io.gossip.consistent.internal.group.RelayingRaftMessageRouter;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Outcome;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
-import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.message.VoterReport;
 import io.gossip.consistent.internal.server.RaftReplicaServer;
 import io.gossip.consistent.internal.server.VoterSpreadScorer;
@@ -27,14 +25,9 @@ import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
 import io.gossip.consistent.internal.state.StateMachineOperation.KeepAlive;
 import io.gossip.consistent.internal.state.StateMachineResponse;
-import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
-import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.Counter;
-import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.MapEntry;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -48,10 +41,7 @@ import org.jspecify.annotations.Nullable;
  * One member of the cluster's Raft group. It bootstraps or discovers the group, becomes a voter when the leader asks it
  * to, and submits the application's operations.
  *
- * <p>A group is never repaired in place. An operator's restart and a {@linkplain QuorumRecoveryPolicy quorum recovery} both start a
- * new group with a higher restart count in its name, and every member that learns of the new group moves to it.
- * {@link GroupSuccession} decides which group replaces which. A member with a log moves to no other group, unless
- * {@code quorum-recovery=available} allows it.
+ * <p>{@link GroupSwitcher} knows its current group and replica, and moves it to other groups.
  *
  * <p><b>Threads:</b> confined to the thread of its environment.
  */
@@ -61,34 +51,19 @@ public final class RaftGroupMember {
     /** A resting voter without a session has no lease to renew. Its keep-alives only check that the leader still serves it. */
     private static final int TICKS_BETWEEN_CHECKS = 5 * Ticker.TICKS_BETWEEN_KEEP_ALIVES;
 
-    private static final int MAX_FORMER_GROUPS = 64;
-
     private final String self;
     private final RaftMemberSettings settings;
     private final RaftMemberEnvironment environment;
     private final RelayingRaftMessageRouter router;
     private final InitialVotersPaxosDriver bootstrap;
-    private final QuorumRecoveryPolicy recovery;
     private final GroupSuccession groups;
     private final ClientSessionLease lease;
     private final RaftGroupClient client;
     private final LockAcquireReleaseTracker locks;
     private final ListingClient listings;
     private final Ticker ticker;
+    private final GroupSwitcher switcher;
     private PeerRaftRoleTable peers = new PeerRaftRoleTable(Map.of(), Set.of());
-    private @Nullable String group;
-    private @Nullable String otherGroup;
-    private @Nullable RaftReplicaServer voter;
-
-    /** The last admission in each group, oldest group first. A member without a log may return to a group that it has left. */
-    private final Map<String, Long> lastAdmissions = new LinkedHashMap<>();
-
-    /** A bound on the tokens of this member's former group, until the leader of the new one has confirmed it; otherwise 0. */
-    private long tokenFloor;
-
-    private String published = "";
-    private GroupSuccession.@Nullable Group publishedGroup;
-    private int unavailableTicks;
     private @Nullable LocalGracefulLeaveProgress gracefulLeave;
     private @Nullable CompletableFuture<Void> memberSearch;
     private @Nullable VoterRollCall rollCall;
@@ -106,7 +81,6 @@ public final class RaftGroupMember {
         this.environment = environment;
         this.router = new RelayingRaftMessageRouter(self, environment, this::received);
         this.bootstrap = new InitialVotersPaxosDriver(self, settings, environment, this::send);
-        this.recovery = new QuorumRecoveryPolicy(self, settings, environment);
         this.groups = new GroupSuccession(environment);
         this.lease = new ClientSessionLease(settings.leaseMillis(), environment);
         this.client =
@@ -114,6 +88,14 @@ public final class RaftGroupMember {
         this.locks = new LockAcquireReleaseTracker(client, lease, environment);
         this.listings = new ListingClient(self, environment, this::send);
         this.ticker = new Ticker(environment, environment::nanoTime, this::isIdle, this::tick, environment::restEnded);
+        this.switcher = new GroupSwitcher(
+                self,
+                settings,
+                environment,
+                groups,
+                client,
+                locks,
+                new GroupSwitcher.Wiring(this::send, ticker::wake, this::sendKeepAlive, this::hasLeft));
     }
 
     private void sessionEnded(long session) {
@@ -138,8 +120,9 @@ public final class RaftGroupMember {
 
     /** {@return whether the group works, and nothing waits for a tick except the next keep-alive} */
     private boolean isIdle() {
+        RaftReplicaServer voter = switcher.replica();
         return rollCall == null
-                && tokenFloor == 0
+                && switcher.tokenFloor() == 0
                 && groups.rivals().isEmpty()
                 && locks.isIdle()
                 && client.isIdle()
@@ -164,13 +147,12 @@ public final class RaftGroupMember {
         peers = updated;
         before.stream().filter(member -> !members.containsKey(member)).forEach(client::memberLost);
         lease.setLimited(mayBeLedByOldVersion());
-        groups.update(peers);
-        groups.announced().forEach(this::joinGroup);
-        reviewRivals();
+        switcher.update(peers);
+        RaftReplicaServer voter = switcher.replica();
         if (voter != null && !before.containsAll(members.keySet())) {
             voter.observe(candidates(), departed); // a starting member may be waiting for its promotion
         }
-        publish();
+        switcher.publish();
         reviewRollCall();
     }
 
@@ -197,56 +179,17 @@ public final class RaftGroupMember {
         VoterRollCall call = rollCall;
         if (call != null && (isStopped || call.isOver(view()))) {
             rollCall = null;
-            publish();
+            switcher.publish();
             call.done.complete(null);
         }
-    }
-
-    private void reviewRivals() {
-        otherGroup = groups.workingRival();
-        if (otherGroup == null) {
-            return;
-        }
-        // A replica that has only just started gets time to hear from its leader.
-        boolean hasNothingToLose =
-                voter == null || (!voter.hasLog() && unavailableTicks >= GroupSuccession.SETTLE_TICKS);
-        if (hasNothingToLose && !groups.hasLeader()) {
-            abandonGroupFor(otherGroup);
-        }
-        String reason = rivalReason();
-        if (reason != null) {
-            // The other group may have granted the same locks.
-            locks.failAll(reason);
-            client.endSession(client.session());
-        }
-    }
-
-    private @Nullable String rivalReason() {
-        if (group == null || otherGroup == null) {
-            return null;
-        }
-        return groups.hasLeader()
-                ? RaftFailureMessages.twoGroups(group, otherGroup)
-                : RaftFailureMessages.stranded(group, otherGroup);
     }
 
     private boolean mayBeLedByOldVersion() {
         return settings.leaseMillis() > RaftMemberSettings.LEGACY_LEASE_MILLIS
                 && Stream.concat(
                                 peers.live().keySet().stream(),
-                                PeerRaftRoleTable.unreachableVoters(environment, group).stream())
+                                PeerRaftRoleTable.unreachableVoters(environment, switcher.group()).stream())
                         .anyMatch(member -> !environment.describe(member).supportsRaftV2());
-    }
-
-    private void updateClient() {
-        String name = group;
-        if (name != null) {
-            TreeSet<String> voters = new TreeSet<>(peers.voters(name));
-            if (voter != null) {
-                voters.add(self);
-            }
-            client.setGroup(name, List.copyOf(voters));
-        }
     }
 
     /** Handles a message from another member, and drops it if it is malformed. */
@@ -261,18 +204,18 @@ public final class RaftGroupMember {
     }
 
     private void received(RaftMessageRoute from, ConsistentDataMessage message) {
-        RaftReplicaServer node = voter;
+        RaftReplicaServer node = switcher.replica();
         if (message instanceof ConsistentDataMessage.Raft raft) {
             if (node != null
                     && node.self().admission() == raft.admission()
-                    && raft.message().getGroupId().equals(group)) {
+                    && raft.message().getGroupId().equals(switcher.group())) {
                 node.receive(raft.message());
             }
         } else if (message instanceof ConsistentDataMessage.Call call) {
             if (!(call.request().command() instanceof KeepAlive alive) || alive.isLeaving()) {
                 ticker.wake();
             }
-            if (node != null && call.group().equals(group)) {
+            if (node != null && call.group().equals(switcher.group())) {
                 node.serve(from, call.request());
             } else {
                 send(from, new ConsistentDataMessage.Reply(call.request().number(), Outcome.RETRY, null, null));
@@ -285,11 +228,11 @@ public final class RaftGroupMember {
         } else if (message instanceof ConsistentDataMessage.LockGranted granted) {
             locks.granted(granted.session(), granted.requestId(), granted.token());
         } else if (message instanceof ConsistentDataMessage.StartReplica start) {
-            becomeVoter(start.initialVoters(), start.admission(), List.of());
+            switcher.becomeVoter(start.initialVoters(), start.admission());
         } else if (message instanceof ConsistentDataMessage.GroupExists existing) {
-            joinGroup(existing.group());
+            switcher.joinGroup(existing.group());
         } else if (message instanceof ConsistentDataMessage.ListRequest request) {
-            VoterReport report = node != null && node.votes() && request.group().equals(group)
+            VoterReport report = node != null && node.votes() && request.group().equals(switcher.group())
                     ? node.report(request.query(), settings.maxStateBytes())
                     : null;
             send(from, new ConsistentDataMessage.ListReply(request.number(), report));
@@ -301,11 +244,11 @@ public final class RaftGroupMember {
     }
 
     private void receivedBootstrap(String from, ConsistentDataMessage message) {
-        String known = group;
+        String known = switcher.group();
         if (known == null) {
             InitialRaftGroupConfiguration initialVoters = bootstrap.received(from, message);
             if (initialVoters != null) {
-                joinGroup(initialVoters.group());
+                switcher.joinGroup(initialVoters.group());
                 initialVoters
                         .members()
                         .forEach(member -> send(member, new ConsistentDataMessage.StartReplica(initialVoters, 0)));
@@ -314,42 +257,6 @@ public final class RaftGroupMember {
                 || message instanceof ConsistentDataMessage.Accept) {
             send(from, new ConsistentDataMessage.GroupExists(known));
         }
-    }
-
-    /** Joins a group if it is the first, or replaces the current one. */
-    private void joinGroup(String name) {
-        if (groups.mustJoin(name)) {
-            abandonGroupFor(name);
-        }
-    }
-
-    private void abandonGroupFor(String name) {
-        logDiscardedState("to join the group " + name + ", after a restart or a recovery");
-        moveTo(groups.named(name));
-    }
-
-    private void logDiscardedState(String reason) {
-        if (voter != null && voter.hasState()) {
-            environment.error("Discarded this member's copy of the Raft group " + group + " " + reason
-                    + ". Writes that only " + group + " had are lost, even if they were acknowledged."
-                    + " Check the application's data, and restore what is missing");
-        }
-    }
-
-    private void moveTo(GroupSuccession.Group next) {
-        tokenFloor = Math.max(tokenFloor, Math.max(locks.highestToken(), voter == null ? 0 : voter.tokenBound()));
-        ticker.wake();
-        group = next.name();
-        groups.join(next);
-        stopVoting();
-        unavailableTicks = 0;
-        recovery.reset();
-        otherGroup = groups.workingRival();
-        publish();
-        if (tokenFloor != 0) {
-            sendKeepAlive(); // ahead of the lock requests that are queued again next
-        }
-        client.endSession(client.session());
     }
 
     /**
@@ -365,112 +272,29 @@ public final class RaftGroupMember {
         if (hasLeft()) {
             throw new IllegalStateException(RaftFailureMessages.LEFT);
         }
-        List<String> rivalVoters = groups.rivals().isEmpty() ? null : groups.rivalVoters();
-        view().requireRestartable(self, rivalVoters, unavailableTicks * RaftMemberSettings.TICK_MILLIS, allowEmpty);
-        return replaceGroup(groups.next(true), false);
-    }
-
-    private void recoverIfDue(String current) {
-        QuorumRecoveryPolicy.Kind kind = recovery.tick(current, voter, peers, groups, client);
-        if (kind == QuorumRecoveryPolicy.Kind.NONE || hasLeft()) {
-            return;
-        }
-        if (kind == QuorumRecoveryPolicy.Kind.YIELD) {
-            abandonGroupFor(Objects.requireNonNull(groups.workingRival()));
-        } else {
-            GroupSuccession.Group next = groups.next(kind == QuorumRecoveryPolicy.Kind.TIE_BREAK);
-            recovery.log(kind, current, next.name(), replaceGroup(next, true));
-        }
-    }
-
-    /** {@return whether the new group has maps or counters} */
-    private boolean replaceGroup(GroupSuccession.Group next, boolean isAutomatic) {
-        RaftReplicaServer former = voter;
-        List<List<StateMachineSnapshotEntry>> exportedState = former == null ? List.of() : former.stopAndExport();
-        moveTo(next);
-        becomeVoter(new InitialRaftGroupConfiguration(next.name(), List.of(self)), 0, exportedState);
-        if (isAutomatic && voter != null) {
-            voter.awaitSecondVoter();
-        }
-        return exportedState.stream()
-                .flatMap(List::stream)
-                .anyMatch(item -> item instanceof MapEntry
-                        || item instanceof Counter);
-    }
-
-    private void becomeVoter(
-            InitialRaftGroupConfiguration initialVoters,
-            long admission,
-            List<List<StateMachineSnapshotEntry>> exportedState) {
-        joinGroup(initialVoters.group());
-        if (admission <= lastAdmissions.getOrDefault(initialVoters.group(), -1L)
-                || !initialVoters.group().equals(group)
-                || gracefulLeave != null) {
-            return; // starting the same voter twice would lose its votes and its log
-        }
-        lastAdmissions.put(initialVoters.group(), admission);
-        if (lastAdmissions.size() > MAX_FORMER_GROUPS) {
-            lastAdmissions.remove(lastAdmissions.keySet().iterator().next());
-        }
-        stopVoting();
-        RaftReplicaServer node = new RaftReplicaServer(
-                initialVoters, new VoterId(self, admission), settings, environment, this::send, ticker::wake);
-        ticker.wake();
-        node.start(exportedState);
-        voter = node;
-        publish();
-    }
-
-    private void stopVoting() {
-        RaftReplicaServer node = voter;
-        voter = null;
-        if (node != null) {
-            node.stop();
-            publish();
-        }
-    }
-
-    private void publish() {
-        GroupSuccession.Group own = groups.own();
-        if (own != null && !own.superseded().isEmpty() && !own.equals(publishedGroup)) {
-            publishedGroup = own;
-            environment.publishSuperseded(own); // first, so that nobody takes the new group for a rival
-        }
-        RaftReplicaServer node = voter;
-        String role = node == null || !node.votes()
-                ? ""
-                : self.equals(node.leader())
-                        ? RaftGroupMembershipAnnouncement.LEADER
-                        : RaftGroupMembershipAnnouncement.VOTER;
-        String text = group == null ? "" : group + role;
-        if (!text.equals(published)) {
-            published = text;
-            environment.publish(text);
-        }
-        updateClient();
+        return switcher.restart(view(), allowEmpty);
     }
 
     private void tick(long number) {
         lease.tick();
         locks.tick();
-        groups.tick(voter != null && self.equals(voter.leader()));
-        reviewRivals();
+        switcher.tick();
         SortedSet<String> members = candidates();
-        String current = group;
+        String current = switcher.group();
         if (current == null) {
             bootstrap.tick(members);
         } else {
-            recoverIfDue(current);
+            switcher.recoverIfDue(current);
         }
-        RaftReplicaServer node = voter;
+        RaftReplicaServer node = switcher.replica();
         if (node != null) {
             node.tick(members, peers.gone());
             if (node.isRemoved()) {
-                stopVoting();
+                switcher.stopVoting();
             }
-            publish(); // it may have been elected
+            switcher.publish(); // it may have been elected
         }
-        boolean isKnownToLeader = client.session() != 0 || voter != null || tokenFloor != 0;
+        boolean isKnownToLeader = client.session() != 0 || switcher.replica() != null || switcher.tokenFloor() != 0;
         boolean isUrgent = lease.awaitsConfirmation() || gracefulLeave != null;
         int interval = isResting() && client.session() == 0 ? TICKS_BETWEEN_CHECKS : Ticker.TICKS_BETWEEN_KEEP_ALIVES;
         if (isKnownToLeader && (number % interval == 0 || isUrgent)) {
@@ -478,7 +302,7 @@ public final class RaftGroupMember {
         }
         client.tick();
         probeVoters();
-        unavailableTicks = view().trouble() == null ? 0 : unavailableTicks + 1;
+        switcher.countOutage(view());
         client.endSilentSession(2 * settings.leaseMillis() / RaftMemberSettings.TICK_MILLIS);
         closeSessionIfDue(); // also one that was still being opened when this member began to leave
         stopIfReleased();
@@ -495,13 +319,14 @@ public final class RaftGroupMember {
         if (gracefulLeave == null || isStopped) {
             return;
         }
+        RaftReplicaServer voter = switcher.replica();
         boolean isReleased = (voter == null || isLastMember(voter)) && client.session() == 0;
 
         if (isReleased || gracefulLeave.isOverdue(environment.nanoTime(), client)) {
             hasLeaveTimedOut = !isReleased;
             boolean hasNoSuccessor = candidates().size() == 1 || !groups.hasLeader();
             if (hasNoSuccessor && !groups.rivals().isEmpty()) {
-                logDiscardedState("because it stopped, while other members belong to " + groups.rivals());
+                switcher.logDiscardedState("because it stopped, while other members belong to " + groups.rivals());
             } else if (candidates().size() == 1 && voter != null && voter.hasData()) {
                 environment.warn("This member leaves although consistent maps and counters may be lost: it knows no"
                         + " reachable member that can take its vote. This is normal when the whole cluster stops;"
@@ -534,11 +359,11 @@ public final class RaftGroupMember {
     }
 
     private void sendKeepAlive() {
-        RaftReplicaServer node = voter;
+        RaftReplicaServer node = switcher.replica();
         long admission = node == null ? 0 : node.self().admission();
         long session = client.session();
-        long floor = tokenFloor;
-        String sentIn = group;
+        long floor = switcher.tokenFloor();
+        String sentIn = switcher.group();
         client.callUrgently(new KeepAlive(self, admission, gracefulLeave != null, locks.heldCount(), floor))
                 .thenAccept(response -> {
                     if (response.isSessionAlive()) {
@@ -546,11 +371,9 @@ public final class RaftGroupMember {
                     } else {
                         client.endSession(session);
                     }
-                    if (floor == tokenFloor && Objects.equals(sentIn, group)) {
-                        tokenFloor = 0;
-                    }
-                    if (!response.isReplica() && node != null && node == voter) {
-                        stopVoting(); // it was removed without being notified
+                    switcher.floorConfirmed(sentIn, floor);
+                    if (!response.isReplica() && node != null && node == switcher.replica()) {
+                        switcher.stopVoting(); // it was removed without being notified
                     }
                 });
     }
@@ -587,6 +410,7 @@ public final class RaftGroupMember {
 
     /** {@return the size of the maps and counters in this member's copy of the state, or 0 if it has none} */
     public long stateBytes() {
+        RaftReplicaServer voter = switcher.replica();
         return voter == null ? 0 : voter.bytes();
     }
 
@@ -626,22 +450,24 @@ public final class RaftGroupMember {
         if (hasLeft()) {
             return RaftFailureMessages.LEFT;
         }
-        return rivalReason();
+        return switcher.rivalReason();
     }
 
     /** {@return the group as this member sees it} */
     public LocalRaftGroupView view() {
+        RaftReplicaServer voter = switcher.replica();
         RaftReplicaServer node = voter != null && voter.votes() ? voter : null;
-        String leader = node == null ? peers.leader(group) : node.leader();
+        String leader = node == null ? peers.leader(switcher.group()) : node.leader();
         if (leader == null && client.isForwarding()) {
             leader = client.leader();
         }
         String trouble = unavailableReason();
         if (trouble == null && (leader == null || client.isSilentFor(RaftGroupClient.TIMEOUT_NANOS))) {
-            trouble = group == null ? bootstrap.describeWait() : RaftFailureMessages.NO_QUORUM;
+            trouble = switcher.group() == null ? bootstrap.describeWait() : RaftFailureMessages.NO_QUORUM;
         }
-        List<String> voters = node == null ? peers.voters(group) : node.voters();
-        return new LocalRaftGroupView(group, leader, voters, node != null, otherGroup, refused, trouble);
+        List<String> voters = node == null ? peers.voters(switcher.group()) : node.voters();
+        return new LocalRaftGroupView(
+                switcher.group(), leader, voters, node != null, switcher.otherGroup(), refused, trouble);
     }
 
     /** {@return warnings about risks that do not stop operations} */
@@ -675,7 +501,7 @@ public final class RaftGroupMember {
             ticker.wake();
             locks.failAll(RaftFailureMessages.LEFT);
             closeSessionIfDue();
-            if (voter != null) {
+            if (switcher.replica() != null) {
                 sendKeepAlive();
             }
             stopIfReleased();
@@ -701,7 +527,7 @@ public final class RaftGroupMember {
         if (!isStopped) {
             isStopped = true;
             ticker.stop();
-            stopVoting();
+            switcher.stopVoting();
             locks.failAll(RaftFailureMessages.LEFT);
             client.stop();
             listings.stop();
