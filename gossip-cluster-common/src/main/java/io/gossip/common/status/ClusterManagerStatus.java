@@ -88,7 +88,7 @@ public record ClusterManagerStatus(
      * kinds.
      */
     public enum Kind {
-        /** This member is joining, or lacks map writes of a member that has all of its own. */
+        /** This member is joining, is slow to catch up after a pause, or lacks map writes of a member that has all of its own. */
         MISSING_DATA(Severity.DOWN),
         /** This member's control keys, such as its event bus registrations, are rejected by members that sign their state, or by the full state of a cluster of one. */
         CONTROL_KEYS_REJECTED(Severity.DOWN),

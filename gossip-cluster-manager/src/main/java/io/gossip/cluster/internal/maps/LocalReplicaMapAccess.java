@@ -199,11 +199,7 @@ public final class LocalReplicaMapAccess {
 
     private Future<Void> publish(VersionedMapEntry entry, ClusterAccess access) {
         try {
-            return fallbackWrites.await(maps.fallback()
-                    .publish(
-                            entry,
-                            (key, value) -> maps.published(
-                                    access.setReserved(key, value).version())));
+            return fallbackWrites.await(maps.publish(entry, access));
         } catch (FallbackBudgetExceededException | RefusedWriteException rejected) {
             // The message of a rejection may quote the key, and that of a web session is a secret.
             statusRecorder.rejectedWrite(0);

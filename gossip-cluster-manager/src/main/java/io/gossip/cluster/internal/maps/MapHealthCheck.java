@@ -24,6 +24,9 @@ public final class MapHealthCheck {
 
     private static final long UNREACHABLE_REPORT_MILLIS = 60_000;
 
+    /** Catching up after a pause usually takes a few round trips, which must not make readiness flap. */
+    private static final long RESYNC_NOTICE_MILLIS = 2_000;
+
     private MapHealthCheck() {}
 
     /** {@return the current problems} {@code rejectedGrowth} is the size of a recently rejected write, or 0. */
@@ -31,7 +34,12 @@ public final class MapHealthCheck {
         MapReplicator replicator = maps.replica();
         List<Problem> problems = new ArrayList<>();
         List<NodeIdentity> ahead = replicator.status().peersAhead();
-        if (!ahead.isEmpty()) {
+        if (replicator.resyncingForMillis() >= RESYNC_NOTICE_MILLIS) {
+            problems.add(new Problem(
+                    Kind.MISSING_DATA,
+                    "This member was paused, and its map operations wait until it has caught up with the others."
+                            + " If this lasts or repeats, check its GC pauses and the TCP peer port (peer-port)"));
+        } else if (!ahead.isEmpty()) {
             problems.add(new Problem(
                     replicator.isBehind() ? Kind.MISSING_DATA : Kind.CATCHING_UP,
                     "This member is catching up with map writes of " + MemberNamesAbbreviator.of(ahead)

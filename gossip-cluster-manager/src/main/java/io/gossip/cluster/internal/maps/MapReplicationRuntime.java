@@ -7,10 +7,12 @@ import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
 import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
+import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.status.ControlKeyWriter;
 import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
+import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
@@ -61,13 +63,12 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private final LocalMapEntryStore store;
     private final MapReplicator replica;
     private final MapToGossipFallbackCoordinator fallback;
+    private final FallbackAnnouncer announcer;
     private final PeerPortReplicationConnector connections;
 
     private TimerHandle ticker = TimerHandle.NONE;
     private long fallbackBudgetBytes;
     private long fallbackVersion;
-    private Optional<String> announcedUnreachable = Optional.empty();
-    private Optional<String> announcedPublished = Optional.empty();
     private boolean isStepScheduled;
     private boolean isReady;
     private boolean isSealed;
@@ -102,6 +103,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         replica = new MapReplicator(node.self(), store, this, new SplittableRandom(environment.newRandomSeed()));
         fallback = new MapToGossipFallbackCoordinator(
                 peer(members.self()), others, store, replica, this, this::fallbackBudgetBytes);
+        announcer = new FallbackAnnouncer(node, controlKeys, replica, fallback, store.limitBytes());
         connections = new PeerPortReplicationConnector(
                 context, replica, this::member, keys, this::nowMillis, statusRecorder.log());
     }
@@ -111,8 +113,13 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         ticker = TimerHandleFactory.setTimer(context, MapReplicator.TICK_MILLIS, this::tick);
         return NodeInternals.of(node)
                 .openStreams(connections)
-                .compose(port -> node.withState(access -> controlKeys.set(
-                        access, ReplicationGossipKeys.ENDPOINT_KEY, Optional.of(connections.open(port.orElse(null))))))
+                .compose(port -> node.withState(access -> {
+                    FallbackAnnouncer.announceCapability(access);
+                    return controlKeys.set(
+                            access,
+                            ReplicationGossipKeys.ENDPOINT_KEY,
+                            Optional.of(connections.open(port.orElse(null))));
+                }))
                 .mapEmpty();
     }
 
@@ -232,7 +239,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
             fallbackBudgetBytes = MapByteBudgetCalculator.fallbackBytes(node.options(), environment.maxHeapBytes());
         }
         scheduleStep();
-        announce();
+        announcer.review();
     }
 
     /** {@link #isUpToDate} reads in the opposite order, so it never pairs a new wall time with an old monotonic one. */
@@ -251,20 +258,12 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         return absent.identities();
     }
 
-    private void announce() {
-        List<NodeIdentity> peers = replica.status().unreachablePeers();
-        Optional<String> unreachable = peers.isEmpty()
-                ? Optional.empty()
-                : Optional.of(ReplicationGossipKeys.unreachableValue(peers, store.limitBytes()));
-        if (!unreachable.equals(announcedUnreachable)) {
-            announcedUnreachable = unreachable;
-            controlKeys.setLater(ReplicationGossipKeys.UNREACHABLE_KEY, unreachable);
-        }
-        Optional<String> published = fallback.publishedValue();
-        if (!published.equals(announcedPublished)) {
-            announcedPublished = published;
-            controlKeys.setLater(ReplicationGossipKeys.PUBLISHED_KEY, published);
-        }
+    /** Publishes a write through the fallback, as {@link MapToGossipFallbackCoordinator#publish} describes. */
+    long publish(VersionedMapEntry entry, ClusterAccess access) {
+        long version = fallback.publish(
+                entry, (key, value) -> published(access.setReserved(key, value).version()));
+        announcer.entriesChanged(access);
+        return version;
     }
 
     private void scheduleStep() {
@@ -287,6 +286,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
                                 (key, value) ->
                                         published(access.setReserved(key, value).version()),
                                 isComplete);
+                        announcer.entriesChanged(access);
                     } catch (RuntimeException failure) {
                         logFailedStep(failure);
                     }
@@ -316,7 +316,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     }
 
     /** Records the version of the gossip state that has the latest map entry, and returns it. */
-    long published(long version) {
+    private long published(long version) {
         fallbackVersion = Math.max(fallbackVersion, version);
         return version;
     }

@@ -63,6 +63,7 @@ final class MapStoreGossipSynchronizer {
 
     private boolean hasRejectedImport;
     private boolean publishesRemovals;
+    private boolean keepsCopies;
 
     MapStoreGossipSynchronizer(
             GossipedReplicationPeerInfo self,
@@ -115,6 +116,11 @@ final class MapStoreGossipSynchronizer {
         publishesRemovals = value;
     }
 
+    /** Sets whether this member keeps publishing the keys that others have taken over, as {@link SyncRequests} require. */
+    void setKeepsCopies(boolean value) {
+        keepsCopies = value;
+    }
+
     void importAll(GossipedReplicationPeerInfo publisher) {
         copies.forEach(publisher, this::importEntry);
     }
@@ -164,15 +170,22 @@ final class MapStoreGossipSynchronizer {
         return isDue;
     }
 
+    long checksum(GossipedReplicationPeerInfo publisher) {
+        return copies.checksum(publisher);
+    }
+
     boolean isPublishing() {
         return copies.isPublisher(self);
     }
 
     boolean hasRedundantCopies() {
-        return !redundant.isEmpty();
+        return !keepsCopies && !redundant.isEmpty();
     }
 
     void dropRedundantCopies(GossipKeyWriter gossip) {
+        if (keepsCopies) {
+            return;
+        }
         for (QualifiedMapKey key : redundant) {
             if (isRedundant(key)) {
                 withdraw(key, gossip);
@@ -291,7 +304,7 @@ final class MapStoreGossipSynchronizer {
         VersionedMapEntry entry = store.get(key);
         try {
             if (isRedundant(key)) {
-                return withdraw(key, gossip);
+                return keepsCopies ? Result.UNCHANGED : withdraw(key, gossip);
             }
             return entry != null && entry.valueAt(clock.nowMillis()) != null
                     ? reconcileValue(entry, selector, gossip)
@@ -342,7 +355,10 @@ final class MapStoreGossipSynchronizer {
         // Older tombstones are kept for absent members without a time limit, and would fill the gossip state.
         boolean isRecent = tombstone != null
                 && clock.nowMillis() - tombstone.expiresAtMillis() < LocalMapEntryStore.TOMBSTONE_MILLIS;
-        if (isRecent && tombstone != null && tombstone.isRemoval() && publishesRemovals) {
+        if (isRecent
+                && tombstone != null
+                && tombstone.isRemoval()
+                && (publishesRemovals || (keepsCopies && own != null))) {
             GossipEncodedMapEntry removal = GossipEncodedMapEntry.removal(tombstone.timestamp());
             if (!isPublished(copiesSince(key, removal)) && (own != null || fitsOptionalRemoval(key, removal))) {
                 try {

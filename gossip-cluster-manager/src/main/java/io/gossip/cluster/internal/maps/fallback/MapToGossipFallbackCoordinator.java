@@ -11,8 +11,10 @@ import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Such a member runs release 0.2, or it and this member both report that TCP does not connect them. Requiring its
  * report shows that it is alive, so a crash or a full partition does not copy the store into gossip. While the fallback
  * is active, each write is also published, and a scan in small steps publishes this member's share of the older entries.
- * Soon after the last such member has gone, the scan deletes the keys.
+ * Soon after the last such member has gone, the scan deletes the keys. {@link SyncRequests} tell a reader when it has all entries.
  *
  * <p>The limits of the fallback apply to writes only while a reader has completed its join. Until then, a write that does
  * not fit is left out like an older entry, which fails that member's join instead of the write.
@@ -47,6 +49,7 @@ public final class MapToGossipFallbackCoordinator {
     private final MapReplicator replicator;
     private final MapReplicatorEnvironment clock;
     private final MapStoreGossipSynchronizer entries;
+    private final SyncRequests requests = new SyncRequests();
 
     private Set<NodeIdentity> readers = Set.of();
     private Set<NodeIdentity> present = Set.of();
@@ -93,6 +96,13 @@ public final class MapToGossipFallbackCoordinator {
         if (key != null) {
             entries.changed(publisher, key, value);
             hasProgress = true;
+            long request = replicator.syncRequest();
+            if (request != 0
+                    && readers.contains(publisher.identity())
+                    && publisher.supportsSyncRequests()
+                    && !publisher.hasRespondedTo(self.identity(), request)) {
+                replicator.syncByGossipAdvanced();
+            }
         }
     }
 
@@ -115,6 +125,10 @@ public final class MapToGossipFallbackCoordinator {
 
     /** Determines which members need the fallback, and starts a scan if the members have changed. */
     public void review() {
+        // A reader that was declared dead during a pause would give up before this member has tried to connect for 5 s.
+        others.stream()
+                .filter(member -> member.isReady() && member.syncRequestTo(self.identity()) != 0)
+                .forEach(member -> replicator.presumeUnreachable(member.identity()));
         List<NodeIdentity> unreachable = replicator.status().unreachablePeers();
         Set<NodeIdentity> nowPresent = new HashSet<>(Set.of(self.identity()));
         Set<NodeIdentity> nowReaders = new HashSet<>();
@@ -138,6 +152,7 @@ public final class MapToGossipFallbackCoordinator {
             servedReaders = Set.of();
             omitted = 0;
         } else if (!nowReaders.isEmpty() && !(nowReaders.equals(readers) && nowPresent.equals(present))) {
+            requests.cancelScan(); // the shares have changed
             startScan();
         } else if (bucketsLeft == 0 && now >= nextScanMillis && (isActive() || entries.isPublishing())) {
             startScan();
@@ -153,6 +168,46 @@ public final class MapToGossipFallbackCoordinator {
         if (entries.retryRejectedImports()) {
             others.stream().filter(GossipedReplicationPeerInfo::isPresent).forEach(entries::importAll);
         }
+        reviewRequests();
+        reviewResponses();
+    }
+
+    private void reviewRequests() {
+        Map<NodeIdentity, Long> open = new HashMap<>();
+        for (GossipedReplicationPeerInfo member : others) {
+            if (readers.contains(member.identity()) && member.syncRequestTo(self.identity()) != 0) {
+                open.put(member.identity(), member.syncRequestTo(self.identity()));
+            }
+        }
+        requests.setOpen(open);
+        entries.setKeepsCopies(!open.isEmpty());
+        if (bucketsLeft == 0 && requests.beginScan(this::areSharesPublishedFor)) {
+            startScan();
+        }
+    }
+
+    private boolean areSharesPublishedFor(NodeIdentity reader) {
+        List<NodeIdentity> sharing = publishingPeers(Set.of(reader));
+        return others.stream()
+                .filter(member -> sharing.contains(member.identity()))
+                .allMatch(member -> member.hasPublishedFor(reader, present));
+    }
+
+    /** One match of the checksum suffices, because later writes keep changing it. */
+    private void reviewResponses() {
+        long request = replicator.syncRequest();
+        for (GossipedReplicationPeerInfo member : others) {
+            if (request == 0 || !member.hasRespondedTo(self.identity(), request)) {
+                replicator.setSyncedByGossip(member.identity(), false);
+            } else if (member.hasPublishedChecksum(entries.checksum(member))) {
+                replicator.setSyncedByGossip(member.identity(), true);
+            }
+        }
+    }
+
+    /** {@return the sync requests that {@link #publishedValue} responds to; not to be modified} */
+    public Map<NodeIdentity, Long> fulfilledRequests() {
+        return requests.fulfilled();
     }
 
     /** Publishes the recent removals too, because the readers need them against the values of members that are absent. */
@@ -214,7 +269,8 @@ public final class MapToGossipFallbackCoordinator {
     public Optional<String> publishedValue() {
         return servedReaders.isEmpty()
                 ? Optional.empty()
-                : Optional.of(ReplicationGossipKeys.publishedValue(omitted, servedView, servedReaders));
+                : Optional.of(ReplicationGossipKeys.publishedValue(omitted, servedView, servedReaders)
+                        + ReplicationGossipKeys.responseSuffix(requests.fulfilled(), entries.checksum(self)));
     }
 
     /**
@@ -251,9 +307,9 @@ public final class MapToGossipFallbackCoordinator {
     public void step(GossipKeyWriter gossip, boolean isComplete) {
         entries.dropRedundantCopies(gossip);
         // A leaving member leaves no share to the others, because it cannot tell whether they have its entries.
-        OrphanedEntryPublisherSelector selector = isLeaving
+        OrphanedEntryPublisherSelector selector = isLeaving || requests.isScanning()
                 ? new OrphanedEntryPublisherSelector(self.identity(), List.of(), List.of())
-                : new OrphanedEntryPublisherSelector(self.identity(), others, publishingPeers());
+                : new OrphanedEntryPublisherSelector(self.identity(), others, publishingPeers(readers));
         for (QualifiedMapKey key : entries.takeContradictedKeys()) {
             if (isActive()) {
                 entries.reconcile(key, selector, isComplete, gossip);
@@ -279,15 +335,16 @@ public final class MapToGossipFallbackCoordinator {
         if (bucketsLeft == 0) {
             servedReaders = readers;
             servedView = present;
+            requests.completeScan();
             omitted = omittedInScan;
             nextScanMillis = clock.nowMillis() + SCAN_INTERVAL_MILLIS;
         }
     }
 
-    /** {@return the peers that are in sync with this member and serve one of its readers too} */
-    private List<NodeIdentity> publishingPeers() {
+    /** {@return the peers that are in sync with this member and serve one of the given readers too} */
+    private List<NodeIdentity> publishingPeers(Set<NodeIdentity> someReaders) {
         Set<GossipedReplicationPeerInfo> served = others.stream()
-                .filter(member -> readers.contains(member.identity()))
+                .filter(member -> someReaders.contains(member.identity()))
                 .collect(Collectors.toSet());
         List<NodeIdentity> lagging = replicator.status().laggingPeers();
         return replicator.status().synchronizedPeers().stream()

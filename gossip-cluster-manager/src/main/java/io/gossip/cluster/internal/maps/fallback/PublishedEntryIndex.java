@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.maps.fallback;
 import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
+import io.gossip.cluster.internal.maps.store.ReplicationHashFunctions;
 import io.gossip.core.identity.Utf8;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ final class PublishedEntryIndex {
     private final Map<Integer, Map<QualifiedMapKey, List<Copy>>> buckets = new HashMap<>();
     private final Map<GossipedReplicationPeerInfo, Long> bytesByPublisher = new HashMap<>();
     private final Map<GossipedReplicationPeerInfo, Long> removalBytesByPublisher = new HashMap<>();
+    private final Map<GossipedReplicationPeerInfo, Long> checksums = new HashMap<>();
 
     static long bytesOf(QualifiedMapKey key, GossipEncodedMapEntry entry) {
         return (long) OVERHEAD_BYTES + Utf8.length(key.map()) + Utf8.length(key.key()) + Utf8.length(entry.text());
@@ -52,9 +54,11 @@ final class PublishedEntryIndex {
         List<Copy> copies = new ArrayList<>();
         long change = 0;
         long removalChange = 0;
+        long checksumChange = 0;
         for (Copy copy : of(key)) {
             if (copy.publisher().equals(publisher)) {
                 change -= bytesOf(key, copy.entry());
+                checksumChange -= checksumOf(key, copy.entry());
                 removalChange -= copy.entry().isRemoval() ? bytesOf(key, copy.entry()) : 0;
             } else {
                 copies.add(copy);
@@ -63,6 +67,7 @@ final class PublishedEntryIndex {
         if (entry != null) {
             copies.add(new Copy(publisher, entry));
             change += bytesOf(key, entry);
+            checksumChange += checksumOf(key, entry);
             removalChange += entry.isRemoval() ? bytesOf(key, entry) : 0;
         }
         if (bytesByPublisher.merge(publisher, change, Long::sum) == 0) {
@@ -71,6 +76,9 @@ final class PublishedEntryIndex {
         if (removalBytesByPublisher.merge(publisher, removalChange, Long::sum) == 0) {
             removalBytesByPublisher.remove(publisher);
         }
+        if (checksums.merge(publisher, checksumChange, Long::sum) == 0) {
+            checksums.remove(publisher);
+        }
         Map<QualifiedMapKey, List<Copy>> bucket = buckets.computeIfAbsent(key.bucket(), index -> new HashMap<>());
         if (!copies.isEmpty()) {
             bucket.put(key, List.copyOf(copies));
@@ -78,6 +86,17 @@ final class PublishedEntryIndex {
             bucket.remove(key);
             buckets.remove(key.bucket(), Map.of());
         }
+    }
+
+    /** Part of the protocol. */
+    private static long checksumOf(QualifiedMapKey key, GossipEncodedMapEntry entry) {
+        long version = ReplicationHashFunctions.mix(2 * entry.timestamp() + (entry.isRemoval() ? 1 : 0));
+        return ReplicationHashFunctions.add(ReplicationHashFunctions.add(version, key.map()), key.key());
+    }
+
+    /** {@return a checksum of the keys and versions that a member publishes} */
+    long checksum(GossipedReplicationPeerInfo publisher) {
+        return checksums.getOrDefault(publisher, 0L);
     }
 
     boolean isPublisher(GossipedReplicationPeerInfo member) {

@@ -5,6 +5,7 @@ import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Endpoin
 import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Published;
 import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Unreachable;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
@@ -30,6 +31,8 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
             new Member.Key<>(ReplicationGossipKeys.UNREACHABLE_KEY, Unreachable::parse);
     private static final Member.Key<Published> PUBLISHED =
             new Member.Key<>(ReplicationGossipKeys.PUBLISHED_KEY, Published::parse);
+    private static final Member.Key<Boolean> CAN_SYNC =
+            new Member.Key<>(ReservedKeys.CAN, ReplicationGossipKeys::hasSyncCapability);
 
     /** {@return whether an event may have changed which members replicate the maps, or how} */
     public static boolean isChangedBy(MemberEvent event) {
@@ -97,6 +100,25 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
     /** {@return whether the member has published its share for a reader; shares add up only if the views are equal} */
     public boolean hasPublishedFor(NodeIdentity reader, Collection<NodeIdentity> view) {
         return member.announced(PUBLISHED).isFor(reader, view);
+    }
+
+    /** {@return whether the member responds to sync requests} Release 0.4 does not. */
+    public boolean supportsSyncRequests() {
+        return member.announced(CAN_SYNC);
+    }
+
+    /** {@return the member's open {@linkplain MapReplicator#syncRequest sync request} to another one; 0 for none} */
+    public long syncRequestTo(NodeIdentity other) {
+        return cannotReach(other) ? member.announced(UNREACHABLE).request() : 0;
+    }
+
+    public boolean hasRespondedTo(NodeIdentity reader, long request) {
+        return member.announced(PUBLISHED).respondsTo(reader, request);
+    }
+
+    /** {@return whether the member's responses state this checksum of its published entries} */
+    public boolean hasPublishedChecksum(long checksum) {
+        return member.announced(PUBLISHED).hasChecksum(checksum);
     }
 
     public boolean hasOmittedEntries() {

@@ -41,6 +41,9 @@ public final class MapReplicator {
     /** The time without progress after which a member that has paused serves what it has. */
     private static final long RESYNC_TIMEOUT_MILLIS = 5_000;
 
+    /** Gossip does not tell a backlog from new writes, so its entries count as progress only for this time after a pause. */
+    private static final long GOSSIP_PROGRESS_MILLIS = 30_000;
+
     /** The time after a pause in which a peer can report that it has become ready meanwhile. */
     private static final long READY_NOTICE_MILLIS = 1_000;
 
@@ -79,6 +82,11 @@ public final class MapReplicator {
     private boolean hasFullCopy;
     private boolean isFlushScheduled;
     private boolean isResyncing;
+    private long lastSyncRequest;
+    /** The first sync request after the latest pause. */
+    private long firstSyncRequest;
+
+    private long resyncStartMillis;
     private long resumedAtMillis;
     private long resyncProgressMillis;
     private final SuspendDetector suspends;
@@ -194,6 +202,52 @@ public final class MapReplicator {
         if (peer != null) {
             peer.markReady();
             peer.setGossipedLimit(limitBytes);
+        }
+    }
+
+    /**
+     * {@return the number with which this member asks for the entries of the peers that it cannot connect to; 0 if it needs
+     * none} Each pause changes the number, so a response that waited during the pause does not count.
+     */
+    public long syncRequest() {
+        return isResyncing ? lastSyncRequest : 0;
+    }
+
+    private void renewSyncRequest() {
+        lastSyncRequest++;
+        peers.values().forEach(peer -> peer.setSyncedByGossip(false));
+    }
+
+    /** Entries can pass from one publisher to another until all have seen a request, and so be in none of the responses. */
+    private boolean needsSecondSyncRequest() {
+        return lastSyncRequest == firstSyncRequest
+                && peers.values().stream()
+                                .filter(PeerAckAndBackoffState::isSyncedByGossip)
+                                .count()
+                        > 1;
+    }
+
+    /** Sets whether the gossip fallback has delivered a peer's entries for the current {@link #syncRequest}. */
+    public void setSyncedByGossip(NodeIdentity identity, boolean isSynced) {
+        PeerAckAndBackoffState peer = peers.get(identity);
+        if (peer != null) {
+            peer.setSyncedByGossip(isSynced);
+        }
+    }
+
+    /** Records that an entry has arrived from a peer whose response to the {@link #syncRequest} is still to come. */
+    public void syncByGossipAdvanced() {
+        long now = runningMillis();
+        if (now - resumedAtMillis < GOSSIP_PROGRESS_MILLIS) {
+            resyncProgressMillis = now;
+        }
+    }
+
+    /** Takes a peer's word that the two cannot connect, unless they are connected. */
+    public void presumeUnreachable(NodeIdentity identity) {
+        PeerAckAndBackoffState peer = peers.get(identity);
+        if (peer != null) {
+            peer.presumeUnreachable(runningMillis());
         }
     }
 
@@ -446,6 +500,9 @@ public final class MapReplicator {
         runningAtTickMillis = runningAt(monotonicMillis);
         long suspendedMillis = suspends.advance(monotonicMillis, wallMillis);
         if (hasPaused(monotonicMillis, wallMillis)) {
+            renewSyncRequest();
+            firstSyncRequest = lastSyncRequest;
+            resyncStartMillis = isResyncing ? resyncStartMillis : runningAtTickMillis;
             isResyncing = isReady;
             resumedAtMillis = runningAtTickMillis;
             status.links().forEach(ReplicationProtocolHandler::resumed);
@@ -478,7 +535,10 @@ public final class MapReplicator {
     private void checkResync(long now) {
         List<NodeIdentity> remaining = status.peersToCatchUpWith(now - resumedAtMillis < READY_NOTICE_MILLIS);
         resyncProgressMillis = Math.max(resyncProgressMillis, status.lastCatchUpMillis());
-        if (remaining.isEmpty() || status.isOverCapacity()) {
+        if (remaining.isEmpty() && needsSecondSyncRequest()) {
+            renewSyncRequest();
+            resyncProgressMillis = now;
+        } else if (remaining.isEmpty() || status.isOverCapacity()) {
             isResyncing = false;
         } else if (now - Math.max(resumedAtMillis, resyncProgressMillis) > RESYNC_TIMEOUT_MILLIS) {
             isResyncing = false;
@@ -492,6 +552,11 @@ public final class MapReplicator {
      */
     public long upToDateUntilMillis() {
         return isResyncing ? Long.MIN_VALUE : lastTickMillis + PAUSE_MILLIS;
+    }
+
+    /** {@return the running time for which this member has served nothing, over one pause or several; 0 if it serves} */
+    public long resyncingForMillis() {
+        return isResyncing ? runningMillis() - resyncStartMillis : 0;
     }
 
     /** {@return the same limit as {@link #upToDateUntilMillis} on the wall clock, which also advances in a suspend} */

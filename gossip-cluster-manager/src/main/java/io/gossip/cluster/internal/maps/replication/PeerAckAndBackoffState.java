@@ -22,6 +22,7 @@ final class PeerAckAndBackoffState {
     private long nextConnectMillis;
     private long disconnectedAtMillis;
     private long heardAtMillis;
+    private boolean isSyncedByGossip;
 
     private boolean isAwaited;
     private boolean wasAwaited;
@@ -113,6 +114,20 @@ final class PeerAckAndBackoffState {
     /** {@return whether the peer is live, but has had no connection for {@link PeerSyncStatusView#UNREACHABLE_MILLIS}} */
     boolean isUnreachable(long nowMillis) {
         return isLive && disconnectedForMillis(nowMillis) >= PeerSyncStatusView.UNREACHABLE_MILLIS;
+    }
+
+    /** Ends the wait for a connection, if there is none. */
+    void presumeUnreachable(long nowMillis) {
+        disconnectedAtMillis = Math.min(disconnectedAtMillis, nowMillis - PeerSyncStatusView.UNREACHABLE_MILLIS);
+    }
+
+    /** {@return whether the gossip fallback has delivered the peer's entries for this member's open sync request} */
+    boolean isSyncedByGossip() {
+        return isSyncedByGossip;
+    }
+
+    void setSyncedByGossip(boolean isSynced) {
+        isSyncedByGossip = isSynced;
     }
 
     /** {@return whether gossip has declared the peer dead, and its connection does not show otherwise} */

@@ -42,6 +42,7 @@ public final class PeerSyncStatusView {
     List<NodeIdentity> peersToCatchUpWith(boolean includesJoining) {
         return select(peer -> peer.isLive()
                 && (peer.isReady() || includesJoining)
+                && !peer.isSyncedByGossip()
                 && !linkIs(peer, ReplicationProtocolHandler::isCaughtUp));
     }
 

@@ -6,6 +6,7 @@ import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,14 +21,20 @@ public final class ReplicationGossipKeys {
     /** The protocol version, the peer port (0 for none) and, with signed state, a public key for the connections. */
     public static final String ENDPOINT_KEY = EventBusReservedKeys.NODE + "-maps";
 
-    /** The members that the writer cannot reach over TCP, and its limit, which they would learn from the connection. */
+    /**
+     * The members that the writer cannot reach over TCP, its limit, which they would learn from the connection, and its
+     * {@linkplain MapReplicator#syncRequest sync request}.
+     */
     public static final String UNREACHABLE_KEY = EventBusReservedKeys.NODE + "-unreachable";
 
     /**
      * The number of entries that did not fit into gossip, a hash of the members that the writer saw when it determined
-     * its share of the entries, and the members for which it published that share.
+     * its share of the entries, and the members for which it published that share. Its responses to sync requests follow.
      */
     public static final String PUBLISHED_KEY = EventBusReservedKeys.NODE + "-published";
+
+    /** The word in {@code gossip:can} of a member that responds to sync requests. */
+    public static final String SYNC_CAPABILITY = "map-sync";
 
     private static final String PROTOCOL_VERSION = "1";
 
@@ -37,9 +44,17 @@ public final class ReplicationGossipKeys {
 
     private static final Pattern LIMIT = Pattern.compile(" limit=([0-9]{1,18})(?: |$)");
 
+    private static final Pattern REQUEST = Pattern.compile(" sync=([0-9]{1,18})(?: |$)");
+
     private static final int MAX_PORT = 65_535;
 
     private ReplicationGossipKeys() {}
+
+    /** {@return whether a value of {@code gossip:can} lists {@link #SYNC_CAPABILITY}} */
+    public static boolean hasSyncCapability(@Nullable String capabilities) {
+        return capabilities != null
+                && Arrays.asList(capabilities.split(",", -1)).contains(SYNC_CAPABILITY);
+    }
 
     public static String endpointValue(int port, @Nullable String publicKey) {
         return PROTOCOL_VERSION + " " + port + (publicKey == null ? "" : " " + publicKey);
@@ -47,6 +62,29 @@ public final class ReplicationGossipKeys {
 
     public static String unreachableValue(Collection<NodeIdentity> members, long limitBytes) {
         return hashes(members) + " limit=" + limitBytes;
+    }
+
+    /** {@return the end of the value of {@link #UNREACHABLE_KEY}} */
+    public static String requestSuffix(long request) {
+        return request == 0 ? "" : " sync=" + request;
+    }
+
+    /** {@return the end of the value of {@link #PUBLISHED_KEY}} The checksum is that of the writer's published entries. */
+    public static String responseSuffix(Map<NodeIdentity, Long> requests, long checksum) {
+        return requests.isEmpty()
+                ? ""
+                : requests.entrySet().stream()
+                        .map(request -> responseWord(request.getKey(), request.getValue()))
+                        .sorted()
+                        .collect(Collectors.joining(" ", " ", " " + checksumWord(checksum)));
+    }
+
+    private static String responseWord(NodeIdentity reader, long request) {
+        return hash(reader) + "=" + request;
+    }
+
+    private static String checksumWord(long checksum) {
+        return "sum=" + Long.toHexString(checksum);
     }
 
     private static String hashes(Collection<NodeIdentity> members) {
@@ -84,10 +122,14 @@ public final class ReplicationGossipKeys {
     }
 
     /** The parsed value of {@link #UNREACHABLE_KEY}. */
-    record Unreachable(Set<String> hashes, long limitBytes) {
+    record Unreachable(Set<String> hashes, long limitBytes, long request) {
         static Unreachable parse(@Nullable String value) {
             Matcher limit = LIMIT.matcher(value == null ? "" : value);
-            return new Unreachable(words(value), limit.find() ? Long.parseLong(limit.group(1)) : Long.MAX_VALUE);
+            Matcher request = REQUEST.matcher(value == null ? "" : value);
+            return new Unreachable(
+                    words(value),
+                    limit.find() ? Long.parseLong(limit.group(1)) : Long.MAX_VALUE,
+                    request.find() ? Long.parseLong(request.group(1)) : 0);
         }
 
         boolean contains(NodeIdentity member) {
@@ -99,6 +141,14 @@ public final class ReplicationGossipKeys {
     record Published(Set<String> fields, boolean hasOmittedEntries) {
         static Published parse(@Nullable String value) {
             return new Published(words(value), value != null && !value.startsWith("0 "));
+        }
+
+        boolean respondsTo(NodeIdentity reader, long request) {
+            return fields.contains(responseWord(reader, request));
+        }
+
+        boolean hasChecksum(long checksum) {
+            return fields.contains(checksumWord(checksum));
         }
 
         boolean isFor(NodeIdentity reader, Collection<NodeIdentity> view) {

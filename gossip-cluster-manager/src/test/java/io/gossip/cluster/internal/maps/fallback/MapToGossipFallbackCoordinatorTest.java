@@ -275,6 +275,77 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     }
 
     @Test
+    void aResponseThatOvertakesAnEntryDoesNotEndTheWaitAfterAPause() {
+        GossipedReplicationPeerInfo a = old("a");
+        announce(a, ReplicationGossipKeys.ENDPOINT_KEY, ReplicationGossipKeys.endpointValue(1, null));
+        replica.setLivePeers(Set.of(a.identity()));
+        replica.peerIsReady(a.identity(), Long.MAX_VALUE);
+        replica.markReady();
+        fallback.keyChanged(a, GOSSIP_KEY, "1  =svalue");
+        now += 900;
+        run(100);
+        PublishedEntryIndex atPeer = new PublishedEntryIndex();
+        atPeer.set(KEY, a, GossipEncodedMapEntry.removal(1));
+
+        announce(
+                a,
+                ReplicationGossipKeys.PUBLISHED_KEY,
+                "0" + ReplicationGossipKeys.responseSuffix(Map.of(SELF, replica.syncRequest()), atPeer.checksum(a)));
+        run(2_000);
+        assertThat(replica.upToDateUntilMillis()).isLessThan(now);
+
+        fallback.keyChanged(a, GOSSIP_KEY, "1  -");
+        run(200);
+        assertThat(replica.upToDateUntilMillis()).isGreaterThan(now);
+    }
+
+    private List<GossipedReplicationPeerInfo> twoUnconnectedPeers() {
+        List<GossipedReplicationPeerInfo> peers = List.of(old("a"), old("c"));
+        replica.setLivePeers(Set.of(peers.get(0).identity(), peers.get(1).identity()));
+        for (GossipedReplicationPeerInfo peer : peers) {
+            announce(peer, ReplicationGossipKeys.ENDPOINT_KEY, ReplicationGossipKeys.endpointValue(1, null));
+            replica.peerIsReady(peer.identity(), Long.MAX_VALUE);
+        }
+        replica.markReady();
+        return peers;
+    }
+
+    @Test
+    void asksSeveralPeersTwiceBecauseAKeyCanPassBetweenTheirResponses() {
+        List<GossipedReplicationPeerInfo> peers = twoUnconnectedPeers();
+        now += 900;
+        run(100);
+
+        for (int round = 0; round < 2; round++) {
+            assertThat(replica.upToDateUntilMillis()).isLessThan(now);
+            String response = "0" + ReplicationGossipKeys.responseSuffix(Map.of(SELF, replica.syncRequest()), 0);
+            peers.forEach(peer -> announce(peer, ReplicationGossipKeys.PUBLISHED_KEY, response));
+            run(1_000);
+        }
+        assertThat(replica.upToDateUntilMillis()).isGreaterThan(now);
+    }
+
+    @Test
+    void keepsAnOverwrittenCopyWhileASyncRequestIsOpen() {
+        List<GossipedReplicationPeerInfo> peers = twoUnconnectedPeers();
+        String unreachable = ReplicationGossipKeys.unreachableValue(List.of(SELF), 1 << 20);
+        announce(
+                peers.get(0),
+                ReplicationGossipKeys.UNREACHABLE_KEY,
+                unreachable + ReplicationGossipKeys.requestSuffix(1));
+        run(100);
+        long timestamp = write(KEY, "value").timestamp();
+
+        fallback.keyChanged(peers.get(1), GOSSIP_KEY, Long.toString(timestamp + 1, 36) + "  =slater");
+        run(11_000);
+        assertThat(published).containsKey(GOSSIP_KEY);
+
+        announce(peers.get(0), ReplicationGossipKeys.UNREACHABLE_KEY, unreachable);
+        run(100);
+        assertThat(published).isEmpty();
+    }
+
+    @Test
     void staysWithinItsBudgetAndCountsWhatIsLeftOut() {
         IntStream.range(0, 200).forEach(i -> write(new QualifiedMapKey("m", "s" + i), "x".repeat(1_000)));
         old("a");
