@@ -17,6 +17,7 @@ import io.gossip.cluster.internal.vertx.BusConnections;
 import io.gossip.cluster.internal.vertx.EventBusSharedSecretTls;
 import io.gossip.cluster.internal.vertx.Preloader;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
@@ -353,7 +354,8 @@ public class GossipClusterManager implements ClusterManager {
 
     // A conflict fails the operations and not this call: it can end, and an application may need the map to start.
     private <K, V> Future<AsyncMap<K, V>> map(ClusterManagerRuntime running, String name) {
-        AsyncMap<K, V> eventual = new EventuallyConsistentMap<>(name, running.mapOperations());
+        AsyncMap<K, V> eventual =
+                new EventuallyConsistentMap<>(name, running.mapOperations(), UnreadableSessions.of(running.node()));
         if (eventualMaps.contains(name)) {
             return Future.succeededFuture(eventual);
         }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
+import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.common.internal.status.ConsistentBytes;
 import io.gossip.common.internal.status.LockHealth;
 import io.gossip.common.internal.status.VoterReadiness;
@@ -84,6 +85,7 @@ public final class ConsistentData implements GroupPart {
     private final BoundedOperationDispatcher operations;
     private final RaftGroupMember member;
     private final Locks locks;
+    private final UnreadableSessions unreadableSessions;
     private final SingletonGossipAdapter singletons;
     private final SingletonDirectory singletonDirectory;
     private final ConsistentDirectory directory;
@@ -91,6 +93,7 @@ public final class ConsistentData implements GroupPart {
 
     private ConsistentData(GossipNode node, RaftMemberSettings settings, GossipRaftMemberEnvironment environment) {
         CallerContextDispatcher callbacks = NodeInternals.of(node).callbacks();
+        this.unreadableSessions = UnreadableSessions.of(node);
         this.singletons = new SingletonGossipAdapter(node, environment);
         this.singletonDirectory = new SingletonDirectory(node);
         this.singletonMaxBlockedTime = node.options().getSingletonMaxBlockedTime();
@@ -206,7 +209,7 @@ public final class ConsistentData implements GroupPart {
      * @throws IllegalArgumentException if the name contains an unpaired surrogate or exceeds 500,000 characters
      */
     public <K, V> AsyncMap<K, V> map(String name) {
-        return new RaftMap<>(this, requireValidName(name));
+        return new RaftMap<>(this, requireValidName(name), unreadableSessions);
     }
 
     /**

@@ -4,6 +4,7 @@ package io.gossip.consistent;
 import io.gossip.common.internal.serialization.AbstractSerializingMap;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
 import io.gossip.common.internal.serialization.MapValueFormat;
+import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.consistent.internal.state.StateMachineOperation.Clear;
 import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
 import io.gossip.consistent.internal.state.StateMachineOperation.Get;
@@ -22,8 +23,8 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
     private final ConsistentData data;
     private final String name;
 
-    RaftMap(ConsistentData data, String name) {
-        super(name, MapValueFormat.TEXT);
+    RaftMap(ConsistentData data, String name, UnreadableSessions sessions) {
+        super(name, MapValueFormat.TEXT, sessions);
         this.data = data;
         this.name = name;
     }

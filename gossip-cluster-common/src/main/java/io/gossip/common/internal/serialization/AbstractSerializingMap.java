@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A time to live of 0 or below means no expiry.
  *   <li>Classes are loaded by the context class loader that the calling thread had at the time of the call.
  *   <li>Only what a call returns is decoded. If {@code remove} cannot decode the removed value, it logs a warning and returns null.
+ *   <li>An {@linkplain UnreadableSessions unreadable web session} is absent for {@code get}, {@code values} and {@code entries}.
  *   <li>Returned collections are mutable copies, and large results are decoded on a worker thread.
  * </ul>
  *
@@ -56,11 +57,13 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
 
     private final String name;
     private final MapValueFormat<E> valueFormat;
+    private final UnreadableSessions sessions;
 
     /** Creates a map whose values are stored in the given format. Errors name the map. */
-    protected AbstractSerializingMap(String name, MapValueFormat<E> valueFormat) {
+    protected AbstractSerializingMap(String name, MapValueFormat<E> valueFormat, UnreadableSessions sessions) {
         this.name = name;
         this.valueFormat = valueFormat;
+        this.sessions = sessions;
     }
 
     /** {@return the value of an entry, or null if it is absent or has expired} The value is only read, so it need not be a copy. */
@@ -87,7 +90,8 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
 
     @Override
     public final Future<@Nullable V> get(K key) {
-        return validated(() -> decoded(getEncoded(lookupKey(key))));
+        ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
+        return validated(() -> getEncoded(lookupKey(key)).compose(encoded -> decode(encoded, loader, true)));
     }
 
     @Override
@@ -104,7 +108,7 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     public final Future<@Nullable V> remove(K key) {
         ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
         return validated(() -> removeEncoded(lookupKey(key)))
-                .compose(removed -> decode(removed, loader).otherwise(failure -> {
+                .compose(removed -> decode(removed, loader, true).otherwise(failure -> {
                     // The entry is gone, and a failed future would tell the caller otherwise.
                     LOG.log(
                             Level.WARNING,
@@ -134,7 +138,12 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
         return encodedEntries()
                 .compose(encoded -> run(isLarge(encoded.values(), valueFormat::length), () -> {
                     List<V> values = new ArrayList<>(encoded.size());
-                    encoded.values().forEach(value -> values.add(decodeValue(value, loader)));
+                    for (E each : encoded.values()) {
+                        V value = decodeValue(each, loader, true);
+                        if (value != null) {
+                            values.add(value);
+                        }
+                    }
                     return values;
                 }));
     }
@@ -147,7 +156,12 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
         return encodedEntries()
                 .compose(encoded -> run(isLarge(encoded.entrySet(), length), () -> {
                     Map<K, V> entries = new HashMap<>();
-                    encoded.forEach((key, value) -> entries.put(decodeKey(key, loader), decodeValue(value, loader)));
+                    encoded.forEach((key, each) -> {
+                        V value = decodeValue(each, loader, true);
+                        if (value != null) {
+                            entries.put(decodeKey(key, loader), value);
+                        }
+                    });
                     return entries;
                 }));
     }
@@ -189,9 +203,15 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
 
     /** Decodes a value, on a worker thread if it is large. Null decodes to null. */
     protected final Future<@Nullable V> decode(@Nullable E encoded, ClassLoader loader) {
+        return decode(encoded, loader, false); // to a conditional operation, null would mean another outcome
+    }
+
+    private Future<@Nullable V> decode(@Nullable E encoded, ClassLoader loader, boolean skipsUnreadableSession) {
         return encoded == null
                 ? Future.succeededFuture()
-                : run(valueFormat.length(encoded) > MAX_INLINE_BYTES, () -> decodeValue(encoded, loader));
+                : AbstractSerializingMap.<@Nullable V>run(
+                        valueFormat.length(encoded) > MAX_INLINE_BYTES,
+                        () -> decodeValue(encoded, loader, skipsUnreadableSession));
     }
 
     @SuppressWarnings("unchecked")
@@ -204,10 +224,16 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     }
 
     @SuppressWarnings("unchecked")
-    private V decodeValue(E encoded, ClassLoader loader) {
+    private @Nullable V decodeValue(E encoded, ClassLoader loader, boolean skipsUnreadableSession) {
         try {
             return (V) valueFormat.decode(encoded, loader);
         } catch (IllegalArgumentException | IllegalStateException unreadable) {
+            if (skipsUnreadableSession
+                    && unreadable instanceof IllegalStateException wellFormed
+                    && UnreadableSessions.isSession(valueFormat.toBinary(encoded))) {
+                sessions.report(name, wellFormed);
+                return null;
+            }
             throw SerializationExceptionFactory.unreadableValue(name, unreadable);
         }
     }

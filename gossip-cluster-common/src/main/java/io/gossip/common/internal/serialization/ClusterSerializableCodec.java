@@ -5,6 +5,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.ClusterSerializable;
 import java.io.ObjectInputFilter;
 import java.lang.reflect.Constructor;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -96,9 +97,19 @@ final class ClusterSerializableCodec {
                 return object;
             });
         } catch (Exception | LinkageError | StackOverflowError failure) {
+            Throwable cause = SerializationCauseRedactor.rootCause(failure);
             throw SerializationExceptionFactory.notReadable(
-                    className + " threw " + SerializationCauseRedactor.describe(failure), failure);
+                    failedReader(cause, className) + " threw " + SerializationCauseRedactor.describe(cause), failure);
         }
+    }
+
+    /** {@return the innermost class that was being read, such as that of a session attribute} */
+    private static String failedReader(Throwable failure, String outermost) {
+        return Arrays.stream(failure.getStackTrace())
+                .filter(frame -> frame.getMethodName().equals("readFromBuffer"))
+                .map(StackTraceElement::getClassName)
+                .findFirst()
+                .orElse(outermost);
     }
 
     private static Constructor<?> constructor(String className, int contentBytes, ClassLoader loader) {

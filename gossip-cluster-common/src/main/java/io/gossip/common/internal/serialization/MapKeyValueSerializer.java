@@ -130,6 +130,12 @@ public final class MapKeyValueSerializer {
                 };
     }
 
+    /** {@return whether a well-formed value is a {@code ClusterSerializable} of exactly this class} */
+    static boolean isClusterSerializable(byte[] encoded, String className) {
+        return kind(encoded) == CLUSTER_SERIALIZABLE
+                && utf8(encoded, CLASS_NAME_OFFSET, contentOffset(encoded)).equals(className);
+    }
+
     /** Deserializes the text form, as {@link #decode} does the binary form. */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     public static <T> T read(String text, ClassLoader loader) {

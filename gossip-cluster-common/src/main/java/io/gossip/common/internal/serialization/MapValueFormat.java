@@ -12,22 +12,27 @@ import java.util.function.ToIntFunction;
  */
 public final class MapValueFormat<E> {
     /** The text form. */
-    public static final MapValueFormat<String> TEXT =
-            new MapValueFormat<>(MapKeyValueSerializer::write, MapKeyValueSerializer::read, String::length);
+    public static final MapValueFormat<String> TEXT = new MapValueFormat<>(
+            MapKeyValueSerializer::write, MapKeyValueSerializer::read, String::length, MapKeyValueSerializer::fromText);
 
     /** The binary form. */
-    public static final MapValueFormat<byte[]> BINARY =
-            new MapValueFormat<>(MapKeyValueSerializer::encode, MapKeyValueSerializer::decode, bytes -> bytes.length);
+    public static final MapValueFormat<byte[]> BINARY = new MapValueFormat<>(
+            MapKeyValueSerializer::encode, MapKeyValueSerializer::decode, bytes -> bytes.length, bytes -> bytes);
 
     private final Function<Object, E> encoder;
     private final BiFunction<E, ClassLoader, Object> decoder;
     private final ToIntFunction<E> length;
+    private final Function<E, byte[]> toBinary;
 
     private MapValueFormat(
-            Function<Object, E> encoder, BiFunction<E, ClassLoader, Object> decoder, ToIntFunction<E> length) {
+            Function<Object, E> encoder,
+            BiFunction<E, ClassLoader, Object> decoder,
+            ToIntFunction<E> length,
+            Function<E, byte[]> toBinary) {
         this.encoder = encoder;
         this.decoder = decoder;
         this.length = length;
+        this.toBinary = toBinary;
     }
 
     E encode(Object value) {
@@ -36,6 +41,10 @@ public final class MapValueFormat<E> {
 
     Object decode(E encoded, ClassLoader loader) {
         return decoder.apply(encoded, loader);
+    }
+
+    byte[] toBinary(E encoded) {
+        return toBinary.apply(encoded);
     }
 
     int length(E encoded) {

@@ -21,11 +21,21 @@ final class SerializationCauseRedactor {
     static String describe(Throwable failure) {
         boolean describesClass = failure instanceof ClassNotFoundException
                 || failure instanceof NoClassDefFoundError
+                || failure instanceof NoSuchMethodException
                 || failure instanceof InvalidClassException
                 || failure instanceof NotSerializableException
                 || (failure instanceof IllegalStateException
                         && String.valueOf(failure.getMessage()).matches(INVALID_SESSION_TYPE));
         return describesClass ? failure.toString() : failure.getClass().getName();
+    }
+
+    /** {@return the innermost cause, unredacted} vertx-web wraps the failure that names a missing class. */
+    static Throwable rootCause(Throwable failure) {
+        Throwable root = failure;
+        for (int i = 0; i < MAX_CAUSES && root.getCause() != null; i++) {
+            root = root.getCause();
+        }
+        return root;
     }
 
     /** {@return a copy of a failure and its causes that contains no application data; null for null} */

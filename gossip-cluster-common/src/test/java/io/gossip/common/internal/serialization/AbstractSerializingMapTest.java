@@ -197,7 +197,7 @@ class AbstractSerializingMapTest {
         private Future<Void> gate = Future.succeededFuture();
 
         LocalMap() {
-            super("carts", MapValueFormat.BINARY);
+            super("carts", MapValueFormat.BINARY, new UnreadableSessions());
         }
 
         @Override

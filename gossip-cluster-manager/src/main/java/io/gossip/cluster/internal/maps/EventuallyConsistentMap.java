@@ -6,6 +6,7 @@ import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.common.internal.serialization.AbstractSerializingMap;
 import io.gossip.common.internal.serialization.MapValueFormat;
+import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -23,8 +24,8 @@ public final class EventuallyConsistentMap<K, V> extends AbstractSerializingMap<
     private final String name;
     private final LocalReplicaMapAccess replica;
 
-    public EventuallyConsistentMap(String name, LocalReplicaMapAccess replica) {
-        super(name, MapValueFormat.BINARY);
+    public EventuallyConsistentMap(String name, LocalReplicaMapAccess replica, UnreadableSessions sessions) {
+        super(name, MapValueFormat.BINARY, sessions);
         this.name = name;
         this.replica = replica;
     }
