@@ -278,11 +278,10 @@ public final class OutgoingMessageEncoder {
         beginUnasked(version);
         int maxBytes = members.config().maxDatagramBytes();
         int limitBytes = paths.limitBytes(target, maxBytes);
-        if (asks && isDownloading(member, ownFromVersion)) {
-            limitBytes = Math.min(limitBytes, UNFRAGMENTED_BYTES);
-        }
         ByteBudget budget = beginReceipt(member, limitBytes);
-        if (asks) {
+        if (asks && isDownloading(member, ownFromVersion)) {
+            addNothingNew(members.self, ownFromVersion, budget);
+        } else if (asks) {
             Map<NodeState, Long> from = Map.of(members.self, ownFromVersion);
             Delta own = deltas.build(from, budget, policy.towards(target, false));
             if (own.isEmpty() && deltas.wasCut() && limitBytes < maxBytes) { // send the next entry whole
@@ -301,7 +300,7 @@ public final class OutgoingMessageEncoder {
         return writer.finish();
     }
 
-    /** Returns whether a member is still fetching the local state, of which full receipt requests would send it a second copy. */
+    /** Returns whether a member is still fetching the local state, of which receipt requests would send it a second copy. */
     private boolean isDownloading(TrackedMember member, long ownVersion) {
         return DeltaContentPolicy.isLarge(members.self)
                 && (Long.compareUnsigned(ownVersion, member.localVersionAtAdmission()) < 0
