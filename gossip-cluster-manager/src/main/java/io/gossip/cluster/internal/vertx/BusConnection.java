@@ -45,7 +45,7 @@ final class BusConnection {
     /** The same if all messages are in the kernel. They take no heap there, and a slow reader's progress cannot be seen. */
     private static final long KERNEL_GRACE_MILLIS = 300_000;
 
-    /** Vert.x closes the bus before the member hands over its data, so a hung member must not delay that for long. */
+    /** Vert.x closes the bus before the member hands over its data, so a slow member must not delay that for long. */
     private static final long SHUTDOWN_MILLIS = 10_000;
 
     /** Vert.x encodes into buffers of at least 1 KiB that grow by doubling. A queue of this size keeps exact copies instead. */
@@ -77,6 +77,7 @@ final class BusConnection {
     private State state = State.IN_USE;
     private boolean isWatched;
     private long silentMillis;
+    private long shutdownMillis;
 
     BusConnection(
             BusConnections.Client client,
@@ -227,18 +228,16 @@ final class BusConnection {
         advanceTo(State.RETIRED);
     }
 
-    /** Bounds the time for which the close of the client waits for this connection. */
-    void shutDown() {
+    /** Completes when the queued messages have been written or have failed. Closing the client would discard them. */
+    Future<Void> shutDown() {
         advanceTo(State.SHUTTING_DOWN);
+        return account.bytes() == 0 || writer.socket() == null ? Future.succeededFuture() : closed();
     }
 
     private void advanceTo(State next) {
         context.runOnContext(now -> {
             if (state.compareTo(next) < 0) {
                 state = next;
-                if (next == State.SHUTTING_DOWN) {
-                    silentMillis = 0; // a consumer that is already blocked gets the whole time too
-                }
                 watch();
             }
         });
@@ -258,6 +257,7 @@ final class BusConnection {
             return;
         }
         silentMillis = writer.hasAdvanced() ? 0 : silentMillis + TICK_MILLIS;
+        shutdownMillis += state == State.SHUTTING_DOWN ? TICK_MILLIS : 0;
         NetSocket socket = writer.socket();
         if (state == State.IN_USE && silentMillis >= pingReplyMillis) {
             backlog.silent(member);
@@ -273,7 +273,7 @@ final class BusConnection {
 
     private boolean isOutOfTime() {
         if (state == State.SHUTTING_DOWN) {
-            return silentMillis >= SHUTDOWN_MILLIS;
+            return shutdownMillis >= SHUTDOWN_MILLIS;
         }
         long overdueMillis = silentMillis - pingReplyMillis;
         if (account.bytes() == 0) {
@@ -283,8 +283,11 @@ final class BusConnection {
     }
 
     private void abort() {
-        String reason = "Aborted an event bus connection to member " + member + " after " + silentMillis / 1_000
-                + " s without progress. The messages in its send buffer and " + account.bytes()
+        String waited = state == State.SHUTTING_DOWN
+                ? shutdownMillis / 1_000 + " s of the shutdown"
+                : silentMillis / 1_000 + " s without progress";
+        String reason = "Aborted an event bus connection to member " + member + " after " + waited
+                + ". The messages in its send buffer and " + account.bytes()
                 + " queued bytes are lost";
         client.logAbort(reason);
         NetSocket socket = writer.socket();

@@ -120,7 +120,8 @@ public final class BusConnections {
                 return connection.open();
             }
             if (method.getName().equals("close")) {
-                open.forEach(BusConnection::shutDown);
+                return Future.join(open.stream().map(BusConnection::shutDown).toList())
+                        .transform(drained -> delegate.close());
             }
             try {
                 return method.invoke(delegate, arguments);
