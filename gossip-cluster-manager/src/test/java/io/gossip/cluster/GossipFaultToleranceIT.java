@@ -2,6 +2,11 @@
 package io.gossip.cluster;
 
 import io.gossip.testkit.FreePorts;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.json.JsonObject;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.FaultToleranceTest;
 import java.util.List;
@@ -22,6 +27,36 @@ public class GossipFaultToleranceIT extends FaultToleranceTest {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Dgossip.gossip-addr=127.0.0.1:0",
-                "-Dgossip.seed=" + address);
+                "-Dgossip.seed=" + address,
+                Node.class.getName()); // the suite's main class and its configuration become the arguments
+    }
+
+    /** The suite waits only until this member has noticed the deaths, but the survivor has its own failure detector. */
+    @Override
+    protected void afterNodesKilled() throws Exception {
+        super.afterNodesKilled();
+        assertEqualsEventually(
+                "Members at the survivor",
+                2,
+                () -> vertx.eventBus().request("members", "").await().body());
+    }
+
+    /** Runs the suite's verticle, and responds with the number of members that it sees. */
+    public static final class Node {
+        private Node() {}
+
+        public static void main(String[] args) {
+            VertxInternal vertx =
+                    (VertxInternal) Vertx.clusteredVertx(new VertxOptions()).await();
+            vertx.eventBus()
+                    .consumer(
+                            "members",
+                            request -> request.reply(
+                                    vertx.clusterManager().getNodes().size()))
+                    .completion()
+                    .await();
+            vertx.deployVerticle(args[0], new DeploymentOptions().setConfig(new JsonObject(args[1])))
+                    .await();
+        }
     }
 }
