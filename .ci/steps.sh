@@ -32,15 +32,16 @@ can_start() { # STEP
 }
 
 start_step() { # STEP
-  local log=$LOGS/$1.log cpu=$LOGS/$1.cpu
+  local log=$LOGS/$1.log
   : >"$log"
-  : >"$cpu"
+  : >"$LOGS/$1.cpu"
   printf '=== %s begins (%s s)\n' "$1" "$SECONDS"
   # Without job control, the step would share our process group and ignore SIGINT, which some tests send to their children.
   set -m
   (
     set +m
-    trap 'times >"$cpu"' EXIT
+    CPU_FILE=$LOGS/$1.cpu # Not local, because a failure leaves the function before the trap runs.
+    trap 'times >"$CPU_FILE"' EXIT
     renice -n "${NICE[$1]}" -p "$BASHPID" >/dev/null || true
     eval "perform $1 ${COMMAND[$1]}"
   ) </dev/null >>"$log" 2>&1 &
