@@ -14,6 +14,9 @@ module io.gossip.common {
             io.gossip.cluster,
             io.gossip.consistent,
             io.gossip.eventbus;
+    exports io.gossip.common.internal.lifecycle to
+            io.gossip.cluster,
+            io.gossip.consistent;
     exports io.gossip.common.internal.module to
             io.gossip.consistent;
     exports io.gossip.common.internal.seeds to
