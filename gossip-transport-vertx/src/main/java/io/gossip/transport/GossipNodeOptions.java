@@ -104,6 +104,8 @@ public class GossipNodeOptions {
     public static final Duration DEFAULT_SINGLETON_MAX_BLOCKED_TIME = Duration.ofSeconds(60);
     /** The default time for which the Raft bootstrap waits for silent seed nodes: 60 s. */
     public static final Duration DEFAULT_BOOTSTRAP_TIMEOUT = Duration.ofSeconds(60);
+    /** The default of {@link #setStartHold}. */
+    public static final StartHold DEFAULT_START_HOLD = StartHold.MEMBERS;
     /** The default policy for recovery from a lost quorum. */
     public static final QuorumRecovery DEFAULT_QUORUM_RECOVERY = QuorumRecovery.SAFE;
     /** The default time for which the quorum must be missing before {@link QuorumRecovery#AVAILABLE} recovers: 15 s. */
@@ -1047,6 +1049,22 @@ public class GossipNodeOptions {
      */
     public GossipNodeOptions setBootstrapTimeout(Duration value) {
         return setMillis(BOOTSTRAP_TIMEOUT, value);
+    }
+
+    /** {@return the conditions under which a new cluster manager is not ready} */
+    public StartHold getStartHold() {
+        return values.get(START_HOLD);
+    }
+
+    /**
+     * Sets the conditions under which a new cluster manager is not ready, so that a rolling update stalls instead of losing
+     * data. A node without a cluster manager is never held. A change needs a restart.
+     *
+     * @param value by default {@link StartHold#MEMBERS}; {@code off}, {@code members}, {@code seeds} or {@code strict} in JSON
+     * @return these options
+     */
+    public GossipNodeOptions setStartHold(StartHold value) {
+        return set(START_HOLD, value);
     }
 
     /** {@return the policy for recovery from a lost quorum} */

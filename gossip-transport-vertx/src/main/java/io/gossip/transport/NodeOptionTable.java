@@ -434,6 +434,19 @@ public final class NodeOptionTable {
                     + "false, such a member uses port 10000 and contacts nobody.")
             .fixed();
 
+    static final Option<StartHold> START_HOLD = OPTIONS.define(
+                    NETWORK, "startHold", Form.word(StartHold.values(), StartHold::word))
+            .scopes(CLUSTER_MANAGER)
+            .defaultValue(DEFAULT_START_HOLD)
+            .description(
+                    "The conditions under which a new member is not ready, so that a rolling update stalls instead of losing data.")
+            .guidance(
+                    "With `members`, it waits beside serving members until it has their data and the voters are complete."
+                            + " With `seeds`, it also waits while its seed nodes are silent, so stale addresses delay a start"
+                            + " of all members by up to five minutes. `strict` has no time limit, and also delays"
+                            + " `buildClustered()`.")
+            .fixed();
+
     static final Option<String> ADMIN_ADDRESS = OPTIONS.define(HTTP, "adminAddress", new AddressType(HostPort::parse))
             .key("admin-addr")
             .scopes(CLUSTER_MANAGER)

@@ -80,6 +80,7 @@ class GossipNodeOptionsTest {
             .put("lockLeaseMillis", 22_000L)
             .put("singletonMaxBlockedTimeMillis", 24_000L)
             .put("bootstrapTimeoutMillis", "never")
+            .put("startHold", "seeds")
             .put("quorumRecovery", "available")
             .put("quorumRecoveryTimeoutMillis", 23_000L)
             .put("maxConsistentBytes", 4_000_000L)

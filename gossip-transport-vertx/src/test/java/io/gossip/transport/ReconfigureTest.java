@@ -36,7 +36,7 @@ class ReconfigureTest {
              "plainSocket":true,"lifeLine":false,"lifeLinePort":9,"expectedMembers":3,"solicitedAnswersOnly":true,"randomSeed":1,
              "secretFile":"another","identityKey":"key","signatureForm":"compatible","maxMapBytes":3000000,
              "peerPort":9,"silenceTimeoutMillis":9000,"busPort":9,"maxBusQueueBytes":5000000,"localDiscovery":false,
-             "adminAddress":"10.7.0.1:9","adminReadTokenFile":"read","adminWriteTokenFile":"write",
+             "adminAddress":"10.7.0.1:9","adminReadTokenFile":"read","adminWriteTokenFile":"write","startHold":"off",
              "zone":"a","lockLeaseMillis":9000,"bootstrapTimeoutMillis":"never","quorumRecovery":"available",
              "quorumRecoveryTimeoutMillis":9000,"singletonMaxBlockedTimeMillis":9000,"maxConsistentBytes":3000000,
              "trustedSigners":["bc44cbbd6d2e5db0db5d7b7852e7deb8338c208e345489cb88394ac4bb7a91d5"]}

@@ -189,6 +189,8 @@ final class ConfigDocumentsTest {
                 "quorum-recovery: available",
                 "max-consistent-bytes: 128MiB",
                 "bus-port: 7282",
+                "start-hold: seeds",
+                "start-hold: off",
                 "local-discovery: false"
             })
     void theSchemaAcceptsKeysOfApplicationsThatTheProgramRejects(String text) throws IOException {
