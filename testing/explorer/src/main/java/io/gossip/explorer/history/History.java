@@ -78,6 +78,9 @@ public final class History {
 
     public final List<Bug> bugs = new ArrayList<>();
 
+    /** Whether the scenario is one that a well-run cluster must survive with its consistent data and a single group. */
+    public boolean isOrdinary;
+
     public @Nullable Recovery recovery;
 
     /** When the run ended. */
