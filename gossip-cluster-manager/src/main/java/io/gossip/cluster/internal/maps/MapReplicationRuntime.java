@@ -322,7 +322,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     }
 
     /** {@return the version of the gossip state that the readers of the fallback must know to have all entries} */
-    public long fallbackVersion() {
+    long fallbackVersion() {
         return fallbackVersion;
     }
 

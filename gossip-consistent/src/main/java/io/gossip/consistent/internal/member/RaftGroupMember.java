@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
+import io.gossip.common.internal.lifecycle.Answer;
 import io.gossip.consistent.internal.client.ClientSessionLease;
 import io.gossip.consistent.internal.client.HeldLock;
 import io.gossip.consistent.internal.client.LockAcquireReleaseTracker;
@@ -61,14 +62,14 @@ public final class RaftGroupMember {
     private final RaftGroupClient client;
     private final LockAcquireReleaseTracker locks;
     private final ListingClient listings;
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final Ticker ticker;
     private final GroupSwitcher switcher;
     private PeerRaftRoleTable peers = new PeerRaftRoleTable(Map.of(), Set.of());
-    private @Nullable LocalGracefulLeaveProgress gracefulLeave;
+    private @Nullable Departure gracefulLeave;
     private @Nullable CompletableFuture<Void> memberSearch;
     private @Nullable VoterRollCall rollCall;
     private boolean isStopped;
-    private boolean hasLeaveTimedOut;
     private long refused;
 
     /**
@@ -319,11 +320,8 @@ public final class RaftGroupMember {
         if (gracefulLeave == null || isStopped) {
             return;
         }
-        RaftReplicaServer voter = switcher.replica();
-        boolean isReleased = (voter == null || isLastMember(voter)) && client.session() == 0;
-
-        if (isReleased || gracefulLeave.isOverdue(environment.nanoTime(), client)) {
-            hasLeaveTimedOut = !isReleased;
+        if (!(gracefulLeave.step(departureFacts(), environment.nanoTime()) instanceof Answer.Wait)) {
+            RaftReplicaServer voter = switcher.replica();
             boolean hasNoSuccessor = candidates().size() == 1 || !groups.hasLeader();
             if (hasNoSuccessor && !groups.rivals().isEmpty()) {
                 switcher.logDiscardedState("because it stopped, while other members belong to " + groups.rivals());
@@ -331,7 +329,7 @@ public final class RaftGroupMember {
                 environment.warn("This member leaves although consistent maps and counters may be lost: it knows no"
                         + " reachable member that can take its vote. This is normal when the whole cluster stops;"
                         + " otherwise stop a member only while another one is ready");
-            } else if (hasLeaveTimedOut && voter != null && voter.hasData()) {
+            } else if (hasLeaveTimedOut() && voter != null && voter.hasData()) {
                 environment.warn("This member leaves although consistent maps and counters may be lost: no member has"
                         + " taken its vote in time. Keep the other voters running, and check 'gossip group status'");
             }
@@ -339,23 +337,31 @@ public final class RaftGroupMember {
         }
     }
 
-    /** A voter with state first asks the seed nodes, because one that has just restarted can be ready and still unknown. */
-    private boolean isLastMember(RaftReplicaServer node) {
-        if (candidates().size() > 1) {
-            return false;
-        }
+    private Departure.Facts departureFacts() {
+        RaftReplicaServer node = switcher.replica();
+        boolean isAlone = candidates().size() == 1;
+        return new Departure.Facts(
+                node != null,
+                client.session() != 0,
+                isAlone,
+                node != null && isAlone && askSeeds(node),
+                client.isSilentFor(Departure.SILENCE_NANOS));
+    }
+
+    /** {@return whether a seed node may still respond} One that has just restarted can be ready and still unknown. */
+    private boolean askSeeds(RaftReplicaServer node) {
         if (memberSearch == null && node.hasState()) {
             memberSearch = environment.findMembers();
             if (!memberSearch.isDone()) {
                 memberSearch.thenRun(this::stopIfReleased);
             }
         }
-        return memberSearch == null || memberSearch.isDone();
+        return memberSearch != null && !memberSearch.isDone();
     }
 
     /** {@return whether this member stopped before the group had confirmed that it left} */
     public boolean hasLeaveTimedOut() {
-        return hasLeaveTimedOut;
+        return gracefulLeave != null && gracefulLeave.state() == Departure.State.GAVE_UP;
     }
 
     private void sendKeepAlive() {
@@ -491,13 +497,8 @@ public final class RaftGroupMember {
      * Releases this member's locks, hands its vote over, and stops. The future completes when the member has stopped.
      */
     public CompletableFuture<Void> leave() {
-        LocalGracefulLeaveProgress left = gracefulLeave;
-        if (left == null && isStopped) {
-            return CompletableFuture.completedFuture(null);
-        }
-        if (left == null) {
-            left = new LocalGracefulLeaveProgress(environment.nanoTime(), locks.hasWatchedLocks());
-            gracefulLeave = left;
+        if (!hasLeft()) {
+            gracefulLeave = new Departure(environment.nanoTime(), locks.hasWatchedLocks());
             ticker.wake();
             locks.failAll(RaftFailureMessages.LEFT);
             closeSessionIfDue();
@@ -506,14 +507,14 @@ public final class RaftGroupMember {
             }
             stopIfReleased();
         }
-        return left.done;
+        return stopped;
     }
 
     /** Frees the locks. The request is queued, so that the operations that were started before it are applied first. */
     private void closeSessionIfDue() {
         long session = client.session();
         if (gracefulLeave != null && gracefulLeave.startsClosing(session, environment.nanoTime())) {
-            client.submit(new EndSession(session), LocalGracefulLeaveProgress.MAX_NANOS)
+            client.submit(new EndSession(session), Departure.TIMEOUT_NANOS)
                     .response
                     .thenAccept(ended -> {
                         client.endSession(session);
@@ -533,8 +534,6 @@ public final class RaftGroupMember {
             listings.stop();
             reviewRollCall();
         }
-        if (gracefulLeave != null) {
-            gracefulLeave.done.complete(null);
-        }
+        stopped.complete(null);
     }
 }

@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.maps.replication;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import io.gossip.common.internal.lifecycle.RunningClock;
 import io.gossip.common.internal.status.SuspendDetector;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.LinkedHashMap;
@@ -49,9 +50,6 @@ public final class MapReplicator {
 
     private static final long HEARTBEAT_MILLIS = 1_000;
 
-    /** A tick that is later than this shows a pause, which does not count as running time. */
-    private static final long MAX_TICK_DELAY_MILLIS = 150;
-
     /** A heartbeat that shows a smaller difference between the wall clocks is no news. */
     private static final long NOTABLE_SKEW_MILLIS = 1_000;
 
@@ -90,10 +88,9 @@ public final class MapReplicator {
     private long resumedAtMillis;
     private long resyncProgressMillis;
     private final SuspendDetector suspends;
+    private final RunningClock clock;
     private long lastTickMillis;
     private long lastTickWallMillis;
-    private long runningAtTickMillis;
-    private long tickIntervalMillis = TICK_MILLIS;
     private long nextHeartbeatMillis;
 
     public MapReplicator(
@@ -107,16 +104,12 @@ public final class MapReplicator {
         this.lastTickMillis = environment.nowMillis();
         this.lastTickWallMillis = environment.wallMillis();
         this.suspends = new SuspendDetector(lastTickMillis, lastTickWallMillis);
+        this.clock = new RunningClock(TICK_MILLIS, lastTickMillis);
     }
 
     /** {@return the time for which this member has been running, without its pauses} */
     public long runningMillis() {
-        return runningAt(environment.nowMillis());
-    }
-
-    private long runningAt(long monotonicMillis) {
-        return runningAtTickMillis
-                + Math.min(monotonicMillis - lastTickMillis, tickIntervalMillis + MAX_TICK_DELAY_MILLIS);
+        return clock.millisAt(environment.nowMillis());
     }
 
     /**
@@ -360,7 +353,7 @@ public final class MapReplicator {
         if (hasPaused) {
             advanceClocks(monotonicMillis, wallMillis); // a message may come before the tick
         }
-        long now = runningAt(monotonicMillis);
+        long now = clock.millisAt(monotonicMillis);
         peer.heard(now);
         boolean wasPeerReady = link.isPeerReady();
         link.received(message, lastWriteSequence, now, wallMillis);
@@ -432,7 +425,7 @@ public final class MapReplicator {
     /** Advances everything that depends on time. */
     public void tick() {
         advanceClocks(environment.nowMillis(), environment.wallMillis());
-        long now = runningAtTickMillis;
+        long now = clock.millis();
         if (isResyncing) {
             checkResync(now);
         }
@@ -481,14 +474,14 @@ public final class MapReplicator {
      * means that a shorter pause can lead to a synchronization.
      */
     public void rest() {
-        tickIntervalMillis = REST_TICK_MILLIS;
+        clock.rest(REST_TICK_MILLIS);
     }
 
     /** Ends a rest. {@return the time until the next tick, which is 0 if it is due} */
     public long wake() {
-        long elapsedMillis = environment.nowMillis() - lastTickMillis;
-        tickIntervalMillis = Math.min(tickIntervalMillis, Math.max(TICK_MILLIS, elapsedMillis));
-        return Math.max(0, TICK_MILLIS - elapsedMillis);
+        long monotonicMillis = environment.nowMillis();
+        clock.wake(monotonicMillis);
+        return Math.max(0, lastTickMillis + TICK_MILLIS - monotonicMillis);
     }
 
     /** In a suspend, only the wall clock advances. A step of that clock looks the same, and costs one synchronization. */
@@ -497,14 +490,14 @@ public final class MapReplicator {
     }
 
     private void advanceClocks(long monotonicMillis, long wallMillis) {
-        runningAtTickMillis = runningAt(monotonicMillis);
+        clock.tick(monotonicMillis);
         long suspendedMillis = suspends.advance(monotonicMillis, wallMillis);
         if (hasPaused(monotonicMillis, wallMillis)) {
             renewSyncRequest();
             firstSyncRequest = lastSyncRequest;
-            resyncStartMillis = isResyncing ? resyncStartMillis : runningAtTickMillis;
+            resyncStartMillis = isResyncing ? resyncStartMillis : clock.millis();
             isResyncing = isReady;
-            resumedAtMillis = runningAtTickMillis;
+            resumedAtMillis = clock.millis();
             status.links().forEach(ReplicationProtocolHandler::resumed);
             store.suspects().addPause(monotonicMillis - lastTickMillis);
             if (suspendedMillis > 0) {
@@ -512,7 +505,6 @@ public final class MapReplicator {
                 status.links().forEach(ReplicationProtocolHandler::suspended);
             }
         }
-        tickIntervalMillis = TICK_MILLIS;
         lastTickMillis = monotonicMillis;
         lastTickWallMillis = wallMillis;
     }
