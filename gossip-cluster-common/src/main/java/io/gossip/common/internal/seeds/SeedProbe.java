@@ -2,17 +2,25 @@
 package io.gossip.common.internal.seeds;
 
 import io.gossip.core.engine.ClusterAccess;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.NodeInternals;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
- * Gossips with the seed nodes at which no live member is known, while a member joins or leaves. A gossip round contacts
- * only one seed node, so without these probes, four members that start together could finish as two pairs.
+ * Probes the seed nodes that are {@linkplain Presence#silent silent}, while a member joins, bootstraps a group or leaves. A gossip
+ * round contacts only one seed node, so without these probes, four members that start together could finish as two pairs.
+ *
+ * <p>A handshake shows that a member runs at an address. A closed port suggests that none does.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
@@ -21,31 +29,67 @@ public final class SeedProbe {
     private static final int MAX_PROBED_SEEDS = 8;
 
     private final GossipNode node;
+    private final Presence presence;
     private final Set<GossipAddress> probed = new HashSet<>();
+    private final Map<GossipAddress, Environment.PortProbe> portTests = new LinkedHashMap<>();
     private int polls;
 
     public SeedProbe(GossipNode node) {
         this.node = node;
+        this.presence = Presence.of(node);
     }
 
     /** Probes new addresses at once, and all at every tenth call; {@return whether a seed node is silent, or the keys of a live member have not arrived} */
     public boolean poll(ClusterAccess access) {
-        Set<GossipAddress> silent = new LinkedHashSet<>(access.seedAddresses());
-        access.liveNodes().forEach(member -> silent.remove(member.gossipAddress()));
-        // Its heartbeat may have been relayed before its keys. A Rust member has none, and costs the wait.
-        NodeInternals.of(node)
-                .members()
-                .others(true)
-                .filter(member -> member.isLive() && !member.announces(ReservedKeys.CAN))
-                .forEach(member -> silent.add(member.identity().gossipAddress()));
+        Set<GossipAddress> silent = new LinkedHashSet<>(presence.silent(access.seedAddresses()));
+        silent.addAll(presence.withoutKeys());
         if (polls++ % POLLS_BETWEEN_PROBES == 0) {
             probed.clear();
         }
         for (GossipAddress address : silent) {
             if (probed.size() < MAX_PROBED_SEEDS && probed.add(address)) {
-                NodeInternals.of(node).contactSeed(address);
+                contact(address);
             }
         }
         return !silent.isEmpty();
+    }
+
+    /** Starts a handshake with the first few of these seed nodes that are silent. */
+    public void contactSilent(List<GossipAddress> seeds) {
+        presence.silent(seeds).stream().limit(MAX_PROBED_SEEDS).forEach(this::contact);
+    }
+
+    /** Starts a handshake with a seed node. */
+    public void contact(GossipAddress seed) {
+        NodeInternals.of(node).contactSeed(seed);
+    }
+
+    /**
+     * Starts to test whether a port is closed. It sends a datagram, because binding the port could make a starting member fail.
+     * The test holds a socket until {@link #finishPortTests}, which the caller must also call when the node ends.
+     */
+    public void testPort(Environment environment, GossipAddress seed) {
+        portTests.computeIfAbsent(seed, key -> environment.probeUdp(new InetSocketAddress(ip(key), key.port())));
+    }
+
+    /** {@return the tested seed nodes whose ports are closed} */
+    public Set<GossipAddress> finishPortTests() {
+        Set<GossipAddress> closed = new HashSet<>();
+        portTests.forEach((seed, test) -> {
+            if (test.finish()) {
+                closed.add(seed);
+            }
+        });
+        portTests.clear();
+        return closed;
+    }
+
+    /** {@return the IP address, without a lookup} */
+    public static InetAddress ip(GossipAddress address) {
+        try {
+            return InetAddress.getByAddress(address.ip());
+        } catch (UnknownHostException e) {
+            throw new AssertionError("4 or 16 bytes are always an address", e);
+        }
     }
 }

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
+import io.gossip.common.internal.seeds.Presence;
+import io.gossip.common.internal.seeds.SeedProbe;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.Workers;
@@ -11,9 +12,7 @@ import io.gossip.transport.internal.startup.NodeStartupInfo;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 
 /**
@@ -64,22 +63,19 @@ final class SameHostDiscovery {
     }
 
     /** Stops probing the ports of live members. */
-    void observe(List<NodeIdentity> live) {
-        List<GossipAddress> responding =
-                live.stream().map(NodeIdentity::gossipAddress).toList();
-        hasResponse |= silent.stream().anyMatch(responding::contains);
-        silent = silent.stream().filter(port -> !responding.contains(port)).toList();
+    void observe() {
+        List<GossipAddress> stillSilent = Presence.of(node).silent(silent);
+        hasResponse |= stillSilent.size() < silent.size();
+        silent = stillSilent;
     }
 
     private Future<Void> probe() {
-        return node.liveNodes()
-                .compose(live -> {
-                    observe(live);
-                    List<GossipAddress> candidates = silent;
-                    return Workers.IO.call(
-                            context,
-                            () -> candidates.stream().filter(this::isInUse).toList());
+        return node.withState(access -> {
+                    observe();
+                    return silent;
                 })
+                .compose(candidates -> Workers.IO.call(
+                        context, () -> candidates.stream().filter(this::isInUse).toList()))
                 .map(inUse -> {
                     silent = silent.stream().filter(inUse::contains).toList();
                     silent.forEach(node::gossip);
@@ -95,11 +91,6 @@ final class SameHostDiscovery {
 
     /** A starting member that collides with this brief bind takes the next port. */
     private boolean isInUse(GossipAddress address) {
-        try {
-            return environment.isUdpPortInUse(
-                    new InetSocketAddress(InetAddress.getByAddress(address.ip()), address.port()));
-        } catch (UnknownHostException e) {
-            throw new AssertionError("4 or 16 bytes are always an address", e);
-        }
+        return environment.isUdpPortInUse(new InetSocketAddress(SeedProbe.ip(address), address.port()));
     }
 }

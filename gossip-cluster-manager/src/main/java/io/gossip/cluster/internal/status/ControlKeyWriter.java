@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.status;
 
+import io.gossip.common.internal.seeds.Presence;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
-import io.gossip.core.internal.table.Member;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import java.util.LinkedHashMap;
@@ -79,7 +78,7 @@ public final class ControlKeyWriter {
         if (rejected.isEmpty()) {
             return Optional.empty();
         }
-        boolean isOnly = NodeInternals.of(node).members().others(true).allMatch(Member::isProbablyGone);
+        boolean isOnly = Presence.of(node).areOthersGone();
         return Optional.of(new Problem(
                 isOnly ? Kind.CONTROL_KEYS_REJECTED : Kind.STATE_FULL,
                 "The gossip state has no capacity for " + rejected.size() + " control keys of this member, such"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
+import io.gossip.common.internal.seeds.Presence;
+import io.gossip.common.internal.seeds.SeedProbe;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
@@ -11,12 +13,7 @@ import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -40,14 +37,13 @@ final class BootstrapSeedReachabilityCheck {
     /** One minute, which covers an ordinary restart. */
     private static final int EAGER_STEPS = 300;
 
-    private static final int MAX_CONTACTED = 8;
     private static final int PROBE_TIMEOUT_MILLIS = 50;
 
     private final GossipNode node;
     private final Context context;
     private final Environment environment;
-    private final GossipRaftMemberTracker membership;
-    private final Map<GossipAddress, Environment.PortProbe> probes = new LinkedHashMap<>();
+    private final Presence presence;
+    private final SeedProbe probe;
 
     /** Null until the seed addresses have been read from the node. */
     private @Nullable List<GossipAddress> seeds;
@@ -64,13 +60,14 @@ final class BootstrapSeedReachabilityCheck {
     private long steps;
     private long missingSteps;
 
-    BootstrapSeedReachabilityCheck(GossipNode node, Context context, GossipRaftMemberTracker membership) {
+    BootstrapSeedReachabilityCheck(GossipNode node, Context context) {
         this.node = node;
         this.context = context;
         this.environment = Environment.of(context.owner());
-        this.membership = membership;
+        this.presence = Presence.of(node);
+        this.probe = new SeedProbe(node);
         this.hasFixedPort = !node.options().getListenAddress().endsWith(":0");
-        node.termination().onComplete(ended -> finishProbes()); // the timer may end with the event loop
+        node.termination().onComplete(ended -> probe.finishPortTests()); // the timer may end with the event loop
     }
 
     /** {@return a clause that names the unreachable seed nodes, or null if there are none} */
@@ -94,7 +91,7 @@ final class BootstrapSeedReachabilityCheck {
     /** Generations are start times by default. If they mislead, the bootstrap is a second early or late. */
     private boolean hasBeenFound(GossipAddress seed) {
         long millis = STEPS_TO_BE_FOUND * SeedlessDuplicateBootstrapGuard.STEP_MILLIS;
-        return membership.liveAt(seed).anyMatch(member -> node.self().generation() - member.generation() >= millis);
+        return presence.liveAt(seed).anyMatch(member -> node.self().generation() - member.generation() >= millis);
     }
 
     /** Checks the seed nodes again. Must be called every {@link SeedlessDuplicateBootstrapGuard#STEP_MILLIS} until there is a group. */
@@ -108,8 +105,7 @@ final class BootstrapSeedReachabilityCheck {
             unresolved = missing;
             seeds = resolved;
             if (isProbeDue) {
-                // A gossip round contacts only one seed.
-                withoutMember().stream().limit(MAX_CONTACTED).forEach(NodeInternals.of(node)::contactSeed);
+                probe.contactSilent(resolved);
                 if (!isFirst) { // running seed nodes get time to respond, which spares them the probe
                     probeLoopback();
                 }
@@ -123,10 +119,10 @@ final class BootstrapSeedReachabilityCheck {
      */
     void contactOnlySeed() {
         node.withState(ClusterAccess::seedAddresses).onSuccess(resolved -> {
-            boolean isMissing = resolved.size() == 1 && membership.isMissingAt(resolved.get(0));
+            boolean isMissing = resolved.size() == 1 && presence.isMissingAt(resolved.get(0));
             missingSteps = isMissing ? missingSteps + 1 : 0;
             if (isMissing && isContactDue(missingSteps)) {
-                NodeInternals.of(node).contactSeed(resolved.get(0));
+                probe.contact(resolved.get(0));
             }
         });
     }
@@ -142,23 +138,21 @@ final class BootstrapSeedReachabilityCheck {
     }
 
     private List<GossipAddress> withoutMember() {
-        return seeds == null
-                ? List.of()
-                : seeds.stream().filter(seed -> !membership.isLiveAt(seed)).toList();
+        return seeds == null ? List.of() : presence.silent(seeds);
     }
 
     private void probeLoopback() {
         List<GossipAddress> candidates = withoutMember().stream()
-                .filter(seed -> ip(seed).isLoopbackAddress())
+                .filter(seed -> SeedProbe.ip(seed).isLoopbackAddress())
                 .toList();
         if (isProbing || candidates.isEmpty()) {
             return;
         }
         isProbing = true;
-        List<GossipAddress> members = membership.liveAddresses();
+        List<GossipAddress> members = presence.liveAddresses();
         Workers.IO.call(context, () -> aliases(candidates, members)).onComplete(aliases -> {
             if (aliases.succeeded()) {
-                probe(candidates, aliases.result());
+                testPorts(candidates, aliases.result());
             } else {
                 isProbing = false;
                 ruledOut = Set.of();
@@ -177,46 +171,25 @@ final class BootstrapSeedReachabilityCheck {
     }
 
     private boolean isLocal(GossipAddress member) {
-        InetAddress host = ip(member);
+        InetAddress host = SeedProbe.ip(member);
         return !host.isLoopbackAddress()
                 && environment.routes().localAddresses().contains(host);
     }
 
-    /** Sends datagrams rather than binding the ports, which could make a starting member fail. */
-    private void probe(List<GossipAddress> candidates, List<GossipAddress> aliases) {
+    private void testPorts(List<GossipAddress> candidates, List<GossipAddress> aliases) {
         if (node.termination().isComplete()) {
             return;
         }
         for (GossipAddress seed : candidates) {
             if (!aliases.contains(seed)) {
-                probes.computeIfAbsent(seed, key -> environment.probeUdp(new InetSocketAddress(ip(key), key.port())));
+                probe.testPort(environment, seed);
             }
         }
         TimerHandleFactory.setTimer(context, PROBE_TIMEOUT_MILLIS, () -> {
-            Set<GossipAddress> absent = finishProbes();
+            Set<GossipAddress> absent = probe.finishPortTests();
             absent.addAll(aliases);
             ruledOut = absent;
             isProbing = false;
         });
-    }
-
-    /** {@return the seeds whose ports are closed} */
-    private Set<GossipAddress> finishProbes() {
-        Set<GossipAddress> closed = new HashSet<>();
-        probes.forEach((seed, probe) -> {
-            if (probe.finish()) {
-                closed.add(seed);
-            }
-        });
-        probes.clear();
-        return closed;
-    }
-
-    private static InetAddress ip(GossipAddress address) {
-        try {
-            return InetAddress.getByAddress(address.ip());
-        } catch (UnknownHostException e) {
-            throw new AssertionError("4 or 16 bytes are always an address", e);
-        }
     }
 }

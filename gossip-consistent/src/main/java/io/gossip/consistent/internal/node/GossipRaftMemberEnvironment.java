@@ -76,7 +76,7 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
         this.requiresSignatures = !node.options().getTrustedSigners().isEmpty();
         this.membership = new GossipRaftMemberTracker(NodeInternals.of(node).members());
         this.seedless = settings.expectedMembers() == 1 ? new SeedlessDuplicateBootstrapGuard(node, membership) : null;
-        this.seeds = new BootstrapSeedReachabilityCheck(node, context, membership);
+        this.seeds = new BootstrapSeedReachabilityCheck(node, context);
         this.member = new RaftGroupMember(node.self().toString(), settings, this);
     }
 

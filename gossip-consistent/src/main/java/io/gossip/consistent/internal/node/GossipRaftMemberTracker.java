@@ -5,7 +5,6 @@ import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.core.engine.ReservedKeys;
-import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
@@ -18,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,29 +127,6 @@ final class GossipRaftMemberTracker {
     boolean canList(String name) {
         Member member = members.named(name);
         return member != null && member.announced(CAPABILITIES).contains(LIST_CAPABILITY);
-    }
-
-    /** {@return whether a live member has this gossip address} */
-    boolean isLiveAt(GossipAddress address) {
-        return members.liveAt(address).findAny().isPresent();
-    }
-
-    /** {@return the live members with this gossip address} */
-    Stream<NodeIdentity> liveAt(GossipAddress address) {
-        return members.liveAt(address).map(Member::identity);
-    }
-
-    /** {@return whether a member that gossip still lists had this gossip address, and no live member has it} */
-    boolean isMissingAt(GossipAddress address) {
-        return !isLiveAt(address) && members.at(address).findAny().isPresent();
-    }
-
-    /** {@return the gossip addresses of the live members, including this one} */
-    List<GossipAddress> liveAddresses() {
-        return members.members().stream()
-                .filter(Member::isLive)
-                .map(member -> member.identity().gossipAddress())
-                .toList();
     }
 
     /**

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
+import io.gossip.common.internal.seeds.Presence;
+import io.gossip.common.internal.seeds.SeedProbe;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
@@ -32,6 +34,8 @@ final class SeedlessDuplicateBootstrapGuard {
     private final GossipNode node;
     private final List<GossipAddress> lowerPorts;
     private final GossipRaftMemberTracker membership;
+    private final Presence presence;
+    private final SeedProbe probe;
     private final boolean hasLifeLine;
     private final LocalBootstrapTurnTimer turn = new LocalBootstrapTurnTimer();
     private int steps;
@@ -40,6 +44,8 @@ final class SeedlessDuplicateBootstrapGuard {
     SeedlessDuplicateBootstrapGuard(GossipNode node, GossipRaftMemberTracker membership) {
         this.node = node;
         this.membership = membership;
+        this.presence = Presence.of(node);
+        this.probe = new SeedProbe(node);
         this.lowerPorts = NodeInternals.of(node).extension(NodeStartupInfo.class).orElseThrow().localRange().stream()
                 .filter(address -> address.port() < node.listenAddress().port())
                 .toList();
@@ -55,7 +61,7 @@ final class SeedlessDuplicateBootstrapGuard {
     }
 
     private int liveLowerPorts() {
-        return (int) lowerPorts.stream().filter(membership::isLiveAt).count();
+        return (int) lowerPorts.stream().filter(presence::isLiveAt).count();
     }
 
     void step(boolean isVoter) {
@@ -64,11 +70,9 @@ final class SeedlessDuplicateBootstrapGuard {
         if (isVoter) {
             // Without the liveness connection, a seed node may restart before its failure is detected.
             node.withState(ClusterAccess::seedAddresses).onSuccess(seedNodes -> {
-                List<GossipAddress> due = seedNodes.stream()
-                        .filter(seedNode -> !hasLifeLine || !membership.isLiveAt(seedNode))
-                        .toList();
+                List<GossipAddress> due = hasLifeLine ? presence.silent(seedNodes) : seedNodes;
                 isContacting = !due.isEmpty();
-                due.forEach(NodeInternals.of(node)::contactSeed);
+                due.forEach(probe::contact);
             });
         }
     }

@@ -3,6 +3,7 @@ package io.gossip.consistent.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.common.internal.seeds.Presence;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
@@ -18,17 +19,17 @@ class OnlySeedContactTest {
         NodeIdentity seed = new NodeIdentity("seed", 1, address);
         MemberTable members =
                 new MemberTable(new NodeIdentity("self", 1, GossipAddress.parse("127.0.0.1:1")), id -> false, 0);
-        GossipRaftMemberTracker tracker = new GossipRaftMemberTracker(members);
-        assertThat(tracker.isMissingAt(address)).isFalse();
+        Presence presence = new Presence(members);
+        assertThat(presence.isMissingAt(address)).isFalse();
 
         members.apply(List.of(new ClusterEvent.MemberAlive(seed)), 0);
-        assertThat(tracker.isMissingAt(address)).isFalse();
+        assertThat(presence.isMissingAt(address)).isFalse();
 
         members.apply(List.of(new ClusterEvent.MemberDead(seed)), 0);
-        assertThat(tracker.isMissingAt(address)).isTrue();
+        assertThat(presence.isMissingAt(address)).isTrue();
 
         members.apply(List.of(new ClusterEvent.MemberRemoved(seed)), 0);
-        assertThat(tracker.isMissingAt(address)).isFalse();
+        assertThat(presence.isMissingAt(address)).isFalse();
     }
 
     @Test

@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.common.internal.seeds;
+
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Member;
+import io.gossip.core.internal.table.MemberTable;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Answers whether anybody else is there, for a member that joins, bootstraps a group or leaves. It reads the member table and has
+ * no state of its own. {@link SeedProbe} asks the addresses that are silent.
+ *
+ * <p><b>Threads:</b> confined to the context of the node.
+ */
+public final class Presence {
+    private final MemberTable members;
+
+    public Presence(MemberTable members) {
+        this.members = members;
+    }
+
+    public static Presence of(GossipNode node) {
+        return new Presence(NodeInternals.of(node).members());
+    }
+
+    /** {@return whether no other member is live} */
+    public boolean isAlone() {
+        return members.isAlone();
+    }
+
+    /** {@return whether no other known member is likely to be running, not even behind a partition} */
+    public boolean areOthersGone() {
+        return members.others(true).allMatch(Member::isProbablyGone);
+    }
+
+    /** {@return the live members with this gossip address} */
+    public Stream<NodeIdentity> liveAt(GossipAddress address) {
+        return members.liveAt(address).map(Member::identity);
+    }
+
+    public boolean isLiveAt(GossipAddress address) {
+        return members.liveAt(address).findAny().isPresent();
+    }
+
+    /** {@return whether a member that gossip still lists had this address, and no live member has it} */
+    public boolean isMissingAt(GossipAddress address) {
+        return !isLiveAt(address) && members.at(address).findAny().isPresent();
+    }
+
+    /** {@return those of the addresses that no live member has} */
+    public List<GossipAddress> silent(List<GossipAddress> addresses) {
+        return addresses.stream().filter(address -> !isLiveAt(address)).toList();
+    }
+
+    /** {@return the addresses of the live members, including this one} */
+    public List<GossipAddress> liveAddresses() {
+        return liveAddresses(members.members().stream());
+    }
+
+    /** {@return the addresses of the live members whose heartbeat was relayed before their keys} A Rust member always looks so. */
+    List<GossipAddress> withoutKeys() {
+        return liveAddresses(members.others(true).filter(member -> !member.announces(ReservedKeys.CAN)));
+    }
+
+    private static List<GossipAddress> liveAddresses(Stream<Member> members) {
+        return members.filter(Member::isLive)
+                .map(member -> member.identity().gossipAddress())
+                .toList();
+    }
+}

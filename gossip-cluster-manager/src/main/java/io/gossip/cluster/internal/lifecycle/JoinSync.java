@@ -1,0 +1,319 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.lifecycle;
+
+import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
+import io.gossip.common.internal.lifecycle.Answer;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.core.identity.NodeIdentity;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Decides when a joining member has the event bus registrations and the map entries of the other members. A pure state machine,
+ * which {@link JoinSyncBarrier} feeds. Its times are running time, so a pause of this process is not mistaken for a failure of others.
+ *
+ * <p>It has a member's registrations when that member has acknowledged the join. It has the entries when it has synchronized over
+ * TCP, or when the member has published them through the gossip fallback. A member that knows that it lacks either fails to join.
+ * A member that finds no other member, or fewer than the others see, joins and reports that.
+ *
+ * <p>A seed name that is still being looked up may lead to the members that have the entries. Unless a ready member is
+ * known, the join therefore waits for the first lookup, and then for a response from the addresses that it has found.
+ */
+final class JoinSync {
+    /**
+     * The wait for a seed node that has not responded although others have. It may be starting, and know more members.
+     */
+    private static final long SEED_TIMEOUT_MILLIS = 200;
+
+    /** The wait for a member that may have entries, when only joining members or those without a cluster manager respond. */
+    private static final long BUS_TIMEOUT_MILLIS = 1_000;
+
+    /** The wait for members that have not been heard from at all. */
+    private static final long DISCOVERY_TIMEOUT_MILLIS = 3_000;
+
+    /** The wait for the first lookup of the seed names. */
+    private static final long LOOKUP_TIMEOUT_MILLIS = 5_000;
+
+    /** The wait for a live member's data, without progress. It outlasts the detection of a failed member. */
+    private static final long STALL_TIMEOUT_MILLIS = 30_000;
+
+    /** The wait for a member whose keys keep changing although it never acknowledges the join. */
+    private static final long ACKNOWLEDGEMENT_TIMEOUT_MILLIS = 300_000;
+
+    /** After this time, the members that only others had seen have either appeared or been declared dead. */
+    private static final long INCOMPLETE_MILLIS = 60_000;
+
+    /** Members come and go, so each of the first four states can follow any other of them. The rest end the join. */
+    enum State {
+        DISCOVERING,
+        AWAITING_REGISTRATIONS,
+        AWAITING_ENTRIES,
+        AWAITING_MEMBERS,
+        JOINED,
+        JOINED_ALONE,
+        JOINED_INCOMPLETE,
+        JOINED_IGNORED,
+        FAILED
+    }
+
+    /**
+     * The addresses at which members may be found.
+     *
+     * @param hasNeighbours whether another port of local discovery is in use
+     * @param hasSilentNeighbours whether such a port has no live member
+     */
+    record Seeds(
+            boolean areConfigured,
+            boolean areLookedUp,
+            boolean areSilent,
+            boolean hasNeighbours,
+            boolean hasSilentNeighbours) {}
+
+    /**
+     * The members that have been found. The numbers include this member.
+     *
+     * @param present the live members with a cluster manager
+     * @param seenByOthers the most cluster managers that another one has reported
+     * @param unacknowledged the present members that have not acknowledged the join
+     * @param requireSignature whether all of those sign their state, and this member does not
+     * @param haveProgressed whether keys of those have arrived since the last step
+     */
+    record Members(
+            int live,
+            int present,
+            int seenByOthers,
+            boolean isAnyReady,
+            List<NodeIdentity> unacknowledged,
+            boolean requireSignature,
+            boolean haveProgressed) {}
+
+    /** A live member with which this one has not synchronized over TCP, and what it has published through the fallback. */
+    record Source(String nodeId, String peerPort, boolean hasPublished, boolean hasOmittedEntries) {}
+
+    /** What this member has of the entries of a ready member. */
+    enum Copy {
+        NOT_OFFERED,
+        PARTIAL,
+        FULL
+    }
+
+    /** The limit that the entries exceed. */
+    enum Overflow {
+        NONE,
+        GOSSIP_STATE,
+        MAPS
+    }
+
+    /**
+     * The transfer of the map entries.
+     *
+     * @param haveProgressed whether entries have arrived through the fallback since the last step
+     * @param lastTransferMillis when entries last arrived over TCP
+     */
+    record Entries(
+            List<Source> pending,
+            Copy copy,
+            Overflow overflow,
+            long limitBytes,
+            boolean haveProgressed,
+            long lastTransferMillis) {}
+
+    private final long startMillis;
+    private final Consumer<String> onTimeout;
+    private State state = State.DISCOVERING;
+    private long lastProgressMillis;
+    private long lastArrivalMillis;
+    private long discoveryStartMillis;
+    private long lastLookupMillis;
+    private int maxPresent;
+    private int expectedMembers;
+
+    /** {@code onTimeout} receives a warning when the join stops waiting for a member. */
+    JoinSync(long nowMillis, Consumer<String> onTimeout) {
+        this.onTimeout = onTimeout;
+        startMillis = nowMillis;
+        lastProgressMillis = nowMillis;
+        discoveryStartMillis = nowMillis;
+        lastLookupMillis = nowMillis;
+    }
+
+    State state() {
+        return state;
+    }
+
+    /** Advances the join. Call it for as long as it answers with a wait. */
+    Answer step(Seeds seeds, Members members, Entries entries, long now) {
+        recordProgress(members, entries, now);
+        boolean isLookingUp = now - startMillis < LOOKUP_TIMEOUT_MILLIS && !seeds.areLookedUp && !members.isAnyReady;
+        lastLookupMillis = isLookingUp ? now : lastLookupMillis;
+        if (members.present == 1) {
+            return startAlone(seeds, entries, now);
+        }
+        long stalledMillis = now - Math.max(lastProgressMillis, entries.lastTransferMillis);
+        if (stalledMillis > DISCOVERY_TIMEOUT_MILLIS && !members.unacknowledged.isEmpty() && members.requireSignature) {
+            // It will never be acknowledged. It can still send, so it starts, but is down.
+            onTimeout.accept(
+                    "Joined without an acknowledgement from " + MemberNamesAbbreviator.of(members.unacknowledged)
+                            + ", because members that sign their state ignore unsigned ones."
+                            + " Give this member an identity-key that they list as a trusted-signer");
+            return proceed(State.JOINED_IGNORED);
+        }
+        if (entries.overflow == Overflow.GOSSIP_STATE) {
+            // Control keys overtake rejected data, so an acknowledgement does not prove that entries have arrived.
+            return fail("the map entries of the gossip fallback do not fit into the gossip state."
+                    + " Raise max-state-bytes, or the heap, of this member");
+        }
+        if (!members.unacknowledged.isEmpty()) {
+            return awaitRegistrations(members.unacknowledged, stalledMillis);
+        }
+        return awaitEntries(entries, stalledMillis)
+                .orElseGet(() ->
+                        isLookingUp || mayFindMore(seeds, members, now) ? discover() : awaitMembers(members, now));
+    }
+
+    private void recordProgress(Members members, Entries entries, long now) {
+        if (members.present > maxPresent) {
+            maxPresent = members.present;
+            lastArrivalMillis = now;
+            lastProgressMillis = now;
+        }
+        if ((members.haveProgressed || entries.haveProgressed) && now - startMillis < ACKNOWLEDGEMENT_TIMEOUT_MILLIS) {
+            lastProgressMillis = now;
+        }
+        // A live member may be a cluster manager whose keys have not arrived. On a slow link, map entries delay them.
+        discoveryStartMillis = members.live > members.present && !entries.haveProgressed ? discoveryStartMillis : now;
+    }
+
+    private boolean isDiscovering(long now) {
+        return now - discoveryStartMillis <= BUS_TIMEOUT_MILLIS
+                && now - Math.max(lastProgressMillis, lastLookupMillis) <= DISCOVERY_TIMEOUT_MILLIS;
+    }
+
+    private boolean mayFindMore(Seeds seeds, Members members, long now) {
+        long seedTimeoutMillis = seeds.areSilent && !members.isAnyReady ? BUS_TIMEOUT_MILLIS : SEED_TIMEOUT_MILLIS;
+        return (!members.isAnyReady && members.live > members.present && isDiscovering(now))
+                || ((seeds.areSilent || seeds.hasSilentNeighbours) && now - lastLookupMillis <= seedTimeoutMillis);
+    }
+
+    private Answer startAlone(Seeds seeds, Entries entries, long now) {
+        if (!seeds.areConfigured && !seeds.hasNeighbours) {
+            return proceed(State.JOINED);
+        }
+        if (isDiscovering(now) || (seeds.areConfigured && now - lastLookupMillis <= BUS_TIMEOUT_MILLIS)) {
+            return discover();
+        }
+        if (entries.copy == Copy.PARTIAL) {
+            return failWithoutSource();
+        }
+        // A local port may belong to any program.
+        return proceed(seeds.areConfigured ? State.JOINED_ALONE : State.JOINED);
+    }
+
+    private Answer awaitRegistrations(List<NodeIdentity> missing, long stalledMillis) {
+        String registrations = "the event bus registrations of " + MemberNamesAbbreviator.of(missing);
+        if (stalledMillis <= STALL_TIMEOUT_MILLIS) {
+            return await(State.AWAITING_REGISTRATIONS, registrations);
+        }
+        return fail(registrations + " did not arrive, and nothing changed for " + STALL_TIMEOUT_MILLIS / 1_000
+                + " s. Run 'gossip doctor' to check whether large"
+                + " datagrams get through (max-datagram). Also check that those members have not reached"
+                + " max-state-bytes and, if they verify signatures, list this member's key as a trusted-signer");
+    }
+
+    /** {@return empty if this member has the entries} */
+    private Optional<Answer> awaitEntries(Entries entries, long stalledMillis) {
+        if (entries.overflow == Overflow.MAPS) {
+            return Optional.of(fail("the map entries of the cluster do not fit into " + entries.limitBytes
+                    + " bytes. Raise max-map-bytes, or the heap, of this member"));
+        }
+        for (Source source : entries.pending) {
+            String name = "member " + source.nodeId;
+            if (source.hasPublished) {
+                if (source.hasOmittedEntries && entries.copy != Copy.FULL) {
+                    return Optional.of(fail(name + " is unreachable at " + source.peerPort + ", and the gossip fallback"
+                            + " cannot carry all map entries. Allow that port between the members (peer-port)"));
+                }
+            } else if (stalledMillis <= STALL_TIMEOUT_MILLIS) {
+                return Optional.of(await(State.AWAITING_ENTRIES, "the map entries of " + name));
+            } else if (entries.copy == Copy.FULL) {
+                onTimeout.accept(
+                        "Joined with the map entries of other members, because " + name + " did not respond at "
+                                + source.peerPort + ". Check that it is running,"
+                                + " and that this port (peer-port) is open between the members");
+            } else {
+                return Optional.of(fail("the map entries of " + name + " did not arrive, and nothing changed for "
+                        + STALL_TIMEOUT_MILLIS / 1_000
+                        + " s. Check that it is not paused or overloaded, and that this member can reach "
+                        + source.peerPort + " (peer-port)"));
+            }
+        }
+        return entries.pending.isEmpty() && entries.copy == Copy.PARTIAL
+                ? Optional.of(failWithoutSource())
+                : Optional.empty();
+    }
+
+    /** The members may only be partitioned away. If they have really ended, the next start is offered nothing, and succeeds. */
+    private Answer failWithoutSource() {
+        return fail("the members that have the map entries stopped or became unreachable before this member had"
+                + " received them all. Check the network, and start this member again; if they have all stopped,"
+                + " it starts with empty maps. In a rolling update, stop a member only after its replacement is ready");
+    }
+
+    private Answer awaitMembers(Members members, long now) {
+        if (members.seenByOthers <= members.present) {
+            return proceed(State.JOINED);
+        }
+        if (now - lastArrivalMillis <= DISCOVERY_TIMEOUT_MILLIS) {
+            return await(State.AWAITING_MEMBERS, "members that only others have seen");
+        }
+        expectedMembers = members.seenByOthers;
+        onTimeout.accept("Joined after hearing from only " + members.present + " of " + members.seenByOthers
+                + " members. No action is needed if a member has just failed;"
+                + " otherwise check the UDP port between all members");
+        return proceed(State.JOINED_INCOMPLETE);
+    }
+
+    private Answer discover() {
+        return await(State.DISCOVERING, "a response from the seed nodes");
+    }
+
+    private Answer await(State next, String reason) {
+        state = next;
+        return new Answer.Wait(reason);
+    }
+
+    private Answer proceed(State next) {
+        state = next;
+        return Answer.PROCEED;
+    }
+
+    private Answer fail(String reason) {
+        state = State.FAILED;
+        return new Answer.Fail(reason);
+    }
+
+    /** {@return the problem of a member that joined without some of the others, until they are present} */
+    Optional<Problem> problem(int present, long now) {
+        if (state == State.JOINED_ALONE && present == 1) {
+            return Optional.of(new Problem(
+                    Kind.ALONE,
+                    "No other cluster manager has responded. This is normal for the first member; otherwise check the"
+                            + " seed nodes, the cluster id, the secret and the UDP port, because this member has none of"
+                            + " the cluster's data"));
+        }
+        if (state == State.JOINED_INCOMPLETE
+                && present < expectedMembers
+                && now - lastProgressMillis <= INCOMPLETE_MILLIS) {
+            return Optional.of(new Problem(
+                    Kind.INCOMPLETE_MEMBERSHIP,
+                    "This member sees " + present + " members, but another one saw " + expectedMembers
+                            + ". One may have just failed; otherwise check the UDP port between all members"));
+        }
+        if (state == State.JOINED_ALONE || state == State.JOINED_INCOMPLETE) {
+            state = State.JOINED;
+        }
+        return Optional.empty();
+    }
+}
