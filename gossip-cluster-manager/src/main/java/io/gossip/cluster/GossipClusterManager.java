@@ -213,7 +213,8 @@ public class GossipClusterManager implements ClusterManager {
                     }
                     return joined.listEventualMaps(eventualMaps)
                             .compose(listed -> joined.join())
-                            .compose(ready -> joinGroup(joined));
+                            .compose(ready -> joinGroup(joined))
+                            .compose(inGroup -> joined.finishStart());
                 })
                 .recover(failure -> Future.<Void>future(this::leave).transform(left -> Future.failedFuture(failure)))
                 .onComplete(promise);
@@ -228,8 +229,7 @@ public class GossipClusterManager implements ClusterManager {
             return RaftConsistentBackend.join(node).compose(data -> {
                 consistent = data;
                 // Members without consistent data stop serving these maps before this member begins.
-                return joined.announce(MapKindConflictDetector.CONSISTENT_KEY, "")
-                        .compose(announced -> joined.awaitPromotion());
+                return joined.announce(MapKindConflictDetector.CONSISTENT_KEY, "");
             });
         } catch (NoClassDefFoundError missing) {
             lacksConsistentModule = true;

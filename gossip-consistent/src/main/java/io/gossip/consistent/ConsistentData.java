@@ -192,7 +192,10 @@ public final class ConsistentData implements GroupPart {
                             () -> data.operations.run(
                                     () -> CompletableFuture.completedFuture(data.member.stateBytes())));
             NodeInternals.of(node).registerGroup(data);
-            NodeInternals.of(node).attach(VoterReadiness.class, () -> data.operations.run(data.member::awaitVoters));
+            NodeInternals.of(node)
+                    .attach(
+                            VoterReadiness.class,
+                            isPatient -> data.operations.run(() -> data.member.awaitVoters(isPatient)));
             return data;
         });
     }

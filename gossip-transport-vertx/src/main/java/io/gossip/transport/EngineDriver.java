@@ -193,6 +193,10 @@ final class EngineDriver {
         return seeds.refresh();
     }
 
+    List<List<GossipAddress>> seedAnswers() {
+        return seeds.answers();
+    }
+
     List<String> retryUnresolvedSeeds() {
         return seeds.retryUnresolved();
     }

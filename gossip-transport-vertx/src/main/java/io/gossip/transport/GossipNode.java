@@ -616,6 +616,11 @@ public final class GossipNode {
         }
 
         @Override
+        public List<List<GossipAddress>> seedAnswers() {
+            return driver.seedAnswers();
+        }
+
+        @Override
         public boolean hasLookedUpSeeds() {
             return driver.firstSeedLookup().isComplete();
         }

@@ -131,7 +131,11 @@ public record ClusterManagerStatus(
         /** A stopped singleton still holds locks, because its work is not known to have ended. */
         ORPHANED_LOCKS(Severity.DEGRADED),
         /** In the last minute, event bus messages to a member that is behind were rejected, or a connection made no progress. */
-        BUS_STALLED(Severity.DEGRADED);
+        BUS_STALLED(Severity.DEGRADED),
+        /** This member has never been ready, and stopping another one now could lose data. See {@link io.gossip.transport.StartHold}. */
+        START_HELD(Severity.DOWN),
+        /** This member became ready in the last five minutes, although a cluster may be running at its silent seed nodes. */
+        SEEDS_SILENT(Severity.DEGRADED);
 
         private enum Severity {
             DEGRADED,

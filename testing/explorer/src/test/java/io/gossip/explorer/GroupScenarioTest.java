@@ -122,7 +122,7 @@ class GroupScenarioTest {
             Outcome outcome =
                     passes(started.awaitReady(member).kill(member % 3 + 1).sleep(11_000), Checker.QUORUM);
 
-            assertThat(outcome.toString()).doesNotContain("MISSING_VOTER");
+            assertThat(outcome.toString()).doesNotContain("MISSING_VOTER", "START_HELD");
         }
     }
 
@@ -147,7 +147,7 @@ class GroupScenarioTest {
         Outcome outcome = passes(
                 cluster(3, Seeds.ALL).blockPeerPort(3, 25_000).kill(3).start(3).awaitReady(3), Checker.RECOVERY);
 
-        assertThat(outcome.toString()).contains("MISSING_VOTER: ", "MISSING_VOTER is resolved");
+        assertThat(outcome.toString()).contains("START_HELD: ", "START_HELD is resolved");
     }
 
     @ParameterizedTest

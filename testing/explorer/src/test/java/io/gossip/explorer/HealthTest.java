@@ -19,6 +19,7 @@ import io.gossip.junit.internal.simulation.Port;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.StartHold;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
@@ -122,11 +123,17 @@ class HealthTest {
                             member.stallApplication().endAfter(ofSeconds(10));
                             cluster.simulation.sleep(ofSeconds(10));
                         });
-            case MISSING_VOTER -> {
+            case SEEDS_SILENT -> {
+                cluster.start(1).and(cluster::isolate);
+                yield cluster.join(cluster.simulation.addHost("new"), options -> options);
+            }
+            case MISSING_VOTER, START_HELD -> {
                 Member crashed = cluster.start(3, consistent).member(2);
                 crashed.host().block(Port.PEER);
                 crashed.kill();
-                yield cluster.join(crashed.host(), consistent);
+                StartHold level = kind == Kind.START_HELD ? StartHold.MEMBERS : StartHold.OFF;
+                yield cluster.join(
+                        crashed.host(), options -> consistent.apply(options).setStartHold(level));
             }
             case INCOMPLETE_MEMBERSHIP -> {
                 cluster.start(2, patient).member(1).pause();

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
-import io.gossip.cluster.internal.consistent.VoterPromotionBarrier;
 import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.EventBusReconnectTrigger;
 import io.gossip.cluster.internal.eventbus.LocalConsumerIdTable;
@@ -22,6 +21,7 @@ import io.gossip.cluster.internal.vertx.EventBusOptionsAccessor;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.status.BusUsage;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.NodeIdentity;
@@ -81,7 +81,6 @@ public final class ClusterManagerRuntime {
     private final GossipNode node;
     private final EventBusMemberAndConsumerRegistry members;
     private final LocalConsumerIdTable consumers = new LocalConsumerIdTable();
-    private final VoterPromotionBarrier promotion = new VoterPromotionBarrier();
     private final ClusterManagerStatusRecorder statusRecorder;
     private final ControlKeyWriter controlKeys;
     private final BusBacklog busBacklog;
@@ -91,6 +90,8 @@ public final class ClusterManagerRuntime {
     private final LocalReplicaMapAccess mapOperations;
     private final MapKindConflictDetector mapConflicts;
     private final JoinSyncBarrier joinBarrier;
+    private final HoldBarrier hold;
+    private final OutageReporter outage;
     private final StateVersionAckTracker announcements;
     private final StateVersionAckTracker registrations;
     private final StateVersionAckTracker closing;
@@ -125,6 +126,14 @@ public final class ClusterManagerRuntime {
         mapOperations = new LocalReplicaMapAccess(node, context, maps, fallbackWrites, statusRecorder);
         mapConflicts = new MapKindConflictDetector(NodeInternals.of(node).members());
         joinBarrier = new JoinSyncBarrier(context, node, members, maps, statusRecorder);
+        hold = new HoldBarrier(context, node, maps, controlKeys, statusRecorder);
+        outage = new OutageReporter(maps, controlKeys, this::isGroupImpaired);
+    }
+
+    private boolean isGroupImpaired() {
+        return hold.lacksVoter()
+                || statusRecorder.summary().problems().stream()
+                        .anyMatch(problem -> problem.kind() == Kind.GROUP_UNAVAILABLE);
     }
 
     private StateVersionAckTracker tracker(Operation operation, Duration timeout, Supplier<Set<NodeIdentity>> readers) {
@@ -210,6 +219,7 @@ public final class ClusterManagerRuntime {
 
     private void onTick() {
         mapOperations.resume();
+        outage.tick();
         acknowledgeJoins();
     }
 
@@ -240,28 +250,35 @@ public final class ClusterManagerRuntime {
 
     /** Joins the event bus; completes when this member has the registrations and map entries of the others. */
     public Future<Void> join() {
-        return runOnNode(access -> announce(access, EventBusReservedKeys.NODE, "{}", announcements)
-                .compose(announced -> joinBarrier.await())
-                .map(passed -> {
-                    maps.markReady();
-                    statusRecorder.useSource(new ClusterManagerStatusCollector(
-                            maps,
-                            statusRecorder,
-                            List.of(
-                                    joinBarrier::problem,
-                                    controlKeys::problem,
-                                    promotion::problem,
-                                    busBacklog::problem,
-                                    new GroupCheck(node::group, maps.replica()::runningMillis)::problem),
-                            List.of(announcements, registrations),
-                            fallbackWrites));
-                    return null;
-                }));
+        return runOnNode(access -> {
+            hold.begin(access);
+            return announce(access, EventBusReservedKeys.NODE, "{}", announcements)
+                    .compose(announced -> joinBarrier.await())
+                    .map(passed -> {
+                        maps.markReady();
+                        hold.joined();
+                        return null;
+                    });
+        });
     }
 
-    /** Waits, for a limited time, while the Raft group that the node has joined needs it as a voter. */
-    public Future<Void> awaitPromotion() {
-        return promotion.await(node);
+    /** Ends the start, after the node has joined the Raft group, if it does. The member may still be {@linkplain Hold held}. */
+    public Future<Void> finishStart() {
+        return runOnNode(access -> {
+            ClusterManagerStatusCollector status = new ClusterManagerStatusCollector(
+                    maps,
+                    statusRecorder,
+                    List.of(
+                            joinBarrier::problem,
+                            controlKeys::problem,
+                            hold::problem,
+                            hold::voterProblem,
+                            busBacklog::problem,
+                            new GroupCheck(node::group, maps.replica()::runningMillis)::problem),
+                    List.of(announcements, registrations),
+                    fallbackWrites);
+            return hold.await(access, () -> statusRecorder.useSource(status));
+        });
     }
 
     /** Runs a task on the context of the node, where it may use the registry. */
@@ -345,6 +362,8 @@ public final class ClusterManagerRuntime {
      */
     public Future<Void> leave(Supplier<Future<Void>> leaveGroup) {
         return runOnNode(access -> {
+                    // Voters that all stop must not wait for each other.
+                    controlKeys.setLater(EventBusReservedKeys.CLOSING, Optional.of(""));
                     Future<Void> group = leaveGroup.get();
                     return group.transform(left -> handOver())
                             .eventually(node::close)

@@ -46,7 +46,8 @@ public final class RaftFailureMessages {
 
     public static String bootstrapDelayed(String obstacle) {
         return NOT_BOOTSTRAPPED + obstacle
-                + ". The bootstrap waits until bootstrap-timeout. Check the network and the seed nodes";
+                + ". The bootstrap waits until bootstrap-timeout, and while start-hold lasts."
+                + " Check the network and the seed nodes";
     }
 
     public static String twoGroups(String one, String other) {

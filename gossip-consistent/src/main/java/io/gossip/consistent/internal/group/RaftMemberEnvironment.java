@@ -43,6 +43,16 @@ public interface RaftMemberEnvironment extends TimerScheduler {
         return false;
     }
 
+    /** {@return whether this member's cluster manager has not been ready yet, which suspends the bootstrap timeout} */
+    default boolean isStartHeld() {
+        return false;
+    }
+
+    /** {@return whether another member has announced that it stops} */
+    default boolean isClosing(String member) {
+        return false;
+    }
+
     /** {@return a clause that says why an unreachable group may exist, or null if nothing suggests one} */
     default @Nullable String bootstrapObstacle() {
         return null;

@@ -161,12 +161,18 @@ public final class RaftGroupMember {
      * Returns a future that completes when this member has replaced a missing voter, or when the group lacks none, has no
      * quorum or does not exist.
      */
-    public CompletableFuture<Void> awaitVoters() {
+    public CompletableFuture<Void> awaitVoters(boolean isPatient) {
         VoterRollCall call = rollCall == null ? new VoterRollCall(self, settings.voters()) : rollCall;
         rollCall = call;
+        call.setPatient(isPatient);
         ticker.wake();
         probeVoters();
         return call.done;
+    }
+
+    private VoterRollCall.Absences absences() {
+        return new VoterRollCall.Absences(
+                PeerRaftRoleTable.unreachableVoters(environment, view().group()), peers.gone(), environment::isClosing);
     }
 
     private void probeVoters() {
@@ -178,7 +184,7 @@ public final class RaftGroupMember {
 
     private void reviewRollCall() {
         VoterRollCall call = rollCall;
-        if (call != null && (isStopped || call.isOver(view()))) {
+        if (call != null && (isStopped || call.isOver(view(), absences()))) {
             rollCall = null;
             switcher.publish();
             call.done.complete(null);

@@ -5,6 +5,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds out for a starting member whether the group still needs it, so that a rolling update does not stop the next voter
@@ -13,16 +15,32 @@ import java.util.concurrent.CompletableFuture;
  * <p>Gossip takes seconds to notice a voter that has lost power, so the member probes the voters itself, with a request
  * that every release answers. A new voter also waits until its silent predecessor is removed: with four voters, the group
  * would not survive a second failure.
+ *
+ * <p>A patient roll call, on which the member's readiness depends, also waits without a leader while silent voters can restore the
+ * quorum, and does not count on a voter that is leaving.
  */
 final class VoterRollCall {
+    /**
+     * What gossip says about voters on which the group cannot rely.
+     *
+     * @param unreachable those that are not live
+     * @param gone those that are known to have crashed or left
+     */
+    record Absences(List<String> unreachable, Set<String> gone, Predicate<String> isLeaving) {}
+
     final CompletableFuture<Void> done = new CompletableFuture<>();
     private final String self;
     private final int wanted;
     private final Set<String> heard = new HashSet<>();
+    private boolean isPatient;
 
     VoterRollCall(String self, int wanted) {
         this.self = self;
         this.wanted = wanted;
+    }
+
+    void setPatient(boolean value) {
+        isPatient = value;
     }
 
     void heard(String member, LocalRaftGroupView view) {
@@ -38,14 +56,28 @@ final class VoterRollCall {
     }
 
     /** {@return whether the group has all the voters that this member can give it, or cannot change them anyway} */
-    boolean isOver(LocalRaftGroupView view) {
-        boolean mayElect = 2 * view.voters().size() > wanted;
-        if (view.otherGroup() != null || (view.leader() == null && !mayElect)) {
+    boolean isOver(LocalRaftGroupView view, Absences absences) {
+        if (view.otherGroup() != null || (view.leader() == null && 2 * electors(view, absences) <= wanted)) {
             return true;
+        }
+        if (isPatient) {
+            absences.unreachable.forEach(heard::remove); // the response may be minutes old
+            if (view.leader() == null || view.voters().stream().anyMatch(absences.isLeaving)) {
+                return false;
+            }
         }
         int silent = silentVoters(view).size();
         return view.votes()
                 ? view.voters().contains(self) && silent == 0
                 : view.voters().size() - silent >= wanted;
+    }
+
+    private long electors(LocalRaftGroupView view, Absences absences) {
+        return isPatient
+                ? Stream.concat(view.voters().stream(), absences.unreachable.stream())
+                        .distinct()
+                        .filter(voter -> !absences.gone.contains(voter))
+                        .count()
+                : view.voters().size();
     }
 }

@@ -32,7 +32,7 @@ final class BootstrapSeedReachabilityCheck {
     private static final int STEPS_BETWEEN_PROBES = 5;
 
     /** Longer than a round at the default interval, which is what reaches a seed node whose restart nobody has noticed. */
-    private static final int STEPS_TO_BE_FOUND = 7;
+    private static final long FOUND_MILLIS = 1_200;
 
     /** One minute, which covers an ordinary restart. */
     private static final int EAGER_STEPS = 300;
@@ -57,6 +57,7 @@ final class BootstrapSeedReachabilityCheck {
     private Set<GossipAddress> ruledOut = Set.of();
     private final boolean hasFixedPort;
     private boolean isProbing;
+    private long runningMillis;
     private long steps;
     private long missingSteps;
 
@@ -79,7 +80,7 @@ final class BootstrapSeedReachabilityCheck {
         if (!unresolved.isEmpty()) {
             return "the names of the seed nodes " + unresolved + " do not resolve";
         }
-        if (steps < STEPS_TO_BE_FOUND && hasFixedPort && seeds.stream().noneMatch(this::hasBeenFound)) {
+        if (runningMillis < FOUND_MILLIS && hasFixedPort && seeds.stream().noneMatch(this::hasBeenFound)) {
             return "the seed nodes have just started, and running members may not have found them yet";
         }
         List<GossipAddress> silent = withoutMember().stream()
@@ -90,12 +91,13 @@ final class BootstrapSeedReachabilityCheck {
 
     /** Generations are start times by default. If they mislead, the bootstrap is a second early or late. */
     private boolean hasBeenFound(GossipAddress seed) {
-        long millis = STEPS_TO_BE_FOUND * SeedlessDuplicateBootstrapGuard.STEP_MILLIS;
+        long millis = FOUND_MILLIS + SeedlessDuplicateBootstrapGuard.STEP_MILLIS;
         return presence.liveAt(seed).anyMatch(member -> node.self().generation() - member.generation() >= millis);
     }
 
     /** Checks the seed nodes again. Must be called every {@link SeedlessDuplicateBootstrapGuard#STEP_MILLIS} until there is a group. */
-    void step() {
+    void step(long nowMillis) {
+        runningMillis = nowMillis;
         boolean isProbeDue = steps++ % STEPS_BETWEEN_PROBES == 0;
         boolean isFirst = steps == 1;
         // The names come first, so that a seed that resolves in between is in one of the two lists.
@@ -132,7 +134,7 @@ final class BootstrapSeedReachabilityCheck {
         return missingSteps > 0;
     }
 
-    /** The slower rate still reaches a restarted seed node within {@link #STEPS_TO_BE_FOUND}. */
+    /** The slower rate still reaches a restarted seed node within {@link #FOUND_MILLIS}. */
     static boolean isContactDue(long missingSteps) {
         return missingSteps <= EAGER_STEPS || missingSteps % STEPS_BETWEEN_PROBES == 0;
     }

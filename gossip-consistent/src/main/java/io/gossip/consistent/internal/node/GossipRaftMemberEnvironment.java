@@ -2,7 +2,9 @@
 package io.gossip.consistent.internal.node;
 
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
+import io.gossip.common.internal.lifecycle.RunningClock;
 import io.gossip.common.internal.seeds.SeedSearch;
+import io.gossip.common.internal.status.VoterReadiness;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
@@ -60,6 +62,7 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     private final RateLimitedLog rateLimitedLog;
     private final @Nullable SeedlessDuplicateBootstrapGuard seedless;
     private final BootstrapSeedReachabilityCheck seeds;
+    private final RunningClock stepClock;
     private final boolean requiresSignatures;
     private @Nullable BestEffortPeerChannel channel;
     private TimerHandle stepTimer = TimerHandle.NONE;
@@ -70,6 +73,7 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
         this.node = node;
         this.context = context;
         this.machine = Environment.of(context.owner());
+        this.stepClock = new RunningClock(SeedlessDuplicateBootstrapGuard.STEP_MILLIS, monotonicMillis());
         this.random = new SplittableRandom(machine.newRandomSeed());
         this.availability = new RaftAvailabilityLogger(LOG, machine.nanoTime());
         this.rateLimitedLog = new RateLimitedLog(LOG, machine::nanoTime, TimeUnit.MINUTES.toNanos(1));
@@ -186,10 +190,11 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
         if (isLeaving || node.termination().isComplete()) {
             return;
         }
+        stepClock.tick(monotonicMillis());
         GroupStatus status = status(0);
         availability.update(status, nanoTime());
         if (seedless != null) {
-            seedless.step(status.isVoter());
+            seedless.step(status.isVoter(), stepClock.millis());
         } else if (status.isVoter()) {
             seeds.contactOnlySeed();
         }
@@ -210,7 +215,7 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
 
     private void checkSeeds() {
         if (seedless == null) {
-            seeds.step();
+            seeds.step(stepClock.millis());
         }
     }
 
@@ -260,6 +265,16 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     }
 
     @Override
+    public boolean isStartHeld() {
+        return NodeInternals.of(node).members().self().announces(VoterReadiness.HELD_KEY);
+    }
+
+    @Override
+    public boolean isClosing(String name) {
+        return membership.isClosing(name);
+    }
+
+    @Override
     public boolean isDiscoveringGroup() {
         return seedless != null && seedless.mustWait();
     }
@@ -267,18 +282,23 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     @Override
     public CompletableFuture<Void> findMembers() {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        pollSeeds(new SeedSearch(node), 0, done);
+        pollSeeds(new SeedSearch(node), new RunningClock(SeedSearch.POLL_MILLIS, monotonicMillis()), done);
         return done;
     }
 
-    private void pollSeeds(SeedSearch search, long elapsedMillis, CompletableFuture<Void> done) {
-        node.withState(access -> search.poll(access, true, elapsedMillis)).onComplete(mayRespond -> {
-            if (mayRespond.succeeded() && mayRespond.result()) {
-                setTimer(SeedSearch.POLL_MILLIS, () -> pollSeeds(search, elapsedMillis + SeedSearch.POLL_MILLIS, done));
-            } else {
-                done.complete(null);
-            }
-        });
+    private void pollSeeds(SeedSearch search, RunningClock clock, CompletableFuture<Void> done) {
+        node.withState(access -> search.poll(access, true, clock.tick(monotonicMillis())))
+                .onComplete(mayRespond -> {
+                    if (mayRespond.succeeded() && mayRespond.result()) {
+                        setTimer(SeedSearch.POLL_MILLIS, () -> pollSeeds(search, clock, done));
+                    } else {
+                        done.complete(null);
+                    }
+                });
+    }
+
+    private long monotonicMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(machine.nanoTime());
     }
 
     private void membersChanged(List<MemberEvent> events) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
+import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
@@ -122,6 +123,11 @@ final class GossipRaftMemberTracker {
                         member.wasReplaced(),
                         member.announced(CAPABILITIES).contains(LINEAGE_CAPABILITY),
                         member.announced(SUPERSEDING).orElse(null));
+    }
+
+    boolean isClosing(String name) {
+        Member member = members.named(name);
+        return member != null && member.announces(EventBusReservedKeys.CLOSING);
     }
 
     boolean canList(String name) {

@@ -10,19 +10,19 @@ package io.gossip.consistent.internal.node;
  * turns end together.
  */
 final class LocalBootstrapTurnTimer {
-    /** The length of one turn, in steps of {@link SeedlessDuplicateBootstrapGuard#STEP_MILLIS}. */
-    static final int TURN_STEPS = 50;
+    /** The length of one turn, in running time. */
+    static final long TURN_MILLIS = 10_000;
 
     private int ahead;
-    private int steps;
+    private long waitedMillis;
 
     /** {@return whether one of the live members on lower ports still has its turn} */
     boolean mustWait(int membersAhead) {
-        return (membersAhead == ahead ? steps : 0) < membersAhead * TURN_STEPS;
+        return (membersAhead == ahead ? waitedMillis : 0) < membersAhead * TURN_MILLIS;
     }
 
-    void step(int membersAhead) {
-        steps = Math.min((membersAhead == ahead ? steps : 0) + 1, membersAhead * TURN_STEPS);
+    void step(int membersAhead, long elapsedMillis) {
+        waitedMillis = Math.min((membersAhead == ahead ? waitedMillis : 0) + elapsedMillis, membersAhead * TURN_MILLIS);
         ahead = membersAhead;
     }
 }

@@ -20,16 +20,13 @@ import java.util.List;
  * <p>Confined to the node's context.
  */
 final class SeedlessDuplicateBootstrapGuard {
-    /**
-     * The interval between calls of {@link #step}. Waits are counted in steps, because a paused process receives
-     * nothing.
-     */
+    /** The interval between calls of {@link #step}. */
     static final long STEP_MILLIS = 200;
 
-    private static final int DISCOVERY_STEPS = 5;
+    private static final long DISCOVERY_MILLIS = 1_000;
 
     /** The wait if gossip mentions members of an existing group, so that they can be seen to be live. */
-    private static final int EXTENDED_DISCOVERY_STEPS = 20;
+    private static final long EXTENDED_DISCOVERY_MILLIS = 4_000;
 
     private final GossipNode node;
     private final List<GossipAddress> lowerPorts;
@@ -38,7 +35,8 @@ final class SeedlessDuplicateBootstrapGuard {
     private final SeedProbe probe;
     private final boolean hasLifeLine;
     private final LocalBootstrapTurnTimer turn = new LocalBootstrapTurnTimer();
-    private int steps;
+    private final long skippedMillis;
+    private long runningMillis;
     private boolean isContacting;
 
     SeedlessDuplicateBootstrapGuard(GossipNode node, GossipRaftMemberTracker membership) {
@@ -51,22 +49,23 @@ final class SeedlessDuplicateBootstrapGuard {
                 .toList();
         this.hasLifeLine = node.options().isLifeLine();
         boolean hasEphemeralPort = node.options().getListenAddress().endsWith(":0");
-        this.steps = hasEphemeralPort ? DISCOVERY_STEPS : 0;
+        this.skippedMillis = hasEphemeralPort ? DISCOVERY_MILLIS : 0;
     }
 
     /** {@return whether it is too early to bootstrap a group} */
     boolean mustWait() {
         return turn.mustWait(liveLowerPorts())
-                || steps < (membership.knowsOfGroup() ? EXTENDED_DISCOVERY_STEPS : DISCOVERY_STEPS);
+                || skippedMillis + runningMillis
+                        < (membership.knowsOfGroup() ? EXTENDED_DISCOVERY_MILLIS : DISCOVERY_MILLIS);
     }
 
     private int liveLowerPorts() {
         return (int) lowerPorts.stream().filter(presence::isLiveAt).count();
     }
 
-    void step(boolean isVoter) {
-        steps = Math.min(steps + 1, EXTENDED_DISCOVERY_STEPS);
-        turn.step(liveLowerPorts());
+    void step(boolean isVoter, long nowMillis) {
+        turn.step(liveLowerPorts(), nowMillis - runningMillis);
+        runningMillis = nowMillis;
         if (isVoter) {
             // Without the liveness connection, a seed node may restart before its failure is detected.
             node.withState(ClusterAccess::seedAddresses).onSuccess(seedNodes -> {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
-import static io.gossip.consistent.internal.node.LocalBootstrapTurnTimer.TURN_STEPS;
+import static io.gossip.consistent.internal.node.LocalBootstrapTurnTimer.TURN_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,24 +14,24 @@ class LocalBootstrapTurnTimerTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 9})
     void waitsOneTurnForEachLiveMemberOnALowerPort(int ahead) {
-        assertThat(stepsUntilItsTurn(ahead)).isEqualTo(ahead * TURN_STEPS);
+        assertThat(millisUntilItsTurn(ahead)).isEqualTo(ahead * TURN_MILLIS);
     }
 
     @ParameterizedTest
     @CsvSource({"2, 1", "1, 2", "1, 0"})
     void waitsAgainWhenAMemberOnALowerPortJoinsOrLeaves(int before, int after) {
-        for (int i = 1; i < TURN_STEPS; i++) {
-            turn.step(before);
+        for (long i = 1; i < TURN_MILLIS; i++) {
+            turn.step(before, 1);
         }
 
-        assertThat(stepsUntilItsTurn(after)).isEqualTo(after * TURN_STEPS);
+        assertThat(millisUntilItsTurn(after)).isEqualTo(after * TURN_MILLIS);
     }
 
-    private int stepsUntilItsTurn(int ahead) {
-        int steps = 0;
-        for (; turn.mustWait(ahead) && steps < 100 * TURN_STEPS; steps++) {
-            turn.step(ahead);
+    private long millisUntilItsTurn(int ahead) {
+        long millis = 0;
+        for (; turn.mustWait(ahead) && millis < 100 * TURN_MILLIS; millis++) {
+            turn.step(ahead, 1);
         }
-        return steps;
+        return millis;
     }
 }

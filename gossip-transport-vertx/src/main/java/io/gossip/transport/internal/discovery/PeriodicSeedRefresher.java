@@ -226,6 +226,19 @@ public final class PeriodicSeedRefresher {
         return latestLookup;
     }
 
+    /** {@return the addresses of each name and of the source; none where the last lookup failed} */
+    public List<List<GossipAddress>> answers() {
+        List<List<GossipAddress>> answers = new ArrayList<>();
+        for (HostPort name : names()) {
+            answers.add(failing.contains(name) ? List.of() : List.copyOf(addressesOf(name::equals)));
+        }
+        if (seedPoller != null) {
+            answers.add(
+                    seedPoller.isFailing() ? List.of() : List.copyOf(addressesOf(seed -> !configured.contains(seed))));
+        }
+        return answers;
+    }
+
     private List<String> unresolved() {
         return known.entrySet().stream()
                 .filter(seed -> seed.getValue().isEmpty())

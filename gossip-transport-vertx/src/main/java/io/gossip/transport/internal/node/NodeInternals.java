@@ -136,6 +136,9 @@ public abstract class NodeInternals {
      */
     public abstract Future<List<String>> retryUnresolvedSeeds();
 
+    /** Returns the addresses of each seed name and of the seed source; none where the last lookup failed. Call it on the node's context. */
+    public abstract List<List<GossipAddress>> seedAnswers();
+
     /** Returns whether the first lookup of the seeds has ended, successfully or not. */
     public abstract boolean hasLookedUpSeeds();
 

@@ -5,6 +5,7 @@ import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Endpoin
 import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Published;
 import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Unreachable;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.internal.status.VoterReadiness;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
@@ -72,6 +73,16 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
         return (member.announces(EventBusReservedKeys.NODE) || replicates())
                 && !member.announces(EventBusReservedKeys.CLOSING)
                 && !member.isProbablyGone();
+    }
+
+    /** {@return whether the member has not passed its readiness check yet} Releases up to 0.4.0 never announce that. */
+    public boolean isHeld() {
+        return member.announces(VoterReadiness.HELD_KEY);
+    }
+
+    /** {@return whether the member is live, has started, and is neither held nor closing} */
+    public boolean serves() {
+        return isPresent() && isReady() && !isHeld() && intendsToStay();
     }
 
     /** {@return whether the member speaks the replication protocol; it announces that before it joins the bus} */

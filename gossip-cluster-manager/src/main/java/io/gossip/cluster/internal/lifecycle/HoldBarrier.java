@@ -1,0 +1,230 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.lifecycle;
+
+import io.gossip.cluster.internal.maps.MapReplicationRuntime;
+import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
+import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
+import io.gossip.cluster.internal.status.ControlKeyWriter;
+import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.internal.lifecycle.Answer;
+import io.gossip.common.internal.status.VoterReadiness;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Operation;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.StartHold;
+import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs {@link Hold} on a node: it collects the facts, calls the roll of the voters, and announces that the member is held.
+ *
+ * <p><b>Threads:</b> confined to the context of the node.
+ */
+final class HoldBarrier {
+    private static final long POLL_MILLIS = 100;
+
+    private final Context context;
+    private final GossipNode node;
+    private final MapReplicationRuntime maps;
+    private final ControlKeyWriter keys;
+    private final ClusterManagerStatusRecorder statusRecorder;
+    private final StartHold level;
+    private final SeedWatch seeds;
+    private final Promise<Void> started = Promise.promise();
+
+    /** The members whose entries this one has received, and that have been live since. */
+    private final Set<NodeIdentity> copied = new HashSet<>();
+
+    /** The members that this one has seen serve, except those that have left. */
+    private final Set<GossipedReplicationPeerInfo> met = new HashSet<>();
+
+    private Future<Void> rollCall = Future.succeededFuture();
+    private Runnable publishStatus = () -> {};
+    private @Nullable Hold hold;
+
+    HoldBarrier(
+            Context context,
+            GossipNode node,
+            MapReplicationRuntime maps,
+            ControlKeyWriter keys,
+            ClusterManagerStatusRecorder statusRecorder) {
+        this.context = context;
+        this.node = node;
+        this.maps = maps;
+        this.keys = keys;
+        this.statusRecorder = statusRecorder;
+        level = node.options().getStartHold();
+        seeds = new SeedWatch(node, Environment.of(context.owner()), level == StartHold.STRICT);
+    }
+
+    /** Must precede the join, so that two new members do not take each other for the cluster. */
+    void begin(ClusterAccess access) {
+        if (level != StartHold.OFF) {
+            keys.set(access, VoterReadiness.HELD_KEY, Optional.of(""));
+        }
+        node.termination().onComplete(ended -> fail("it was closed"));
+        TimerHandleFactory.setTimer(context, POLL_MILLIS, this::poll);
+    }
+
+    /** Records that the join has supplied the entries of the members that are present. */
+    void joined() {
+        maps.others().stream()
+                .filter(GossipedReplicationPeerInfo::isPresent)
+                .forEach(peer -> copied.add(peer.identity()));
+    }
+
+    /**
+     * Must be called after the node has joined the Raft group, if it does.
+     *
+     * @param onChange called when the member is held or released
+     * @return completes when the start may end, which can be before the member is ready
+     */
+    Future<Void> await(ClusterAccess access, Runnable onChange) {
+        publishStatus = onChange;
+        hold = new Hold(level, maps.replica().runningMillis());
+        callRoll(others(serving()));
+        step(access);
+        return started.future();
+    }
+
+    private void poll() {
+        node.withState(access -> {
+                    if (!node.termination().isComplete() && step(access)) {
+                        if (level != StartHold.OFF && !isServing() && serving().isEmpty()) {
+                            seeds.poll(access, hold != null);
+                        }
+                        TimerHandleFactory.setTimer(context, POLL_MILLIS, this::poll);
+                    }
+                    return true;
+                })
+                .onFailure(started::tryFail);
+    }
+
+    /** {@return whether further steps are needed} */
+    private boolean step(ClusterAccess access) {
+        Hold machine = hold;
+        if (machine == null) {
+            return true;
+        }
+        Hold.State before = machine.state();
+        boolean wasServing = machine.isServing();
+        List<GossipedReplicationPeerInfo> serving = serving();
+        Hold.Facts facts = new Hold.Facts(
+                others(serving),
+                hasEntriesOf(serving),
+                rollCall.succeeded(),
+                seeds.silence(access),
+                NodeInternals.of(node).members().self().announces(EventBusReservedKeys.CLOSING));
+        if (machine.step(facts, maps.replica().runningMillis()) instanceof Answer.Fail failure) {
+            fail(failure.reason());
+            return false;
+        }
+        if (machine.isServing() && !wasServing && level != StartHold.OFF) {
+            release(access, facts);
+        }
+        if (machine.state() != before) {
+            if (machine.state() == Hold.State.HELD_FOR_VOTERS) {
+                callRoll(facts.others());
+            }
+            publishStatus.run();
+        }
+        if (!machine.delaysStart()) {
+            started.tryComplete();
+        }
+        return machine.state() != Hold.State.SERVING;
+    }
+
+    private void release(ClusterAccess access, Hold.Facts facts) {
+        keys.set(access, VoterReadiness.HELD_KEY, Optional.empty());
+        if (!facts.hasEntries()) {
+            statusRecorder.timedOut(
+                    Operation.JOIN,
+                    () -> "This member is ready without the map entries of the others, because"
+                            + " start-hold has reached its limit. Stop no other member, and check that they reach each other's peer-port");
+        }
+    }
+
+    private void fail(String reason) {
+        started.tryFail(new IllegalStateException("Cannot start this member: " + reason
+                + ". If that was not intended, look for an earlier error in the log, and start it again"));
+    }
+
+    private void callRoll(Hold.Others others) {
+        boolean mayHold = level == StartHold.STRICT || (level != StartHold.OFF && others == Hold.Others.SERVING);
+        NodeInternals.of(node).extension(VoterReadiness.class).ifPresent(group -> {
+            rollCall = group.awaitVoters(mayHold);
+            // The roll call can end within a step of the node.
+            rollCall.onSuccess(over -> context.runOnContext(later -> node.withState(this::step)))
+                    .onFailure(started::tryFail);
+        });
+    }
+
+    private List<GossipedReplicationPeerInfo> serving() {
+        return maps.others().stream()
+                .filter(GossipedReplicationPeerInfo::serves)
+                .toList();
+    }
+
+    private Hold.Others others(List<GossipedReplicationPeerInfo> serving) {
+        met.addAll(serving);
+        met.removeIf(peer -> peer.member().hasLeft() || !peer.member().isListed());
+        if (!serving.isEmpty()) {
+            return serving.stream().anyMatch(OutageReporter::isOverdueAt) ? Hold.Others.OVERDUE : Hold.Others.SERVING;
+        }
+        boolean haveCrashed =
+                !met.isEmpty() && met.stream().allMatch(peer -> peer.member().isProbablyGone());
+        return haveCrashed ? Hold.Others.CRASHED : Hold.Others.NONE;
+    }
+
+    private boolean hasEntriesOf(List<GossipedReplicationPeerInfo> serving) {
+        copied.removeIf(identity -> {
+            GossipedReplicationPeerInfo peer = maps.member(identity);
+            return peer == null || !peer.isLive();
+        });
+        copied.addAll(maps.replica().status().synchronizedPeers());
+        return serving.stream().allMatch(peer -> copied.contains(peer.identity()) || hasPublished(peer));
+    }
+
+    /** The entries of release 0.2 are its gossip keys. */
+    private boolean hasPublished(GossipedReplicationPeerInfo peer) {
+        return !peer.replicates()
+                || (maps.fallback().isServedBy(peer)
+                        && (!peer.hasOmittedEntries() || maps.replica().hasFullCopy()));
+    }
+
+    private boolean isServing() {
+        return hold != null && hold.isServing();
+    }
+
+    /** {@return whether the group has lacked a voter since this member started} */
+    boolean lacksVoter() {
+        return !rollCall.isComplete();
+    }
+
+    Optional<Problem> problem() {
+        return hold == null ? Optional.empty() : hold.problem();
+    }
+
+    /** {@return the problem of a member that is ready although the voters are incomplete} */
+    Optional<Problem> voterProblem() {
+        return isServing() && lacksVoter()
+                ? Optional.of(new Problem(
+                        Kind.MISSING_VOTER,
+                        "The Raft group lacks a voter that responds to this member, and has not replaced it in time."
+                                + " Stop no other member until this problem has ended. If it lasts,"
+                                + " check 'gossip group status', and that the members reach each other's peer-port"))
+                : Optional.empty();
+    }
+}

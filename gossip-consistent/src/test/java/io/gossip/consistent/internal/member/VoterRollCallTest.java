@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class VoterRollCallTest {
+    /** Each letter is a member, and "n" is the new one. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # leader | voters | heard | unreachable | gone | leaving | over  | over if patient
+                     |        |       |             |      |         | true  | true
+            a        | abc    | abc   |             |      |         | true  | true
+            a        | abc    | ab    |             |      |         | false | false
+            a        | ab     | ab    |             |      |         | false | false
+            a        | abn    | ab    | c           |      |         | true  | true
+            a        | abcn   | ab    | c           |      |         | false | false
+            a        | abn    | ab    | b           |      |         | true  | false
+            a        | abc    | abc   |             |      | c       | true  | false
+                     | a      | a     | b           |      |         | true  | false
+                     | a      | a     | bc          | bc   |         | true  | true
+                     | abn    | ab    |             |      |         | true  | false
+            """)
+    void endsWhenTheGroupNoLongerNeedsTheMember(
+            String leader,
+            String voters,
+            String heard,
+            String unreachable,
+            String gone,
+            String leaving,
+            boolean isOver,
+            boolean isOverIfPatient) {
+        LocalRaftGroupView view = new LocalRaftGroupView(
+                "group", leader, names(voters), names(voters).contains("n"), null, 0, null);
+        VoterRollCall.Absences absences =
+                new VoterRollCall.Absences(names(unreachable), Set.copyOf(names(gone)), names(leaving)::contains);
+        VoterRollCall call = new VoterRollCall("n", 3);
+        names(heard).forEach(voter -> call.heard(voter, view));
+
+        assertThat(call.isOver(view, absences)).isEqualTo(isOver);
+        call.setPatient(true);
+        assertThat(call.isOver(view, absences)).isEqualTo(isOverIfPatient);
+    }
+
+    private static List<String> names(@Nullable String letters) {
+        return letters == null
+                ? List.of()
+                : letters.chars().mapToObj(Character::toString).toList();
+    }
+}

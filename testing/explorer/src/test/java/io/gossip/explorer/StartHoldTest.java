@@ -1,0 +1,358 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.common.internal.status.Health;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.consistent.ConsistentData;
+import io.gossip.junit.Fault;
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Port;
+import io.gossip.junit.internal.simulation.Simulation;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.StartHold;
+import io.vertx.core.Future;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Shows with whole members what {@code start-hold} saves, and what it costs. All times are virtual. */
+@Tag("slow")
+class StartHoldTest {
+    private static final String SESSIONS = "vertx-web.sessions";
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 20})
+    void aRollingUpdateKeepsTheQuorumAlthoughAVoterIsCutOff(int seconds) {
+        run(StartHold.MEMBERS, cluster -> {
+            cluster.form();
+            cluster.stop(0);
+            cluster.cutOff(2).endAfter(ofSeconds(seconds));
+
+            assertThat(cluster.secondsUntilReady(cluster.start(3))).isGreaterThanOrEqualTo(seconds);
+            for (int old = 1; old < 3; old++) {
+                cluster.stop(old);
+                cluster.secondsUntilReady(cluster.start(3 + old));
+            }
+
+            cluster.assertDataAt(cluster.member(5));
+        });
+    }
+
+    @Test
+    void membersThatCannotReachTheClusterAreHeldAndBootstrapNoRival() {
+        run(StartHold.SEEDS, cluster -> {
+            cluster.form();
+            Fault partition = cluster.cutOff(0, 1, 2);
+            List<Member> added = List.of(cluster.start(3), cluster.start(4));
+            cluster.sleep(75);
+
+            for (Member member : added) {
+                assertThat(member.ready().succeeded()).isTrue();
+                assertThat(kinds(member)).contains(Kind.START_HELD).noneMatch(Kind::needsRestart);
+                assertThat(cluster.simulation
+                                .await(member.call(
+                                        vertx -> ConsistentData.of(vertx).status()))
+                                .group())
+                        .isNull();
+            }
+            partition.end();
+
+            assertThat(cluster.secondsUntilReady(added.get(0))).isLessThan(10);
+            cluster.assertDataAt(added.get(0));
+        });
+    }
+
+    @Test
+    void byDefaultAMemberWithSilentSeedsIsReadyAndNamesTheSetting() {
+        run(StartHold.MEMBERS, cluster -> {
+            cluster.form();
+            Fault partition = cluster.cutOff(3);
+            Member added = cluster.start(3);
+
+            assertThat(cluster.secondsUntilReady(added)).isLessThan(4);
+            assertThat(problems(added))
+                    .anyMatch(problem -> problem.kind() == Kind.SEEDS_SILENT
+                            && problem.message().contains("start-hold=seeds"));
+
+            partition.end();
+            cluster.sleep(10);
+            assertThat(problems(added)).isEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLostQuorumLeavesOneMemberInService(boolean crashes) {
+        run(StartHold.MEMBERS, cluster -> {
+            cluster.form();
+            cluster.loseQuorum();
+            Member added = cluster.start(3);
+            cluster.sleep(20);
+            assertThat(isReady(added)).isFalse();
+            assertThat(isReady(cluster.member(2))).isTrue();
+
+            if (crashes) {
+                cluster.member(2).kill();
+            } else {
+                cluster.member(2).stop();
+            }
+
+            assertThat(cluster.secondsUntilReady(added)).isLessThan(2);
+        });
+    }
+
+    /** With a blocked port, the serving members see nothing wrong with their group. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void replacementsBecomeReadyAlthoughEachIsKilledAfterAMinute(boolean isPortBlocked) {
+        run(StartHold.MEMBERS, cluster -> {
+            cluster.form();
+            if (isPortBlocked) {
+                cluster.hosts.get(3).block(Port.PEER);
+            } else {
+                cluster.loseQuorum();
+                cluster.sleep(130);
+            }
+
+            int kills = 0;
+            Member added = cluster.start(3);
+            for (; kills < 10 && !cluster.becomesReady(added, 60); kills++) {
+                added.kill();
+                added = cluster.start(3);
+            }
+
+            assertThat(kills).isEqualTo(isPortBlocked ? 5 : 2);
+            assertThat(kinds(added)).contains(Kind.MISSING_VOTER);
+            assertThat(cluster.secondsUntilReady(cluster.start(4))).isLessThan(15);
+        });
+    }
+
+    @Test
+    void aMemberThatHasBeenReadyIsNeverHeld() {
+        run(StartHold.STRICT, cluster -> {
+            cluster.form();
+            cluster.cutOff(0);
+
+            assertThat(cluster.simulation.runUntil(() -> !isReady(cluster.member(0)), ofSeconds(30)))
+                    .isFalse();
+        });
+    }
+
+    @Test
+    void aMemberWhoseHoldHasEndedCountsAsServing() {
+        run(StartHold.SEEDS, cluster -> {
+            cluster.seeds("absent");
+
+            assertThat(cluster.secondsUntilReady(cluster.start(0))).isBetween(30.0, 35.0);
+            assertThat(cluster.secondsUntilReady(cluster.start(1))).isLessThan(1);
+        });
+    }
+
+    @Test
+    void aMemberThatAnnouncesNoHoldCountsAsServing() {
+        run(StartHold.OFF, cluster -> {
+            cluster.form();
+            cluster.loseQuorum();
+            cluster.options.setStartHold(StartHold.MEMBERS);
+
+            assertThat(cluster.becomesReady(cluster.start(3), 20)).isFalse();
+        });
+    }
+
+    @Test
+    void aStrictStartWaitsUntilEverySeedNodeRuns() {
+        run(StartHold.STRICT, cluster -> {
+            cluster.seeds("refusing");
+            Member first = cluster.start(0);
+            cluster.start(1);
+            cluster.sleep(70);
+            assertThat(first.ready().isComplete()).isFalse();
+
+            cluster.start(2);
+
+            assertThat(cluster.members).allMatch(member -> cluster.becomesReady(member, 10));
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"name, 3", "refusing, 3", "self, 0", "absent, 33", "unresolved, 33", "stale, 303"})
+    void silentSeedsDelayTheFirstMemberByALimitedTime(String seeds, double seconds) {
+        run(StartHold.SEEDS, cluster -> {
+            cluster.seeds(seeds);
+
+            assertThat(cluster.secondsUntilReady(cluster.start(0))).isBetween(seconds, seconds + 0.5);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"name", "refusing", "self", "absent", "unresolved", "stale"})
+    void theDefaultDelaysNoFirstStartAndNoRestartOfAllMembers(String seeds) {
+        List<Double> without = startTimes(StartHold.OFF, seeds);
+        List<Double> with = startTimes(GossipNodeOptions.DEFAULT_START_HOLD, seeds);
+
+        // The runs differ in their random network delays.
+        assertThat(with).zipSatisfy(without, (held, free) -> assertThat(held).isLessThan(free + 0.15));
+    }
+
+    private static List<Double> startTimes(StartHold level, String seeds) {
+        List<Double> seconds = new ArrayList<>();
+        run(level, cluster -> {
+            cluster.seeds(seeds);
+            IntStream.range(0, 3).forEach(host -> seconds.add(cluster.secondsUntilReady(cluster.start(host))));
+            cluster.sleep(3);
+            cluster.members.forEach(Member::kill);
+            List<Member> restarted =
+                    IntStream.range(0, 3).mapToObj(cluster::start).toList();
+            seconds.add(
+                    restarted.stream().mapToDouble(cluster::secondsUntilReady).sum());
+        });
+        return seconds;
+    }
+
+    private static void run(StartHold level, Consumer<Cluster> body) {
+        Simulation.run(1, simulation -> body.accept(new Cluster(simulation, level)));
+    }
+
+    private static List<Problem> problems(Member member) {
+        return Health.problems(Objects.requireNonNull(member.node()));
+    }
+
+    private static List<Kind> kinds(Member member) {
+        return problems(member).stream().map(Problem::kind).toList();
+    }
+
+    private static boolean isReady(Member member) {
+        return member.ready().succeeded() && Health.isReady(problems(member));
+    }
+
+    private static final class Cluster {
+        final Simulation simulation;
+        final GossipNodeOptions options =
+                new GossipNodeOptions().setExpectedMembers(3).addSeedNode("members.test:7280");
+        final List<Host> hosts;
+        final List<Host> stale = new ArrayList<>();
+        final List<Member> members = new ArrayList<>();
+
+        Cluster(Simulation simulation, StartHold level) {
+            this.simulation = simulation;
+            options.setStartHold(level);
+            hosts = IntStream.range(0, 6)
+                    .mapToObj(i -> simulation.addHost("m" + i))
+                    .toList();
+            simulation
+                    .nameServer()
+                    .put(
+                            "members.test",
+                            () -> Stream.concat(
+                                            stale.stream(),
+                                            members.stream()
+                                                    .filter(member -> !member.hasEnded())
+                                                    .map(Member::host))
+                                    .toList());
+        }
+
+        void seeds(String kind) {
+            List<Host> lost = hosts.subList(3, 5);
+            lost.forEach(Host::powerOff);
+            switch (kind) {
+                case "name" -> {}
+                case "self" -> listSeeds(1);
+                case "refusing" -> listSeeds(3);
+                case "absent" -> listSeeds(5);
+                case "stale" -> stale.addAll(lost);
+                case "unresolved" -> simulation.nameServer().fail("members.test");
+                default -> throw new IllegalArgumentException(kind);
+            }
+        }
+
+        private void listSeeds(int count) {
+            options.setSeedNodes(
+                    hosts.stream().limit(count).map(Host::gossipAddress).toList());
+        }
+
+        /** Starts three members, and gives them a session and a counter. */
+        void form() {
+            IntStream.range(0, 3).forEach(this::start);
+            sleep(8);
+            put(SESSIONS, "session", "user");
+            assertThat(increment(member(0))).isEqualTo(1);
+        }
+
+        void assertDataAt(Member member) {
+            Future<Integer> sessions = member.call(
+                    vertx -> vertx.sharedData().getAsyncMap(SESSIONS).compose(AsyncMap::size));
+            assertThat(simulation.await(sessions)).isEqualTo(1);
+            assertThat(increment(member)).isEqualTo(2);
+        }
+
+        void put(String map, String key, String value) {
+            simulation.await(member(0)
+                    .call(vertx -> vertx.sharedData().getAsyncMap(map).compose(found -> found.put(key, value))));
+        }
+
+        private long increment(Member member) {
+            return simulation.await(member.call(
+                    vertx -> vertx.sharedData().getCounter("counter").compose(Counter::incrementAndGet)));
+        }
+
+        Member start(int host) {
+            Member member = hosts.get(host).start(new GossipNodeOptions(options));
+            members.add(member);
+            return member;
+        }
+
+        Member member(int index) {
+            return members.get(index);
+        }
+
+        void stop(int index) {
+            simulation.await(member(index).stop());
+        }
+
+        Fault cutOff(int... side) {
+            return simulation
+                    .network()
+                    .partition(IntStream.of(side).mapToObj(hosts::get).toList());
+        }
+
+        void loseQuorum() {
+            hosts.subList(0, 2).forEach(Host::powerOff);
+            sleep(10);
+        }
+
+        void sleep(int seconds) {
+            simulation.sleep(ofSeconds(seconds));
+        }
+
+        boolean becomesReady(Member member, int seconds) {
+            for (int i = 0; i < 20 * seconds && !isReady(member); i++) {
+                simulation.sleep(ofMillis(50));
+            }
+            return isReady(member);
+        }
+
+        double secondsUntilReady(Member member) {
+            long startNanos = simulation.nowNanos();
+            assertThat(becomesReady(member, 400))
+                    .as(() -> simulation.timeline().toString())
+                    .isTrue();
+            return (simulation.nowNanos() - startNanos) / 1e9;
+        }
+    }
+}
