@@ -45,18 +45,21 @@ public class GossipFaultToleranceIT extends FaultToleranceTest {
     public static final class Node {
         private Node() {}
 
+        /** Returns at once, as the suite's own does, so the starting member must keep the JVM alive. */
         public static void main(String[] args) {
-            VertxInternal vertx =
-                    (VertxInternal) Vertx.clusteredVertx(new VertxOptions()).await();
-            vertx.eventBus()
-                    .consumer(
-                            "members",
-                            request -> request.reply(
-                                    vertx.clusterManager().getNodes().size()))
-                    .completion()
-                    .await();
-            vertx.deployVerticle(args[0], new DeploymentOptions().setConfig(new JsonObject(args[1])))
-                    .await();
+            DeploymentOptions options = new DeploymentOptions().setConfig(new JsonObject(args[1]));
+            Vertx.clusteredVertx(new VertxOptions())
+                    .compose(vertx -> {
+                        ClusterManager manager = ((VertxInternal) vertx).clusterManager();
+                        return vertx.eventBus()
+                                .consumer(
+                                        "members",
+                                        request ->
+                                                request.reply(manager.getNodes().size()))
+                                .completion()
+                                .compose(known -> vertx.deployVerticle(args[0], options));
+                    })
+                    .onFailure(Throwable::printStackTrace);
         }
     }
 }
