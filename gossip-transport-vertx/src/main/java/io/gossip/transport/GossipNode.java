@@ -81,6 +81,7 @@ public final class GossipNode {
     private final NodeContextInvoker invoker;
     private final Handover handover;
     private final NodeInternals internals = new Internals();
+    private volatile Runnable onCloseBegin = () -> {};
     private volatile Supplier<Future<Void>> beforeClose = Future::succeededFuture;
 
     GossipNode(
@@ -510,6 +511,7 @@ public final class GossipNode {
     public Future<Void> leave() {
         Callable<Future<Void>> announce = () -> driver.handle(new Input.LeaveRequested());
         return invoker.whileRunning(() -> {
+            onCloseBegin.run();
             Future<Void> handedOver = handover.before(Future::succeededFuture);
             return handedOver.isComplete()
                     ? announce.call()
@@ -529,6 +531,7 @@ public final class GossipNode {
         // The steps are chained on the node, because the caller's event loop may block. If there is nothing to hand
         // over, the node closes before it runs the caller's next call.
         return invoker.end(() -> {
+            onCloseBegin.run();
             Future<Void> handedOver =
                     handover.before(() -> driver.ended().isComplete() ? driver.ended() : beforeClose.get());
             return handedOver.isComplete() ? driver.close() : handedOver.transform(done -> invoker.end(driver::close));
@@ -643,7 +646,8 @@ public final class GossipNode {
         }
 
         @Override
-        public void beforeClose(Supplier<Future<Void>> step) {
+        public void beforeClose(Runnable onBegin, Supplier<Future<Void>> step) {
+            onCloseBegin = onBegin;
             beforeClose = step;
         }
 

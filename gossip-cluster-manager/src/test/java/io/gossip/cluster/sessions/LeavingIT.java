@@ -8,7 +8,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Members stop gracefully while they hold the only copies of sessions. {@code .ci/sessions} runs the tests. */
+/**
+ * Members stop gracefully while they hold the only copies of sessions. The processes must keep up with the real time limits of a stop,
+ * so these are long tests for an idle machine: {@code .ci/sessions long restart scale-down}. The explorer's {@code LeaveTest} and
+ * {@code SessionScenarioTest} have the same cases in virtual time.
+ */
 class LeavingIT {
     private static final int RESTARTS = Scale.of("restarts", 2, 50);
     private static final int SCALE_DOWNS = Scale.of("scaleDowns", 1, 20);

@@ -97,6 +97,7 @@ public final class ClusterManagerRuntime {
     private final StateVersionAckTracker closing;
     private final StateVersionAckTracker fallbackWrites;
     private @Nullable Future<Void> handover;
+    private @Nullable Long leaveStartMillis;
     /** Kept in a field, because Vert.x holds only weak references to its close hooks. */
     private final Closeable closeHook = closed -> drain().onComplete(drained -> closed.succeed());
 
@@ -190,7 +191,7 @@ public final class ClusterManagerRuntime {
         NodeInternals.of(node).attach(ClusterManagerStatusSupplier.class, statusRecorder);
         NodeInternals.of(node).attach(BusUsage.Source.class, busBacklog);
         NodeInternals.of(node).attach(BusConnections.class, busConnections);
-        NodeInternals.of(node).beforeClose(this::handOver);
+        NodeInternals.of(node).beforeClose(() -> node.withState(access -> beginLeave()), this::handOver);
         node.termination().onComplete(ended -> maps.close());
         return maps.start()
                 .compose(started -> NodeInternals.of(node).observeMembers(this::changed))
@@ -362,8 +363,7 @@ public final class ClusterManagerRuntime {
      */
     public Future<Void> leave(Supplier<Future<Void>> leaveGroup) {
         return runOnNode(access -> {
-                    // Voters that all stop must not wait for each other.
-                    controlKeys.setLater(EventBusReservedKeys.CLOSING, Optional.of(""));
+                    beginLeave();
                     Future<Void> group = leaveGroup.get();
                     return group.transform(left -> handOver())
                             .eventually(node::close)
@@ -373,12 +373,20 @@ public final class ClusterManagerRuntime {
                 .eventually(loop::close);
     }
 
+    /** Announces the leave, so that members that all stop do not wait for each other; {@return the running time of the first call} */
+    private long beginLeave() {
+        if (leaveStartMillis == null) {
+            leaveStartMillis = maps.replica().runningMillis();
+            controlKeys.setLater(EventBusReservedKeys.CLOSING, Optional.of(""));
+        }
+        return leaveStartMillis;
+    }
+
     /** Runs once, whether Vert.x or the node is closed first. */
     private Future<Void> handOver() {
         return runOnNode(access -> {
             if (handover == null) {
-                controlKeys.setLater(EventBusReservedKeys.CLOSING, Optional.of(""));
-                handover = LeaveMapHandoverBarrier.await(context, node, maps, statusRecorder);
+                handover = LeaveMapHandoverBarrier.await(context, node, maps, statusRecorder, beginLeave());
             }
             return handover;
         });

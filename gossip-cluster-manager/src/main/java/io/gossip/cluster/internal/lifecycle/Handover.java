@@ -2,6 +2,7 @@
 package io.gossip.cluster.internal.lifecycle;
 
 import io.gossip.common.internal.lifecycle.Answer;
+import io.gossip.common.internal.lifecycle.Patience;
 
 /**
  * Decides how long a leaving member waits for an heir of its map entries. A pure state machine; all times are running time.
@@ -9,16 +10,16 @@ import io.gossip.common.internal.lifecycle.Answer;
  * <p>The failure detector does not decide who could take the entries: a member that was declared dead may only be paused, and a seed
  * node that has just restarted is not known at all. So the member waits while it knows a candidate, and asks its seed nodes before it
  * concludes that there is none. That takes half a second, so a whole cluster stops quickly.
+ *
+ * <p>The limit counts from the beginning of the leave, so a member that has waited in vain with its Raft vote does not wait for the same
+ * silent members again. Only a transfer that makes progress can use a whole limit of its own.
  */
 final class Handover {
-    /** The wait without progress. It outlasts the switch to the gossip fallback. */
-    private static final long STALL_TIMEOUT_MILLIS = 10_000;
-
-    /** Below the 30 s that Kubernetes gives a pod by default. */
-    private static final long TIMEOUT_MILLIS = 25_000;
-
     /** An heir confirms only when no write is pending, so a writer that never stops is rejected after this time. */
     private static final long WRITE_GRACE_MILLIS = 5_000;
+
+    /** The wait without progress once the leave is overdue. A member that responds confirms sooner, also through the fallback. */
+    private static final long OVERTIME_MILLIS = 3_000;
 
     enum State {
         /** The member waits, and still accepts writes. */
@@ -52,10 +53,12 @@ final class Handover {
             boolean isAskingSeeds,
             boolean isCatchingUp) {}
 
+    private final long leaveStartMillis;
     private final long startMillis;
     private State state = State.OPEN;
 
-    Handover(long startMillis) {
+    Handover(long leaveStartMillis, long startMillis) {
+        this.leaveStartMillis = leaveStartMillis;
         this.startMillis = startMillis;
     }
 
@@ -69,8 +72,7 @@ final class Handover {
             state = facts.confirmation instanceof Answer.Fail ? State.FAILED : State.DONE;
             return facts.confirmation;
         }
-        boolean isStalled = nowMillis - Math.max(startMillis, facts.lastTransferMillis) > STALL_TIMEOUT_MILLIS;
-        state = isStalled ? withoutHeir(facts) : next(facts, nowMillis - startMillis);
+        state = next(facts, nowMillis);
         return switch (state) {
             case OPEN, SEALED -> facts.hasCandidate ? wait : new Answer.Wait("a seed node may still respond");
             case DONE, LAST_MEMBER -> Answer.PROCEED;
@@ -78,11 +80,13 @@ final class Handover {
         };
     }
 
-    private State next(Facts facts, long waitedMillis) {
-        if (waitedMillis > TIMEOUT_MILLIS || !(facts.hasCandidate || facts.isAskingSeeds)) {
+    private State next(Facts facts, long nowMillis) {
+        boolean isStalled = nowMillis - Math.max(startMillis, facts.lastTransferMillis) > OVERTIME_MILLIS;
+        boolean isOverdue = nowMillis - (isStalled ? leaveStartMillis : startMillis) > Patience.TIMEOUT_MILLIS;
+        if (isOverdue || !(facts.hasCandidate || facts.isAskingSeeds)) {
             return withoutHeir(facts);
         }
-        return waitedMillis > WRITE_GRACE_MILLIS && !facts.isCatchingUp ? State.SEALED : state;
+        return nowMillis - leaveStartMillis > WRITE_GRACE_MILLIS && !facts.isCatchingUp ? State.SEALED : state;
     }
 
     private static State withoutHeir(Facts facts) {

@@ -14,7 +14,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.lang.System.Logger.Level;
-import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -33,20 +32,29 @@ final class LeaveMapHandoverBarrier {
     private final Handover handover;
 
     private LeaveMapHandoverBarrier(
-            Context context, GossipNode node, MapReplicationRuntime maps, ClusterManagerStatusRecorder statusRecorder) {
+            Context context,
+            GossipNode node,
+            MapReplicationRuntime maps,
+            ClusterManagerStatusRecorder statusRecorder,
+            long leaveStartMillis) {
         this.context = context;
         this.node = node;
         this.maps = maps;
         this.statusRecorder = statusRecorder;
         this.heirs = Heirs.seek(node, maps);
-        this.handover = new Handover(maps.replica().runningMillis());
+        this.handover = new Handover(leaveStartMillis, maps.replica().runningMillis());
         this.seeds = new SeedSearch(node);
     }
 
     /** {@return completes when the member may stop; fails with a {@link TimeoutException} if a candidate has not taken the entries} */
     static Future<Void> await(
-            Context context, GossipNode node, MapReplicationRuntime maps, ClusterManagerStatusRecorder statusRecorder) {
-        LeaveMapHandoverBarrier barrier = new LeaveMapHandoverBarrier(context, node, maps, statusRecorder);
+            Context context,
+            GossipNode node,
+            MapReplicationRuntime maps,
+            ClusterManagerStatusRecorder statusRecorder,
+            long leaveStartMillis) {
+        LeaveMapHandoverBarrier barrier =
+                new LeaveMapHandoverBarrier(context, node, maps, statusRecorder, leaveStartMillis);
         barrier.poll();
         return barrier.passed.future().andThen(ended -> maps.seal());
     }
@@ -65,7 +73,7 @@ final class LeaveMapHandoverBarrier {
             return;
         }
         long now = maps.replica().runningMillis();
-        Answer confirmation = heirs.poll();
+        Answer confirmation = heirs.poll(access);
         boolean isAskingSeeds =
                 confirmation instanceof Answer.Wait && seeds.poll(access, !heirs.hasLiveCandidate(), now);
         Handover.Facts facts = new Handover.Facts(
@@ -82,11 +90,6 @@ final class LeaveMapHandoverBarrier {
             warn("it knows no reachable member that stays. This is normal when the whole cluster stops;"
                     + " otherwise stop a member only while another one is ready");
         }
-        Optional<Future<Answer>> asked = answer instanceof Answer.Wait ? heirs.ask() : Optional.empty();
-        asked.ifPresentOrElse(reply -> reply.onFailure(passed::fail).onSuccess(this::follow), () -> follow(answer));
-    }
-
-    private void follow(Answer answer) {
         if (answer instanceof Answer.Wait) {
             TimerHandleFactory.setTimer(context, SeedSearch.POLL_MILLIS, this::poll);
         } else if (answer instanceof Answer.Fail failure) {

@@ -5,14 +5,10 @@ import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
 import io.gossip.common.internal.lifecycle.Answer;
+import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
-import io.vertx.core.Future;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Tells a leaving member whether an <i>heir</i> has confirmed its map entries, by whichever way they travel. An heir is a member
@@ -21,20 +17,12 @@ import java.util.stream.Collectors;
  * <p><b>Threads:</b> confined to the context of the node.
  */
 public final class Heirs {
-    /** A member that has been unreachable for longer is unlikely to return within the wait. */
-    private static final long RECENT_MILLIS = 60_000;
-
-    /** The time that a newly listed member has to become live. Otherwise it was dead before this member heard of it. */
-    private static final long NEWLY_LISTED_MILLIS = 3_000;
-
-    private static final Duration CONFIRMATION_ROUND = Duration.ofSeconds(1);
-
-    private final GossipNode node;
     private final MapReplicationRuntime maps;
+    private final FallbackReceipts receipts;
 
     private Heirs(GossipNode node, MapReplicationRuntime maps) {
-        this.node = node;
         this.maps = maps;
+        this.receipts = new FallbackReceipts(node);
     }
 
     /** Begins to offer the entries. From now on, this member is nobody's heir. */
@@ -45,41 +33,39 @@ public final class Heirs {
     }
 
     /** Advances the handover; {@return proceed if an heir has everything, or if there is nothing to hand over} */
-    public Answer poll() {
-        if (maps.isUpToDate() && (!hasHistory() || isTaken(maps.replica().handOver()))) {
+    public Answer poll(ClusterAccess access) {
+        List<NodeIdentity> readers = readers();
+        boolean hasReceipt = receipts.poll(access, readers, maps.replica().runningMillis());
+        if (!maps.isUpToDate()) {
+            return unconfirmed(); // writes may be waiting for the catch-up
+        }
+        if (!hasHistory() || isTaken(maps.replica().handOver())) {
             return Answer.PROCEED;
         }
-        return unconfirmed();
+        if (!readers.isEmpty() && !maps.fallback().hasWork()) {
+            maps.seal(); // the readers confirm only the current version
+            receipts.request(access, readers, maps.fallbackVersion());
+        }
+        if (!hasReceipt) {
+            return unconfirmed();
+        }
+        if (maps.fallback().omitted() == 0) {
+            return Answer.PROCEED;
+        }
+        boolean mayConnect = !maps.fallback().readers().containsAll(candidates());
+        return mayConnect ? new Answer.Wait(omission()) : new Answer.Fail(omission());
     }
 
-    /** {@return the answer of the members that confirm only on request; empty if none can be asked now} */
-    public Optional<Future<Answer>> ask() {
-        Set<NodeIdentity> readers = staying().stream()
+    /** {@return the members that could become heirs through the gossip fallback} */
+    private List<NodeIdentity> readers() {
+        return staying().stream()
                 .filter(GossipedReplicationPeerInfo::isReady)
                 // A full member acknowledges gossip keys even if it drops their entries.
                 .filter(member ->
                         LocalMapEntryStore.isWithinCapacity(maps.store().bytes(), member.limitBytes()))
                 .map(GossipedReplicationPeerInfo::identity)
                 .filter(maps.fallback().readers()::contains)
-                .collect(Collectors.toSet());
-        if (!maps.isUpToDate() || readers.isEmpty() || maps.fallback().hasWork()) {
-            return Optional.empty();
-        }
-        maps.seal(); // the readers confirm only the current version
-        return Optional.of(node.awaitKnown(maps.fallbackVersion(), readers, CONFIRMATION_ROUND)
-                .map(late -> {
-                    // A reader that is declared dead meanwhile is not late, but has confirmed nothing.
-                    List<NodeIdentity> holders = readers.stream()
-                            .filter(reader -> !late.contains(reader)
-                                    && maps.fallback().readers().contains(reader))
-                            .toList();
-                    boolean isPartial = maps.fallback().omitted() > 0;
-                    if (!isTaken(holders)
-                            || (isPartial && isTaken(maps.replica().status().synchronizedPeers()))) {
-                        return unconfirmed(); // a connected peer can still take all entries
-                    }
-                    return isPartial ? new Answer.Fail(omission()) : Answer.PROCEED;
-                }));
+                .toList();
     }
 
     private String omission() {
@@ -97,14 +83,9 @@ public final class Heirs {
     /** {@return the members that could still become heirs, even if they are silent now} */
     public List<NodeIdentity> candidates() {
         return staying().stream()
-                .filter(this::isWorthWaitingFor)
+                .filter(member -> member.mayRespond(maps.nowMillis()))
                 .map(GossipedReplicationPeerInfo::identity)
                 .toList();
-    }
-
-    private boolean isWorthWaitingFor(GossipedReplicationPeerInfo member) {
-        long limitMillis = member.wasLive() ? RECENT_MILLIS : NEWLY_LISTED_MILLIS;
-        return member.isLive() || maps.nowMillis() - member.changedAtMillis() < limitMillis;
     }
 
     public boolean hasLiveCandidate() {

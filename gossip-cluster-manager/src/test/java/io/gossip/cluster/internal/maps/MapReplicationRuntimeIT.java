@@ -261,22 +261,6 @@ class MapReplicationRuntimeIT {
     }
 
     @Test
-    void leavingFailsWhenNoOtherMemberHasTheWrites() {
-        Member leaving = start(options());
-        CompletableFuture<Void> thaw = start(options()).freeze();
-        try {
-            Future<Void> write = leaving.map().put("key", "value");
-
-            assertThatThrownBy(
-                            () -> Future.<Void>future(leaving.manager()::leave).await())
-                    .isInstanceOf(TimeoutException.class);
-            assertThatThrownBy(write::await).isInstanceOf(TimeoutException.class);
-        } finally {
-            thaw.complete(null);
-        }
-    }
-
-    @Test
     void aMemberThatLeavesHandsOverWritesThatAreStillPending() {
         Member leaving = start(options());
         Member staying = start(options());

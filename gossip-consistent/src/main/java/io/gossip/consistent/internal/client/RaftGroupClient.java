@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the outcome is handled in the callback
 public final class RaftGroupClient {
-    static final long NO_TIMEOUT = Long.MAX_VALUE;
+    public static final long NO_TIMEOUT = Long.MAX_VALUE;
     public static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
     public static final int WINDOW_CALLS = 512;
     private static final long WINDOW_CHARACTERS = 2_000_000;

@@ -33,6 +33,11 @@ public interface RaftMemberEnvironment extends TimerScheduler {
         return Map.of();
     }
 
+    /** {@return those of the {@link #unreachableMembers} that may return while a leaving member waits} */
+    default Map<String, String> returningMembers() {
+        return Map.of();
+    }
+
     /** Asks the seed nodes for members that this one does not know yet; {@return completes when no more are expected} */
     default CompletableFuture<Void> findMembers() {
         return CompletableFuture.completedFuture(null);

@@ -2,21 +2,22 @@
 package io.gossip.consistent.internal.member;
 
 import io.gossip.common.internal.lifecycle.Answer;
+import io.gossip.common.internal.lifecycle.Patience;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Decides how long a leaving member waits for the group to release it. A voter that stopped before its replacement had the state
- * could cost the group its quorum. A pure state machine.
+ * could cost the group its quorum. A pure state machine; all times are running time.
+ *
+ * <p>Silence does not end the wait of a replica with state, because a partition or a pause may end within the time limit. It gives up
+ * early only on facts: no member stays, or too many voters have ended for a quorum ever to release it.
  */
 final class Departure {
-    /** Below the 30 s that Kubernetes grants a process that stops. */
-    static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(25);
-
     /** Longer than an election. A group that does not respond for this long has no quorum that this member can reach. */
     static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /** The handlers of {@code lost()} run on other threads, and get this long before the next holder is granted the lock. */
-    private static final long LOST_HANDLER_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+    private static final long LOST_HANDLER_MILLIS = 400;
 
     enum State {
         HANDING_OVER(new Answer.Wait("the group has not yet removed this voter")),
@@ -39,17 +40,29 @@ final class Departure {
      * @param isReplica whether it is still a voter or a learner
      * @param isAlone whether no other live member can vote in its group
      * @param isGroupSilent whether the group has not responded for {@link #SILENCE_NANOS}
+     * @param hasSuccessor whether a member that stays is live, or may return
+     * @param mayHaveQuorum whether it has state, and a majority of the voters in that state is live or may return
      */
     record Facts(
-            boolean isReplica, boolean hasSession, boolean isAlone, boolean isAskingSeeds, boolean isGroupSilent) {}
+            boolean isReplica,
+            boolean hasSession,
+            boolean isAlone,
+            boolean isAskingSeeds,
+            boolean isGroupSilent,
+            boolean hasSuccessor,
+            boolean mayHaveQuorum) {
+        private boolean mayBeRelieved() {
+            return isReplica && hasSuccessor && mayHaveQuorum;
+        }
+    }
 
-    private final long startNanos;
+    private final long startMillis;
     private final boolean awaitsLostHandlers;
     private State state = State.HANDING_OVER;
     private long closedSession;
 
-    Departure(long startNanos, boolean awaitsLostHandlers) {
-        this.startNanos = startNanos;
+    Departure(long startMillis, boolean awaitsLostHandlers) {
+        this.startMillis = startMillis;
         this.awaitsLostHandlers = awaitsLostHandlers;
     }
 
@@ -58,10 +71,10 @@ final class Departure {
     }
 
     /** {@return whether a session is to be closed now} This is true once per session. */
-    boolean startsClosing(long session, long nowNanos) {
+    boolean startsClosing(long session, long nowMillis) {
         if (session == 0
                 || session == closedSession
-                || (awaitsLostHandlers && nowNanos - startNanos < LOST_HANDLER_NANOS)) {
+                || (awaitsLostHandlers && nowMillis - startMillis < LOST_HANDLER_MILLIS)) {
             return false;
         }
         closedSession = session;
@@ -69,16 +82,16 @@ final class Departure {
     }
 
     /** Must be called until the answer is no longer to wait. */
-    Answer step(Facts facts, long nowNanos) {
+    Answer step(Facts facts, long nowMillis) {
         State next = next(facts);
-        boolean isPointless = facts.isGroupSilent;
-        boolean isOverdue = nowNanos - startNanos > TIMEOUT_NANOS;
+        boolean isPointless = facts.isGroupSilent && !facts.mayBeRelieved();
+        boolean isOverdue = nowMillis - startMillis > Patience.TIMEOUT_MILLIS;
         state = next != State.RELEASED && (isPointless || isOverdue) ? State.GAVE_UP : next;
         return state.answer;
     }
 
     private static State next(Facts facts) {
-        if (facts.isReplica && !facts.isAlone) {
+        if (facts.isReplica && (!facts.isAlone || facts.mayBeRelieved())) {
             return State.HANDING_OVER;
         }
         if (facts.isReplica && facts.isAskingSeeds) {

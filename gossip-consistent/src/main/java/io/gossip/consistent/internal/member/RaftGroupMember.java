@@ -326,7 +326,7 @@ public final class RaftGroupMember {
         if (gracefulLeave == null || isStopped) {
             return;
         }
-        if (!(gracefulLeave.step(departureFacts(), environment.nanoTime()) instanceof Answer.Wait)) {
+        if (!(gracefulLeave.step(departureFacts(), ticker.runningMillis()) instanceof Answer.Wait)) {
             RaftReplicaServer voter = switcher.replica();
             boolean hasNoSuccessor = candidates().size() == 1 || !groups.hasLeader();
             if (hasNoSuccessor && !groups.rivals().isEmpty()) {
@@ -346,12 +346,17 @@ public final class RaftGroupMember {
     private Departure.Facts departureFacts() {
         RaftReplicaServer node = switcher.replica();
         boolean isAlone = candidates().size() == 1;
+        Set<String> awaited = candidates();
+        awaited.addAll(new PeerRaftRoleTable(environment.returningMembers(), Set.of()).outside(groups.rivals()));
+        List<String> voters = node != null && node.hasState() ? node.voters() : List.of();
         return new Departure.Facts(
                 node != null,
                 client.session() != 0,
                 isAlone,
                 node != null && isAlone && askSeeds(node),
-                client.isSilentFor(Departure.SILENCE_NANOS));
+                client.isSilentFor(Departure.SILENCE_NANOS),
+                awaited.stream().anyMatch(member -> !member.equals(self) && !environment.isClosing(member)),
+                2 * voters.stream().filter(awaited::contains).count() > voters.size());
     }
 
     /** {@return whether a seed node may still respond} One that has just restarted can be ready and still unknown. */
@@ -504,7 +509,7 @@ public final class RaftGroupMember {
      */
     public CompletableFuture<Void> leave() {
         if (!hasLeft()) {
-            gracefulLeave = new Departure(environment.nanoTime(), locks.hasWatchedLocks());
+            gracefulLeave = new Departure(ticker.runningMillis(), locks.hasWatchedLocks());
             ticker.wake();
             locks.failAll(RaftFailureMessages.LEFT);
             closeSessionIfDue();
@@ -519,8 +524,8 @@ public final class RaftGroupMember {
     /** Frees the locks. The request is queued, so that the operations that were started before it are applied first. */
     private void closeSessionIfDue() {
         long session = client.session();
-        if (gracefulLeave != null && gracefulLeave.startsClosing(session, environment.nanoTime())) {
-            client.submit(new EndSession(session), Departure.TIMEOUT_NANOS)
+        if (gracefulLeave != null && gracefulLeave.startsClosing(session, ticker.runningMillis())) {
+            client.submit(new EndSession(session), RaftGroupClient.NO_TIMEOUT)
                     .response
                     .thenAccept(ended -> {
                         client.endSession(session);

@@ -3,6 +3,7 @@ package io.gossip.consistent.internal.member;
 
 import static io.gossip.consistent.internal.group.RaftMemberSettings.TICK_MILLIS;
 
+import io.gossip.common.internal.lifecycle.RunningClock;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.timer.TimerScheduler;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +30,7 @@ final class Ticker {
     private final Runnable onRestEnded;
     private final BooleanSupplier isIdle;
     private final LongConsumer work;
+    private final RunningClock clock;
     private TimerHandle timer = TimerHandle.NONE;
     private long next;
     private long busyTick;
@@ -47,6 +49,16 @@ final class Ticker {
         this.onRestEnded = onRestEnded;
         this.isIdle = isIdle;
         this.work = work;
+        this.clock = new RunningClock(TICK_MILLIS, monotonicMillis());
+    }
+
+    /** {@return the time for which this member has been running, without its pauses} */
+    long runningMillis() {
+        return clock.millisAt(monotonicMillis());
+    }
+
+    private long monotonicMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong());
     }
 
     /** Runs the first tick. */
@@ -55,6 +67,7 @@ final class Ticker {
     }
 
     private void tick() {
+        clock.tick(monotonicMillis());
         long number = next;
         boolean mayRest = number % TICKS_BETWEEN_KEEP_ALIVES == 0;
         boolean isBusy = mayRest;
@@ -73,6 +86,7 @@ final class Ticker {
         isResting = rests;
         int ticks = rests ? TICKS_BETWEEN_KEEP_ALIVES : 1;
         next += ticks;
+        clock.rest(ticks * TICK_MILLIS);
         restEndNanos = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(ticks * TICK_MILLIS);
         timer = timers.setTimer(ticks * TICK_MILLIS, this::tick);
     }
@@ -94,6 +108,7 @@ final class Ticker {
         busyTick = next;
         if (isResting) {
             isResting = false;
+            clock.wake(monotonicMillis());
             onRestEnded.run();
         }
     }

@@ -270,6 +270,11 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     }
 
     @Override
+    public Map<String, String> returningMembers() {
+        return membership.returning(nanoTime());
+    }
+
+    @Override
     public boolean isClosing(String name) {
         return membership.isClosing(name);
     }

@@ -3,6 +3,7 @@ package io.gossip.consistent.internal.node;
 
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
+import io.gossip.common.internal.lifecycle.Patience;
 import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.consistent.internal.group.ObservedRaftMemberAttributes;
 import io.gossip.core.engine.ReservedKeys;
@@ -80,6 +81,11 @@ final class GossipRaftMemberTracker {
     /** {@return the last announcement of each member that uses consistent data and is not live, but may be running} */
     Map<String, String> unreachable() {
         return announcements(member -> !member.isLive() && !member.hasCertainlyEnded());
+    }
+
+    /** {@return those of the {@link #unreachable} members that a leaving member waits for} */
+    Map<String, String> returning(long nowNanos) {
+        return announcements(member -> !member.isLive() && Patience.mayRespond(member, nowNanos));
     }
 
     /** {@return whether a member that may still be running has announced a group} */

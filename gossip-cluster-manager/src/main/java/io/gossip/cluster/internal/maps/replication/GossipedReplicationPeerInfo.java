@@ -5,6 +5,7 @@ import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Endpoin
 import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Published;
 import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Unreachable;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.internal.lifecycle.Patience;
 import io.gossip.common.internal.status.VoterReadiness;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
@@ -56,6 +57,11 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
     /** {@return when the member was first listed, or last became live or dead} */
     public long changedAtMillis() {
         return TimeUnit.NANOSECONDS.toMillis(member.changedAtNanos() - originNanos);
+    }
+
+    /** {@return whether a leaving member should wait for this one, at a time on the clock of the maps} */
+    public boolean mayRespond(long nowMillis) {
+        return Patience.mayRespond(member, originNanos + TimeUnit.MILLISECONDS.toNanos(nowMillis));
     }
 
     /** {@return whether the member is live and has a cluster manager} */

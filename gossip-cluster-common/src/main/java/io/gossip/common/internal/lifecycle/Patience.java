@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.common.internal.lifecycle;
+
+import io.gossip.core.internal.table.Member;
+import java.util.concurrent.TimeUnit;
+
+/** Decides which silent members a leaving member waits for, with its map entries and with its Raft vote alike. */
+public final class Patience {
+    /** How long a leave waits for silent members, in running time. It is below the 30 s that Kubernetes gives a pod by default. */
+    public static final long TIMEOUT_MILLIS = 25_000;
+
+    /** A machine that was lost long ago stays listed, and must not delay or fail the stop of a cluster. */
+    private static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** The time that a newly listed member has to become live. Otherwise it was dead before this member heard of it. */
+    private static final long NEWLY_LISTED_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private Patience() {}
+
+    /** {@return whether a member is live, or may only be paused or cut off for a while} */
+    public static boolean mayRespond(Member member, long monotonicNanos) {
+        long limitNanos = member.wasEverLive() ? RECENT_NANOS : NEWLY_LISTED_NANOS;
+        return member.isLive() || (!member.isProbablyGone() && monotonicNanos - member.changedAtNanos() < limitNanos);
+    }
+}
