@@ -1,0 +1,291 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+
+import io.gossip.common.internal.status.Health;
+import io.gossip.consistent.ConsistentData;
+import io.gossip.junit.Fault;
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Simulation;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.StartHold;
+import io.vertx.core.Future;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces three members gracefully at new addresses, and stops one only while all pass their readiness checks. Nothing crashes, and
+ * there is one fault. The rollout may stall until the fault ends. It must then finish without an operator, with one Raft group, with the
+ * sessions from before it began, and with a counter that has never repeated a number.
+ */
+final class Rollout {
+    enum Style {
+        STOP_FIRST,
+        SURGE,
+        /** A surge that does not wait for the stopped process to end, as in a Kubernetes Deployment. */
+        OVERLAP
+    }
+
+    /** A fault and its victim. NEXT and OTHER are the members that stay in this step. MUTE loses only what the member sends. */
+    enum Kind {
+        CUT_LEAVING,
+        CUT_NEXT,
+        CUT_OTHER,
+        CUT_NEW,
+        CUT_OLD_FROM_NEW,
+        MUTE_OTHER,
+        PAUSE_LEAVING,
+        PAUSE_OTHER
+    }
+
+    enum Moment {
+        BEFORE_STOP,
+        DURING_STOP,
+        BEFORE_START,
+        DURING_START
+    }
+
+    enum Result {
+        PASSED,
+        STALLED,
+        SESSIONS_LOST,
+        SECOND_GROUP,
+        NUMBER_REPEATED,
+        QUORUM_LOST
+    }
+
+    /** The fault begins at a moment of the replacement {@code step}, which counts from 0, and lasts {@code seconds}. */
+    record Plan(int number, Style style, Kind kind, Moment moment, int step, int seconds) {
+        /** {@return whether a new member may start without reaching any old one} */
+        boolean cutsNewFromOld() {
+            return kind == Kind.CUT_OLD_FROM_NEW || kind == Kind.CUT_NEW;
+        }
+    }
+
+    static final int MEMBERS = 3;
+
+    private static final String SESSION_MAP = "vertx-web.sessions";
+    private static final int SESSIONS = 10;
+    private static final int PROBES_PER_SECOND = 4;
+
+    /** The manual's {@code terminationGracePeriodSeconds}. */
+    private static final Duration GRACE_PERIOD = ofSeconds(80);
+
+    private final Simulation simulation;
+    private final Plan plan;
+    private final StartHold hold;
+
+    /** The old ones, and then the new ones. */
+    private final List<Host> hosts = new ArrayList<>();
+
+    private final List<Member> members = new ArrayList<>();
+    private final Set<Member> terminating = new HashSet<>();
+    private final Set<Long> numbers = new HashSet<>();
+    private final Set<String> lineages = new HashSet<>();
+    private @Nullable Member paused;
+    private boolean hasRepeated;
+    private boolean hasFaultEnded;
+
+    Rollout(Simulation simulation, Plan plan, StartHold hold) {
+        this.simulation = simulation;
+        this.plan = plan;
+        this.hold = hold;
+    }
+
+    Result run() {
+        startOldMembers();
+        load(0);
+        for (int step = 0; step < MEMBERS; step++) {
+            if (plan.style != Style.STOP_FIRST) {
+                start(step);
+            }
+            if (!awaitReady()) {
+                return Result.STALLED;
+            }
+            stop(step);
+            if (plan.style == Style.STOP_FIRST) {
+                start(step);
+            }
+        }
+        simulation.await(() -> hasFaultEnded && terminating.stream().allMatch(Member::hasEnded));
+        return awaitReady() ? awaitRecovery() : Result.STALLED;
+    }
+
+    private void startOldMembers() {
+        for (int i = 0; i < 2 * MEMBERS; i++) {
+            hosts.add(simulation.addHost((i < MEMBERS ? "old-" : "new-") + i % MEMBERS));
+        }
+        simulation
+                .nameServer()
+                .put(
+                        "members.test",
+                        () -> members.stream()
+                                .filter(member -> !member.hasEnded())
+                                .map(Member::host)
+                                .toList());
+        hosts.subList(0, MEMBERS).forEach(host -> members.add(launch(host)));
+        simulation.sleep(ofSeconds(8));
+        Member first = members.get(0);
+        for (int i = 0; i < SESSIONS; i++) {
+            String key = "s" + i;
+            simulation.await(takeNumber(first));
+            simulation.await(first.call(
+                    vertx -> vertx.sharedData().getAsyncMap(SESSION_MAP).compose(map -> map.put(key, "user"))));
+        }
+    }
+
+    private Member launch(Host host) {
+        return host.start(new GossipNodeOptions()
+                .setStartHold(hold)
+                .setExpectedMembers(MEMBERS)
+                .addSeedNode("members.test:7280"));
+    }
+
+    private void start(int step) {
+        if (isDue(step, Moment.BEFORE_START)) {
+            beginFault();
+        }
+        simulation.sleep(randomMillis("boot" + step, 3_000));
+        if (isDue(step, Moment.DURING_START)) {
+            simulation.after(randomMillis("moment", 60), this::beginFault);
+        }
+        members.add(launch(hosts.get(MEMBERS + step)));
+    }
+
+    private void stop(int step) {
+        if (isDue(step, Moment.BEFORE_STOP)) {
+            beginFault();
+            simulation.sleep(randomMillis("lead", 3_000)); // a platform's probes are that late
+        }
+        if (isDue(step, Moment.DURING_STOP)) {
+            simulation.after(randomMillis("moment", 150), this::beginFault);
+        }
+        Member old = members.get(step);
+        terminating.add(old);
+        simulation.after(Duration.ZERO, old::stop);
+        simulation.after(GRACE_PERIOD, old::kill);
+        if (plan.style != Style.OVERLAP) {
+            simulation.await(old.ended());
+        }
+    }
+
+    /** A process whose start has failed is started again. */
+    private boolean awaitReady() {
+        for (int probe = 0; probe < PROBES_PER_SECOND * (plan.seconds + 120); probe++) {
+            members.replaceAll(member -> member.ready().failed() ? launch(member.host()) : member);
+            if (members.stream().allMatch(member -> terminating.contains(member) || isReady(member))) {
+                return true;
+            }
+            simulation.sleep(ofSeconds(1).dividedBy(PROBES_PER_SECOND));
+        }
+        return false;
+    }
+
+    private boolean isReady(Member member) {
+        return member.ready().succeeded()
+                && !member.equals(paused)
+                && Health.isReady(Health.problems(Objects.requireNonNull(member.node())));
+    }
+
+    private boolean isDue(int step, Moment moment) {
+        return plan.step == step && plan.moment == moment;
+    }
+
+    private Duration randomMillis(String purpose, int bound) {
+        return ofMillis(simulation.random(purpose).nextInt(bound));
+    }
+
+    private void beginFault() {
+        int leaving = plan.step;
+        List<Fault> parts = switch (plan.kind) {
+            case CUT_LEAVING -> cutOff(hosts.get(leaving));
+            case CUT_NEXT -> cutOff(hosts.get(leaving + 1));
+            case CUT_OTHER -> cutOff(hosts.get(leaving + 2));
+            case CUT_NEW -> cutOff(hosts.get(leaving + MEMBERS));
+            case CUT_OLD_FROM_NEW -> List.of(simulation.network().partition(hosts.subList(0, MEMBERS)));
+            case MUTE_OTHER -> mute(hosts.get(leaving + 2));
+            case PAUSE_LEAVING -> pause(members.get(leaving));
+            case PAUSE_OTHER -> pause(members.get(leaving + 2));
+        };
+        simulation.after(ofSeconds(plan.seconds), () -> {
+            parts.forEach(Fault::end);
+            paused = null;
+            hasFaultEnded = true;
+        });
+    }
+
+    private List<Fault> cutOff(Host victim) {
+        return List.of(simulation.network().partition(List.of(victim)));
+    }
+
+    private List<Fault> mute(Host victim) {
+        return hosts.stream()
+                .filter(other -> !other.equals(victim))
+                .map(other -> simulation.network().cut(victim, other))
+                .toList();
+    }
+
+    private List<Fault> pause(Member victim) {
+        paused = victim;
+        return victim.hasEnded() ? List.of() : List.of(victim.pause());
+    }
+
+    /** Once a second, one of the members takes a number and names its group. */
+    private void load(int turn) {
+        Member member = members.get(turn % members.size());
+        if (!member.isStopping()) {
+            takeNumber(member);
+            member.call(vertx -> ConsistentData.of(vertx).status()).onSuccess(status -> {
+                String group = status.group();
+                if (group != null) {
+                    lineages.add(group.substring(group.lastIndexOf('-') + 1));
+                }
+            });
+        }
+        simulation.after(ofSeconds(1), () -> load(turn + 1));
+    }
+
+    private Future<Long> takeNumber(Member member) {
+        return member.call(vertx -> vertx.sharedData().getCounter("invoice").compose(Counter::incrementAndGet))
+                .onSuccess(number -> hasRepeated |= !numbers.add(number));
+    }
+
+    private Result awaitRecovery() {
+        Result result = Result.STALLED;
+        for (int attempt = 0; attempt < 12 && result != Result.PASSED; attempt++) {
+            simulation.sleep(ofSeconds(3));
+            result = judge();
+        }
+        return result;
+    }
+
+    private Result judge() {
+        for (Member member : members.subList(MEMBERS, 2 * MEMBERS)) {
+            int sessions = simulation.await(member.call(
+                    vertx -> vertx.sharedData().getAsyncMap(SESSION_MAP).compose(AsyncMap::size)));
+            if (sessions != SESSIONS) {
+                return Result.SESSIONS_LOST;
+            }
+            Future<Long> number = takeNumber(member);
+            simulation.await(number::isComplete);
+            if (lineages.size() > 1) {
+                return Result.SECOND_GROUP;
+            } else if (hasRepeated) {
+                return Result.NUMBER_REPEATED;
+            } else if (number.failed()) {
+                return Result.QUORUM_LOST;
+            }
+        }
+        return Result.PASSED;
+    }
+}
