@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""A DNS server for .ci/discovery: dns-server ADDRESS FILE. FILE has lines "NAME IPV4" and is read for each query."""
+"""A DNS server for the scripts: dns-server ADDRESS FILE. FILE has lines "NAME IPV4" and is read for each query."""
 import socket
 import struct
 import sys

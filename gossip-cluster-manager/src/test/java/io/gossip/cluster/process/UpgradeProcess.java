@@ -8,6 +8,7 @@ import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import java.util.Arrays;
@@ -32,7 +33,7 @@ public final class UpgradeProcess {
     private final ConsistentData data;
     private @Nullable GossipLock held;
 
-    private UpgradeProcess(Vertx vertx, ConsistentData data) {
+    UpgradeProcess(Vertx vertx, ConsistentData data) {
         this.vertx = vertx;
         this.data = data;
     }
@@ -61,12 +62,16 @@ public final class UpgradeProcess {
                 .completion()
                 .await();
         vertx.createHttpServer()
-                .requestHandler(request -> member.run(request.path().split("/", -1))
-                        .onComplete(
-                                result -> request.response().end(String.valueOf(result)),
-                                failure -> request.response().setStatusCode(500).end(failure.toString())))
+                .requestHandler(member::respond)
                 .listen(port, "127.0.0.1")
                 .await();
+    }
+
+    void respond(HttpServerRequest request) {
+        run(request.path().split("/", -1))
+                .onComplete(
+                        result -> request.response().end(String.valueOf(result)),
+                        failure -> request.response().setStatusCode(500).end(failure.toString()));
     }
 
     private Future<?> run(String[] path) {
