@@ -75,6 +75,14 @@ jobs:
           - name: random-whole-members
             command: .ci/explore 120 $RANDOM_SEED
             minutes: 170
+          - name: planted-bugs
+            command: .ci/planted --seed=$RANDOM_SEED
+            minutes: 120
+          - name: rollout-sweep
+            command: >-
+              for hold in seeds members; do mvn -pl testing/explorer -am test -Dtest=RolloutSweepTest -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.rollouts=all -Dgossip.rollouts.hold=$hold -Dgossip.randomSeed=$RANDOM_SEED || exit; done
+            minutes: 60
           - name: random-raft-simulation
             command: >-
               mvn -Pkills -pl gossip-consistent -am test -Dtest=GroupSimulationTest
@@ -155,6 +163,10 @@ jobs:
             minutes: 45
           - name: vertx-suite-v1
             command: mvn -Pall-tests -pl gossip-cluster-manager -am verify -Dsuite.protocol=V1
+            minutes: 45
+          - name: rollouts
+            build: -DskipTests package
+            command: .ci/rollouts
             minutes: 45
           - name: discovery
             build: -DskipTests package
@@ -286,3 +298,5 @@ jobs:
             **/target/*-reports/
             gossip-cluster-manager/target/consistent/
             gossip-cluster-manager/target/sessions/
+            target/planted/*/*.log
+            target/rollouts/
