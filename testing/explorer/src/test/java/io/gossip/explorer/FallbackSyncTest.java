@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -209,6 +210,34 @@ class FallbackSyncTest {
                     }
                     assertThat(read.result()).isEqualTo(value);
                 }
+            });
+        }
+    }
+
+    @Test
+    void aJoiningMemberGetsTheEntriesThatTheOwnerOfAShareLacks() {
+        for (int randomSeed = 1; randomSeed <= 2 * RUNS; randomSeed++) {
+            Simulation.run(randomSeed, simulation -> {
+                List<Host> hosts =
+                        Stream.of("a", "b", "c", "d").map(simulation::addHost).toList();
+                Member writer =
+                        start(simulation, hosts.subList(0, 3), options(hosts)).get(0);
+                simulation.network().delay(hosts.get(3), ofMillis(510)); // every attempt to connect times out
+                Member joining = hosts.get(3).start(options(hosts));
+                simulation.sleep(ofSeconds(3));
+                simulation.network().cut(hosts.get(0), hosts.get(2));
+                simulation.network().cut(hosts.get(2), hosts.get(0));
+                simulation.await(call(
+                        writer,
+                        map -> Future.all(IntStream.range(0, 100)
+                                .mapToObj(i -> map.put("key " + i, "value"))
+                                .toList())));
+                assertThat(joining.ready().isComplete()).isFalse();
+
+                simulation.await(joining.ready());
+
+                int size = simulation.await(call(joining, AsyncMap::size));
+                assertThat(size).isEqualTo(100);
             });
         }
     }

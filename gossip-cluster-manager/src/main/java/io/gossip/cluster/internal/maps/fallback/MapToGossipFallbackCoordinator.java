@@ -203,6 +203,12 @@ public final class MapToGossipFallbackCoordinator {
                 replicator.setSyncedByGossip(member.identity(), true);
             }
         }
+        if (request != 0 && isActive()) {
+            replicator.repeatSyncRequestAfter(others.stream()
+                    .filter(member -> readers.contains(member.identity()) && member.supportsSyncRequests())
+                    .map(GossipedReplicationPeerInfo::identity)
+                    .toList());
+        }
     }
 
     /** {@return the sync requests that {@link #publishedValue} responds to; not to be modified} */
@@ -245,9 +251,16 @@ public final class MapToGossipFallbackCoordinator {
                 .collect(Collectors.toSet());
     }
 
-    /** {@return whether this member has the share of the entries that an unreachable member could publish} */
+    /**
+     * {@return whether this member has the entries that an unreachable member could publish} That member's share has to do
+     * if it cannot respond to a sync request, and suffices while no such member is ready to write.
+     */
     public boolean isServedBy(GossipedReplicationPeerInfo member) {
-        return readers.contains(member.identity()) && member.hasPublishedFor(self.identity(), present);
+        boolean needsResponse =
+                replicator.syncRequest() != 0 && member.supportsSyncRequests() && !readyReaders.isEmpty();
+        return readers.contains(member.identity())
+                && member.hasPublishedFor(self.identity(), present)
+                && (!needsResponse || replicator.isSyncedByGossip(member.identity()));
     }
 
     /** {@return whether some reader still waits for this member's share of the entries} */

@@ -80,9 +80,10 @@ public final class MapReplicator {
     private boolean hasFullCopy;
     private boolean isFlushScheduled;
     private boolean isResyncing;
-    private long lastSyncRequest;
-    /** The first sync request after the latest pause. */
-    private long firstSyncRequest;
+    private boolean awaitsEntries;
+    private long lastSyncRequest = 1;
+    /** The peers that responded to the previous sync request, unless this member has paused since. */
+    private List<NodeIdentity> earlierResponders = List.of();
 
     private long resyncStartMillis;
     private long resumedAtMillis;
@@ -203,21 +204,38 @@ public final class MapReplicator {
      * none} Each pause changes the number, so a response that waited during the pause does not count.
      */
     public long syncRequest() {
-        return isResyncing ? lastSyncRequest : 0;
+        return isResyncing || !isReady || awaitsEntries ? lastSyncRequest : 0;
     }
 
-    private void renewSyncRequest() {
+    /** Keeps the {@link #syncRequest} open beyond the join, for a member that still waits for the entries of others. */
+    public void setAwaitsEntries(boolean awaits) {
+        awaitsEntries = awaits;
+    }
+
+    private void renewSyncRequest(List<NodeIdentity> responders) {
+        earlierResponders = responders;
         lastSyncRequest++;
         peers.values().forEach(peer -> peer.setSyncedByGossip(false));
     }
 
     /** Entries can pass from one publisher to another until all have seen a request, and so be in none of the responses. */
     private boolean needsSecondSyncRequest() {
-        return lastSyncRequest == firstSyncRequest
-                && peers.values().stream()
-                                .filter(PeerAckAndBackoffState::isSyncedByGossip)
-                                .count()
-                        > 1;
+        List<NodeIdentity> responders = status.peersSyncedByGossip();
+        return responders.size() > 1 && !earlierResponders.containsAll(responders);
+    }
+
+    /** Repeats the {@link #syncRequest} if all the given peers have responded, and one round does not suffice. */
+    public void repeatSyncRequestAfter(List<NodeIdentity> asked) {
+        List<NodeIdentity> responders = status.peersSyncedByGossip();
+        if (responders.containsAll(asked) && needsSecondSyncRequest()) {
+            renewSyncRequest(responders);
+            resyncProgressMillis = runningMillis();
+        }
+    }
+
+    /** {@return whether a peer has responded to the {@link #syncRequest}, and need not be asked again} */
+    public boolean isSyncedByGossip(NodeIdentity identity) {
+        return status.peersSyncedByGossip().contains(identity) && !needsSecondSyncRequest();
     }
 
     /** Sets whether the gossip fallback has delivered a peer's entries for the current {@link #syncRequest}. */
@@ -493,8 +511,7 @@ public final class MapReplicator {
         clock.tick(monotonicMillis);
         long suspendedMillis = suspends.advance(monotonicMillis, wallMillis);
         if (hasPaused(monotonicMillis, wallMillis)) {
-            renewSyncRequest();
-            firstSyncRequest = lastSyncRequest;
+            renewSyncRequest(List.of());
             resyncStartMillis = isResyncing ? resyncStartMillis : clock.millis();
             isResyncing = isReady;
             resumedAtMillis = clock.millis();
@@ -528,8 +545,7 @@ public final class MapReplicator {
         List<NodeIdentity> remaining = status.peersToCatchUpWith(now - resumedAtMillis < READY_NOTICE_MILLIS);
         resyncProgressMillis = Math.max(resyncProgressMillis, status.lastCatchUpMillis());
         if (remaining.isEmpty() && needsSecondSyncRequest()) {
-            renewSyncRequest();
-            resyncProgressMillis = now;
+            repeatSyncRequestAfter(remaining);
         } else if (remaining.isEmpty() || status.isOverCapacity()) {
             isResyncing = false;
         } else if (now - Math.max(resumedAtMillis, resyncProgressMillis) > RESYNC_TIMEOUT_MILLIS) {

@@ -46,6 +46,11 @@ public final class PeerSyncStatusView {
                 && !linkIs(peer, ReplicationProtocolHandler::isCaughtUp));
     }
 
+    /** {@return the peers whose entries the gossip fallback has delivered for the open sync request} */
+    List<NodeIdentity> peersSyncedByGossip() {
+        return select(PeerAckAndBackoffState::isSyncedByGossip);
+    }
+
     /** {@return the running time at which this member last made progress in catching up with a ready peer} */
     long lastCatchUpMillis() {
         return links().stream()
