@@ -7,7 +7,6 @@ import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
 import io.gossip.cluster.internal.status.ControlKeyWriter;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import java.time.Duration;
@@ -46,15 +45,6 @@ final class FallbackAnnouncer {
         this.replica = replica;
         this.fallback = fallback;
         this.limitBytes = limitBytes;
-    }
-
-    /** Adds the support for sync requests to the capabilities that other modules have announced. */
-    static void announceCapability(ClusterAccess access) {
-        String others = access.get(ReservedKeys.CAN).orElse("");
-        if (!ReplicationGossipKeys.hasSyncCapability(others)) {
-            String own = ReplicationGossipKeys.SYNC_CAPABILITY;
-            access.setReserved(ReservedKeys.CAN, Optional.of(others.isEmpty() ? own : others + "," + own));
-        }
     }
 
     /** Writes the keys that have changed, after the current step of the node. */

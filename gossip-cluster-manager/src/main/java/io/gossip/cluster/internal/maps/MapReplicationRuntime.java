@@ -14,6 +14,7 @@ import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
@@ -114,7 +115,10 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         return NodeInternals.of(node)
                 .openStreams(connections)
                 .compose(port -> node.withState(access -> {
-                    FallbackAnnouncer.announceCapability(access);
+                    access.setReserved(
+                            ReservedKeys.CAN,
+                            Optional.of(ReplicationGossipKeys.withCapabilities(
+                                    access.get(ReservedKeys.CAN).orElse(null))));
                     return controlKeys.set(
                             access,
                             ReplicationGossipKeys.ENDPOINT_KEY,
@@ -446,6 +450,12 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
             wake();
             replica.flush();
         });
+    }
+
+    @Override
+    public boolean acceptsFloors(NodeIdentity peer) {
+        GossipedReplicationPeerInfo member = member(peer);
+        return member != null && member.acceptsFloors();
     }
 
     @Override

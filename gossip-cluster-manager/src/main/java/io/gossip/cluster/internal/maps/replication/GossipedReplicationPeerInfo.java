@@ -12,6 +12,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +34,8 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
             new Member.Key<>(ReplicationGossipKeys.UNREACHABLE_KEY, Unreachable::parse);
     private static final Member.Key<Published> PUBLISHED =
             new Member.Key<>(ReplicationGossipKeys.PUBLISHED_KEY, Published::parse);
-    private static final Member.Key<Boolean> CAN_SYNC =
-            new Member.Key<>(ReservedKeys.CAN, ReplicationGossipKeys::hasSyncCapability);
+    private static final Member.Key<List<String>> CAPABILITIES =
+            new Member.Key<>(ReservedKeys.CAN, ReplicationGossipKeys::capabilities);
 
     /** {@return whether an event may have changed which members replicate the maps, or how} */
     public static boolean isChangedBy(MemberEvent event) {
@@ -121,7 +122,11 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
 
     /** {@return whether the member responds to sync requests} Release 0.4 does not. */
     public boolean supportsSyncRequests() {
-        return member.announced(CAN_SYNC);
+        return member.announced(CAPABILITIES).contains(ReplicationGossipKeys.SYNC_CAPABILITY);
+    }
+
+    public boolean acceptsFloors() {
+        return member.announced(CAPABILITIES).contains(ReplicationGossipKeys.FLOORS_CAPABILITY);
     }
 
     /** {@return the member's open {@linkplain MapReplicator#syncRequest sync request} to another one; 0 for none} */

@@ -391,6 +391,9 @@ public final class MapReplicator {
             }
         } else if (message instanceof ReplicationMessage.Synced) {
             peer.madeProgress(link, true, now);
+            if (environment.acceptsFloors(identity)) {
+                link.sendFloors(wallMillis);
+            }
         } else if (message instanceof ReplicationMessage.Hello
                 || message instanceof ReplicationMessage.Handover
                 || message instanceof ReplicationMessage.SyncPlan
@@ -448,6 +451,7 @@ public final class MapReplicator {
             checkResync(now);
         }
         clearCheckedSuspects();
+        store.floors().advance(lastTickWallMillis);
         store.sweep(lastTickMillis, SWEPT_ENTRIES_PER_TICK);
         boolean isIdle = isIdle();
         if (!isIdle) {

@@ -18,6 +18,9 @@ public interface MapReplicatorEnvironment {
     /** Calls {@link MapReplicator#flush} after the work that is already queued, so that its messages share a batch. */
     void scheduleFlush();
 
+    /** {@return whether a member can read {@link ReplicationMessage.Floors}} */
+    boolean acceptsFloors(NodeIdentity peer);
+
     /** Reports that writes stopped waiting for a member, because it did not acknowledge them in time. */
     void peerTimedOut(NodeIdentity peer);
 

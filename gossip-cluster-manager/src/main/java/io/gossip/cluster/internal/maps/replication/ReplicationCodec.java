@@ -3,6 +3,7 @@ package io.gossip.cluster.internal.maps.replication;
 
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
+import io.gossip.cluster.internal.maps.store.TimestampFloors;
 import io.gossip.cluster.internal.maps.store.VersionVector;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import java.nio.BufferUnderflowException;
@@ -35,6 +36,7 @@ public final class ReplicationCodec {
     private static final byte IN_SYNC = 11;
     private static final byte HANDOVER = 12;
     private static final byte HANDED_OVER = 13;
+    private static final byte FLOORS = 14;
 
     /** Three lengths, a checksum and four 64-bit numbers. */
     private static final int ENTRY_HEADER_BYTES = 4 * Integer.BYTES + 4 * Long.BYTES;
@@ -77,6 +79,8 @@ public final class ReplicationCodec {
             return arrays(FETCH, fetch.buckets().toLongArray(), fetch.fingerprints());
         } else if (message instanceof ReplicationMessage.FetchDone done) {
             return arrays(FETCH_DONE, done.unknown());
+        } else if (message instanceof ReplicationMessage.Floors floors) {
+            return arrays(FLOORS, floors.pairs());
         } else if (message instanceof ReplicationMessage.Synced) {
             return start(SYNCED, 0);
         } else if (message instanceof ReplicationMessage.InSync) {
@@ -200,6 +204,7 @@ public final class ReplicationCodec {
             case IN_SYNC -> new ReplicationMessage.InSync();
             case HANDOVER -> new ReplicationMessage.Handover();
             case HANDED_OVER -> new ReplicationMessage.HandedOver();
+            case FLOORS -> new ReplicationMessage.Floors(readPairs(in, TimestampFloors.MAX_SENT));
             default -> throw new IllegalArgumentException("it sent a message of the unknown type " + type);
         };
     }
@@ -272,9 +277,14 @@ public final class ReplicationCodec {
         return hashes;
     }
 
-    private static Map<Long, Long> readVersionVector(ByteBuffer in) {
+    private static long[] readPairs(ByteBuffer in, int maxPairs) {
         long[] pairs = readLongs(in);
-        require(pairs.length % 2 == 0 && pairs.length <= 2 * VersionVector.MAX_ORIGINS);
+        require(pairs.length % 2 == 0 && pairs.length <= 2 * maxPairs);
+        return pairs;
+    }
+
+    private static Map<Long, Long> readVersionVector(ByteBuffer in) {
+        long[] pairs = readPairs(in, VersionVector.MAX_ORIGINS);
         Map<Long, Long> seen = new HashMap<>();
         for (int i = 0; i < pairs.length; i += 2) {
             seen.put(pairs[i], pairs[i + 1]);

@@ -6,11 +6,13 @@ import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,9 @@ public final class ReplicationGossipKeys {
     /** The word in {@code gossip:can} of a member that responds to sync requests. */
     public static final String SYNC_CAPABILITY = "map-sync";
 
+    /** The word in {@code gossip:can} of a member that can read {@link ReplicationMessage.Floors}. */
+    static final String FLOORS_CAPABILITY = "map-floors";
+
     private static final String PROTOCOL_VERSION = "1";
 
     /** A later version lists the earlier ones that it still speaks, separated by commas. */
@@ -50,10 +55,16 @@ public final class ReplicationGossipKeys {
 
     private ReplicationGossipKeys() {}
 
-    /** {@return whether a value of {@code gossip:can} lists {@link #SYNC_CAPABILITY}} */
-    public static boolean hasSyncCapability(@Nullable String capabilities) {
-        return capabilities != null
-                && Arrays.asList(capabilities.split(",", -1)).contains(SYNC_CAPABILITY);
+    /** {@return the words in a value of {@code gossip:can}} */
+    static List<String> capabilities(@Nullable String value) {
+        return value == null || value.isEmpty() ? List.of() : List.of(value.split(",", -1));
+    }
+
+    /** {@return a value of {@code gossip:can} with the capabilities of the maps, after those of other modules} */
+    public static String withCapabilities(@Nullable String value) {
+        return Stream.concat(capabilities(value).stream(), Stream.of(SYNC_CAPABILITY, FLOORS_CAPABILITY))
+                .distinct()
+                .collect(Collectors.joining(","));
     }
 
     public static String endpointValue(int port, @Nullable String publicKey) {

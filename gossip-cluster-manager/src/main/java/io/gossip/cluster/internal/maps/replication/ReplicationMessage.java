@@ -60,6 +60,9 @@ public sealed interface ReplicationMessage {
     /** Reports that the sender has everything that the receiver had when the connection opened. */
     record Synced() implements ReplicationMessage {}
 
+    /** Precedes {@link InSync}: pairs of a key's hash and the timestamp of a removal that is ahead of the receiver's clock. */
+    record Floors(long[] pairs) implements ReplicationMessage {}
+
     /** The response to {@link Synced}: the sender's writes now wait for the receiver, and all earlier ones were sent. */
     record InSync() implements ReplicationMessage {}
 

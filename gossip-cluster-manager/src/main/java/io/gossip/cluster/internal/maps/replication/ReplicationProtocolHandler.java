@@ -36,6 +36,7 @@ final class ReplicationProtocolHandler {
     private boolean isPeerReady;
     private long peerAheadMillis;
     private long peerBehindMillis;
+    private long peerWallMillis = Long.MAX_VALUE;
 
     private @Nullable AntiEntropyPullSession sync;
     private boolean isSyncRequested = true;
@@ -131,6 +132,7 @@ final class ReplicationProtocolHandler {
             // Delay makes a clock look late but never early, so each end measures only how far the other is ahead.
             peerAheadMillis = Math.max(0, heartbeat.wallMillis() - wallMillis);
             peerBehindMillis = heartbeat.receiverAheadMillis();
+            peerWallMillis = heartbeat.wallMillis();
         } else if (message instanceof ReplicationMessage.Hello first) {
             helloReceived(first);
         } else if (message instanceof ReplicationMessage.SyncRequest request) {
@@ -141,6 +143,8 @@ final class ReplicationProtocolHandler {
         } else if (message instanceof ReplicationMessage.Synced) {
             isPeerSynced = true;
             inSyncDueAfterSequence = lastSequence;
+        } else if (message instanceof ReplicationMessage.Floors floors) {
+            store.floors().addPairs(floors.pairs());
         } else if (message instanceof ReplicationMessage.InSync) {
             isInSync = true;
         } else if (message instanceof ReplicationMessage.Handover) {
@@ -262,6 +266,14 @@ final class ReplicationProtocolHandler {
         if (inSyncDueAfterSequence != NOT_DUE && queue.sentSequence() >= inSyncDueAfterSequence) {
             inSyncDueAfterSequence = NOT_DUE;
             connection.send(new ReplicationMessage.InSync());
+        }
+    }
+
+    /** Sends the removals that the peer's pull could not find, and that its next writes would lose against. */
+    void sendFloors(long wallMillis) {
+        long[] pairs = store.floors().pairsFor(Math.min(wallMillis, peerWallMillis));
+        if (pairs.length > 0) {
+            connection.send(new ReplicationMessage.Floors(pairs));
         }
     }
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * decide. Only a member that has been out of contact can have such a write, so no tombstone ends by age while there is
  * one. A tombstone that has to go for another reason leaves a {@linkplain RemovalRecords record}. When a value meets its
  * record, the key is known again, and the removal is {@linkplain #takeRemovalsToRepeat repeated} for the other members.
+ * {@link TimestampFloors} keep that from happening to a later write.
  *
  * <p><b>Threads:</b> one thread modifies the store. {@link #get} and {@link #usage} may be called from any thread.
  */
@@ -62,6 +63,7 @@ public final class LocalMapEntryStore {
     private final VersionVector seen = new VersionVector();
     private final SuspectLifetimes suspects = new SuspectLifetimes();
     private final RemovalRecords removals;
+    private final TimestampFloors floors;
     /** Bounded by the number of records. */
     private final Map<QualifiedMapKey, Long> removalsToRepeat = new LinkedHashMap<>();
     /** Bounded by the number of entries. It is kept outside them, because only the fallback to gossip needs it. */
@@ -85,11 +87,13 @@ public final class LocalMapEntryStore {
      * Creates an empty store.
      *
      * @param limitBytes the limit that writers observe. The store holds half as much again, because members write
-     *     concurrently and partitions merge, a quarter of it in tombstones, and an eighth in their records
+     *     concurrently and partitions merge, a quarter of it in tombstones, and an eighth in their records. With
+     *     wrong clocks, their floors take up to another eighth
      */
     public LocalMapEntryStore(long limitBytes) {
         this.limitBytes = limitBytes;
         this.removals = new RemovalRecords(limitBytes / 8);
+        this.floors = new TimestampFloors(removals, limitBytes / 8);
         for (int i = 0; i < BUCKETS; i++) {
             buckets.add(new Bucket());
         }
@@ -112,6 +116,10 @@ public final class LocalMapEntryStore {
 
     public VersionVector seen() {
         return seen;
+    }
+
+    public TimestampFloors floors() {
+        return floors;
     }
 
     public SuspectLifetimes suspects() {
@@ -176,14 +184,17 @@ public final class LocalMapEntryStore {
     public long nextTimestamp(QualifiedMapKey key, long wallMillis) {
         VersionedMapEntry current = get(key);
         long timestamp = VersionedMapEntry.nextTimestamp(current == null ? 0 : current.timestamp(), wallMillis);
-        // The record of an expired value is one below that value's timestamp.
-        return Math.max(timestamp, removals.removedUpTo(key, timestamp - 1) + 2);
+        return floors.raise(key, timestamp);
     }
 
     /** Stores an entry unless it is obsolete or does not fit. Merging is commutative and idempotent. */
     public Merge merge(VersionedMapEntry entry) {
         VersionedMapEntry current = get(entry.key());
-        if (current == null ? seen.covers(entry) : !entry.supersedes(current)) {
+        if (current == null && seen.covers(entry)) {
+            floors.add(entry);
+            return Merge.OBSOLETE;
+        }
+        if (current != null && !entry.supersedes(current)) {
             return Merge.OBSOLETE;
         }
         long removedUpTo =
@@ -259,6 +270,7 @@ public final class LocalMapEntryStore {
     }
 
     private void delete(VersionedMapEntry current) {
+        floors.add(current);
         int index = current.key().bucket();
         hashes[index] ^= buckets.get(index).remove(current.key());
         publishedExpiries.remove(current.key());

@@ -3,6 +3,8 @@ package io.gossip.cluster.internal.maps.store;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Iterator;
+import java.util.stream.LongStream;
 
 /**
  * Compact records of the tombstones that were dropped early: a hash of the key and a timestamp, in 16 bytes.
@@ -32,6 +34,11 @@ final class RemovalRecords {
 
     /** Records a tombstone. At the limit, the oldest records are lost. */
     void add(VersionedMapEntry tombstone) {
+        add(hash(tombstone.key()), tombstone.removedUpTo(), tombstone.expiresAtMillis());
+    }
+
+    /** Adds a record, with the time that {@link #dropBefore} compares. */
+    void add(long hash, long timestamp, long millis) {
         Table newest = tables.peekLast();
         if (newest == null || !newest.makeRoom(maxSlots)) {
             if (tables.size() == MAX_TABLES) {
@@ -40,17 +47,17 @@ final class RemovalRecords {
             newest = new Table();
             tables.add(newest);
         }
-        newest.put(hash(tombstone.key()), tombstone.removedUpTo());
-        newest.latestMillis = Math.max(newest.latestMillis, tombstone.expiresAtMillis());
-        greatestTimestamp = Math.max(greatestTimestamp, tombstone.removedUpTo());
+        newest.put(hash, timestamp);
+        newest.latestMillis = Math.max(newest.latestMillis, millis);
+        greatestTimestamp = Math.max(greatestTimestamp, timestamp);
     }
 
     /** {@return the timestamp up to which a key was removed, if that is at least {@code from}; else {@link #NONE}} */
     long removedUpTo(QualifiedMapKey key, long from) {
-        if (from > greatestTimestamp) {
-            return NONE; // a new write, which is the usual case
-        }
-        long hash = hash(key);
+        return from > greatestTimestamp ? NONE : removedUpTo(hash(key), from); // a new write needs no hash
+    }
+
+    long removedUpTo(long hash, long from) {
         long removed = NONE;
         for (Table table : tables) {
             removed = Math.max(removed, table.get(hash));
@@ -58,7 +65,23 @@ final class RemovalRecords {
         return removed >= from ? removed : NONE;
     }
 
-    /** Drops the tables whose removals all happened before a time on the monotonic clock. */
+    /** {@return pairs of a hash and a timestamp of at least {@code from}, the newest tables first} */
+    long[] pairsSince(long from, int maxPairs) {
+        LongStream.Builder found = LongStream.builder();
+        int count = 0;
+        for (Iterator<Table> all = tables.descendingIterator(); from <= greatestTimestamp && all.hasNext(); ) {
+            long[] pairs = all.next().pairs;
+            for (int i = 0; i < pairs.length && count < maxPairs; i += 2) {
+                if (pairs[i] != 0 && pairs[i + 1] >= from) {
+                    found.add(pairs[i]).add(pairs[i + 1]);
+                    count++;
+                }
+            }
+        }
+        return found.build().toArray();
+    }
+
+    /** Drops the tables whose records all have an earlier time. */
     void dropBefore(long millis) {
         tables.removeIf(table -> table.latestMillis < millis);
         greatestTimestamp = tables.isEmpty() ? NONE : greatestTimestamp;
@@ -69,8 +92,8 @@ final class RemovalRecords {
         return lostUpToMillis;
     }
 
-    /** Never 0, which marks a free slot. */
-    private static long hash(QualifiedMapKey key) {
+    /** Never 0, which marks a free slot. Part of the protocol. */
+    static long hash(QualifiedMapKey key) {
         long hash = ReplicationHashFunctions.add(ReplicationHashFunctions.add(0, key.map()), key.key());
         return hash == 0 ? 1 : hash;
     }

@@ -60,6 +60,10 @@ public record VersionedMapEntry(
 
     /** {@return the wall time of the write, according to its writer} */
     public long writtenAtWallMillis() {
+        return wallMillisOf(timestamp);
+    }
+
+    static long wallMillisOf(long timestamp) {
         return timestamp >> COUNTER_BITS;
     }
 

@@ -617,6 +617,11 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     public void scheduleFlush() {}
 
     @Override
+    public boolean acceptsFloors(NodeIdentity peer) {
+        return false;
+    }
+
+    @Override
     public void peerTimedOut(NodeIdentity peer) {}
 
     @Override

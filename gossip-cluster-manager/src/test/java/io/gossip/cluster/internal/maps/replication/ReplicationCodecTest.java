@@ -43,6 +43,7 @@ class ReplicationCodecTest {
                 new ReplicationMessage.Fetch(buckets, new long[] {-4, 8}),
                 new ReplicationMessage.FetchDone(new long[] {8}),
                 new ReplicationMessage.Synced(),
+                new ReplicationMessage.Floors(new long[] {-4, 8}),
                 new ReplicationMessage.InSync(),
                 new ReplicationMessage.Handover(),
                 new ReplicationMessage.HandedOver());
@@ -98,6 +99,8 @@ class ReplicationCodecTest {
         assertThat(HexFormat.of().formatHex(bytes(new ReplicationMessage.Writes(List.of(VALUE)))))
                 .isEqualTo("03" + "00000001" + "000000016d" + "0000000373c3a9" + "000000020102" + "0000000000000003"
                         + "00000004" + "0000000000000005" + "0000000000000006" + "0000000000000007");
+        assertThat(HexFormat.of().formatHex(bytes(new ReplicationMessage.Floors(new long[] {1, 2}))))
+                .isEqualTo("0e" + "00000002" + "0000000000000001" + "0000000000000002");
         assertThat(VALUE.key().bucket()).isEqualTo(1957);
         assertThat(VALUE.fingerprint()).isEqualTo(0x1fa870696fac19caL);
     }

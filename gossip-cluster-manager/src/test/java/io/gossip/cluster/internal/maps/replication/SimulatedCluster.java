@@ -267,6 +267,11 @@ final class SimulatedCluster {
         }
 
         @Override
+        public boolean acceptsFloors(NodeIdentity peer) {
+            return true;
+        }
+
+        @Override
         public void peerTimedOut(NodeIdentity peer) {
             timedOutPeers.add(peer);
         }

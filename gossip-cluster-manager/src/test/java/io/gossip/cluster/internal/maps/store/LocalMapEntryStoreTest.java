@@ -113,6 +113,23 @@ class LocalMapEntryStoreTest {
     }
 
     @Test
+    void aWriteExceedsAnEndedOrIgnoredTombstoneThatAnotherMemberMayStillHave() {
+        long future = VersionedMapEntry.nextTimestamp(0, 5_000);
+        store.floors().advance(1_000);
+        store.merge(entry(KEY, null, future, 0));
+        store.sweep(2 * LocalMapEntryStore.TOMBSTONE_MILLIS, Integer.MAX_VALUE);
+        store.seen().advance(1, future);
+        assertThat(store.merge(entry(key("ignored"), null, future, 0))).isEqualTo(Merge.OBSOLETE);
+
+        assertThat(store.nextTimestamp(KEY, 1_000)).isGreaterThan(future);
+        assertThat(store.nextTimestamp(key("ignored"), 1_000)).isGreaterThan(future);
+        assertThat(store.nextTimestamp(key("other"), 1_000)).isLessThan(future);
+
+        store.floors().advance(5_001);
+        assertThat(store.floors().pairsFor(0)).isEmpty();
+    }
+
+    @Test
     void recordsEndWithTheTombstonesOnceNoMemberIsAbsent() {
         store.merge(entry(KEY, null, 10, 0));
         removeOthers(5_000, 0);
