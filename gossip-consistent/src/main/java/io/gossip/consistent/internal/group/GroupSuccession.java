@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * neither replaces the other are <i>rivals</i>. Restart counts of different lineages say nothing about whose data is newer.
  *
  * <p>Every full redeployment begins a lineage, and a member of the previous one may return at any time. So only a rival
- * that works stops this member's operations. One without a quorum grants no locks, and needs no protection.
+ * that works stops this member's operations. One without a quorum grants no locks, and needs no protection. A leader
+ * without a live follower is believed only after a {@link LeaderWatch} has seen it run.
  */
 public final class GroupSuccession {
     /**
@@ -39,6 +40,7 @@ public final class GroupSuccession {
 
     private final RaftMemberEnvironment environment;
     private final Map<String, Integer> ledTicks = new HashMap<>();
+    private final Map<String, LeaderWatch> watches = new HashMap<>();
     private final Set<String> working = new HashSet<>();
     private PeerRaftRoleTable peers = new PeerRaftRoleTable(Map.of(), Set.of());
     private @Nullable Group own;
@@ -146,12 +148,30 @@ public final class GroupSuccession {
         ledTicks.replaceAll((name, ticks) -> led.contains(name) ? Math.min(ticks + 1, SETTLE_TICKS) : ticks - 1);
         ledTicks.values().removeIf(ticks -> ticks == 0);
         working.retainAll(ledTicks.keySet());
+        watchRivals();
         led.stream()
                 .filter(name -> ledTicks.getOrDefault(name, 0) == SETTLE_TICKS)
+                .filter(name -> !rivals.contains(name) || works(name) || hasLeaderRun(name))
                 .forEach(working::add);
         if (own != null && led.contains(own.name()) && works(own.name())) {
             outlived = rivals.stream().filter(rival -> !isLed(rival)).toList();
         }
+    }
+
+    private void watchRivals() {
+        watches.keySet().retainAll(ledTicks.keySet());
+        for (String rival : rivals) {
+            String leader = peers.leader(rival);
+            if (leader != null && !working.contains(rival)) {
+                watches.computeIfAbsent(rival, name -> new LeaderWatch(environment))
+                        .tick(leader);
+            }
+        }
+    }
+
+    private boolean hasLeaderRun(String rival) {
+        LeaderWatch watch = watches.get(rival);
+        return watch != null && watch.runningTicks() >= SETTLE_TICKS;
     }
 
     private boolean isLed(String name) {

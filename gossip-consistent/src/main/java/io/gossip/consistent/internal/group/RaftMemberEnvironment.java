@@ -4,6 +4,7 @@ package io.gossip.consistent.internal.group;
 import io.gossip.transport.internal.timer.TimerScheduler;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,9 @@ public interface RaftMemberEnvironment extends TimerScheduler {
     default Map<String, String> returningMembers() {
         return Map.of();
     }
+
+    /** Starts a gossip handshake with a member that is listed, and passes on its last known heartbeat. */
+    void probeHeartbeat(String member, LongConsumer receiver);
 
     /** Asks the seed nodes for members that this one does not know yet; {@return completes when no more are expected} */
     default CompletableFuture<Void> findMembers() {

@@ -13,6 +13,7 @@ import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.LocalRaftGroupView;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.engine.MemberVitals;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -277,6 +279,21 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     @Override
     public boolean isClosing(String name) {
         return membership.isClosing(name);
+    }
+
+    @Override
+    public void probeHeartbeat(String name, LongConsumer receiver) {
+        GossipRaftMemberTracker.Address address = membership.address(name);
+        if (address != null) {
+            NodeInternals.of(node).contactSeed(address.member().gossipAddress());
+            node.withState(access -> {
+                access.vitals().stream()
+                        .filter(vitals -> vitals.identity().equals(address.member()))
+                        .mapToLong(MemberVitals::heartbeat)
+                        .forEach(receiver);
+                return null;
+            });
+        }
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -199,6 +200,11 @@ public final class SimulatedWorld {
         private boolean hasHeardSuccessorOf(Machine other) {
             Machine next = other.successor;
             return next != null && (next == this || heardNanos.containsKey(next.name) || hasHeardSuccessorOf(next));
+        }
+
+        @Override
+        public void probeHeartbeat(String member, LongConsumer receiver) {
+            receiver.accept(heardNanos.getOrDefault(member, 0L));
         }
 
         @Override
