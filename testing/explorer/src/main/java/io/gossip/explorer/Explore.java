@@ -1,18 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer;
 
-import static java.time.Duration.ofMillis;
-
-import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.run.Runner;
 import io.gossip.explorer.scenario.RandomScenario;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Shrinker;
 import java.io.PrintStream;
-import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.PrimitiveIterator;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /** The program behind {@code .ci/explore}, which describes its arguments. */
@@ -22,7 +21,13 @@ public final class Explore {
     private final PrintStream out;
     private final Summary summary = new Summary();
 
-    private Explore(PrintStream out) {
+    private final Search search;
+    private final PrimitiveIterator.OfLong seeds;
+    private final long startNanos = System.nanoTime();
+
+    private Explore(Search search, PrintStream out) {
+        this.search = search;
+        this.seeds = search.seeds().iterator();
         this.out = out;
     }
 
@@ -32,55 +37,65 @@ public final class Explore {
 
     /** {@return the exit status: 0 if all scenarios passed, 1 if not, and 2 for wrong arguments} */
     static int run(List<String> arguments, PrintStream out) {
-        if (arguments.isEmpty()
-                || arguments.size() > 2
-                || !arguments.get(0).matches("[0-9]{1,5}(\\.[0-9]+)?")
-                || (arguments.size() == 2 && !arguments.get(1).matches("-?[0-9]{1,18}"))) {
-            out.println("Cannot use the arguments " + arguments + ". Usage: .ci/explore MINUTES [FIRST_SEED],"
-                    + " with minutes such as 10 or 0.5, and a whole number of at most 18 digits as the seed");
+        Optional<Search> search = Search.parse(arguments, System.currentTimeMillis());
+        if (search.isEmpty()) {
+            out.println("Cannot use the arguments " + arguments + ". " + Search.USAGE);
             return 2;
         }
-        Duration duration = ofMillis((long) (Double.parseDouble(arguments.get(0)) * 60_000));
-        long firstSeed = arguments.size() == 2 ? Long.parseLong(arguments.get(1)) : System.currentTimeMillis();
-        return new Explore(out).explore(duration, firstSeed) ? 0 : 1;
+        return new Explore(search.get(), out).explore() ? 0 : 1;
     }
 
-    private boolean explore(Duration duration, long firstSeed) {
-        out.println("Exploring from seed " + firstSeed);
-        if (duration.isZero()) {
-            record(Report.of(firstSeed));
+    private boolean explore() {
+        out.println("Exploring from seed " + search.firstSeed());
+        if (search.jobs() == 1) {
+            drive(Report::of);
         } else {
-            search(duration, firstSeed);
+            driveWorkers();
         }
 
-        // One scenario cannot give every checker something to check.
-        List<Checker> idle = duration.isZero() ? List.of() : summary.idleCheckers();
-        if (!idle.isEmpty()) {
-            out.println("FAILED: " + idle + " had nothing to check. Search for longer");
-        }
+        // A few scenarios cannot give every checker something to check.
+        List<String> shortfalls = search.isCounted() || hasGivenUp() ? List.of() : summary.shortfalls();
+        shortfalls.forEach(shortfall -> out.println("FAILED: " + shortfall));
         out.println(summary);
-        summary.failingSeeds().forEach((checker, seeds) -> explain(checker, seeds.first()));
-        return summary.failingSeeds().isEmpty() && idle.isEmpty();
+        if (search.shrinks()) {
+            summary.failingSeeds().forEach((checker, failing) -> explain(checker, failing.first()));
+        }
+        return summary.failingSeeds().isEmpty() && shortfalls.isEmpty();
     }
 
-    private void search(Duration duration, long firstSeed) {
-        long deadlineNanos = System.nanoTime() + duration.toNanos();
-        AtomicLong seeds = new AtomicLong(firstSeed);
+    private void drive(LongFunction<Report> runner) {
+        for (OptionalLong seed = nextSeed(); seed.isPresent(); seed = nextSeed()) {
+            record(runner.apply(seed.getAsLong()));
+        }
+    }
+
+    private synchronized OptionalLong nextSeed() {
+        boolean isLate = !search.duration().isZero()
+                && System.nanoTime() - startNanos > search.duration().toNanos();
+        return isLate || hasGivenUp() || !seeds.hasNext() ? OptionalLong.empty() : OptionalLong.of(seeds.nextLong());
+    }
+
+    private boolean hasGivenUp() {
+        return search.failsFast() && !summary.failingSeeds().isEmpty();
+    }
+
+    private void driveWorkers() {
         Runnable drive = () -> {
             try (Worker worker = new Worker()) {
-                do {
-                    record(worker.run(seeds.getAndIncrement()));
-                } while (System.nanoTime() - deadlineNanos < 0);
+                drive(worker::run);
             }
         };
         Stream.generate(() -> CompletableFuture.runAsync(drive, task -> new Thread(task).start()))
-                .limit(Runtime.getRuntime().availableProcessors())
+                .limit(search.jobs())
                 .toList()
                 .forEach(CompletableFuture::join);
     }
 
     private synchronized void record(Report report) {
         summary.add(report);
+        if (search.isVerbose() && report.violations().isEmpty()) {
+            out.println("passed seed " + report.randomSeed());
+        }
         report.violations()
                 .forEach((checker, violation) ->
                         out.println("FAILED seed " + report.randomSeed() + ", " + checker + ": " + violation));

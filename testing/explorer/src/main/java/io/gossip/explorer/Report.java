@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param randomSeed the seed of the scenario
  * @param trace the hash of the run
  * @param virtualMillis its length
- * @param counts the steps that had an effect, the cases that were checked and the exemptions that were used, by the name of their constant
+ * @param counts what {@link Summary#count(Outcome)} has counted
  * @param violations the first violation that each checker found, by its name; or what aborted the run
  */
 record Report(
@@ -38,10 +38,7 @@ record Report(
         } catch (RuntimeException | AssertionError | StackOverflowError failure) {
             return aborted(randomSeed, failure);
         }
-        Map<String, Long> counts = new TreeMap<>();
-        outcome.fired().forEach((action, count) -> counts.put(action.name(), (long) count));
-        outcome.verdicts().forEach((checker, verdict) -> counts.put(checker.name(), verdict.checked()));
-        outcome.exemptions().forEach(reason -> counts.put(reason.name(), 1L));
+        Map<String, Long> counts = Summary.count(outcome);
         Map<String, String> violations = new TreeMap<>();
         outcome.violated()
                 .forEach(checker ->

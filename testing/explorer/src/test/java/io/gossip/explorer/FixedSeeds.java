@@ -3,6 +3,8 @@ package io.gossip.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.explorer.scenario.RandomScenario;
+import io.gossip.explorer.scenario.Trait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +37,9 @@ class FixedSeeds {
     void giveTheSameTracesInTwoJvmsAndShowOnlyTheOpenFaults() throws IOException {
         Map<Long, Set<String>> listed = listedSeeds();
         Set<Long> seeds = new TreeSet<>(listed.keySet());
-        LongStream.rangeClosed(1, FIRST_SEEDS).forEach(seeds::add);
+        LongStream.rangeClosed(1, FIRST_SEEDS)
+                .filter(seed -> !RandomScenario.of(seed).has(Trait.SECRET))
+                .forEach(seeds::add);
 
         // In the opposite order, so that whatever one run leaves behind in its JVM shows as a difference.
         CompletableFuture<Map<Long, Report>> backwards = CompletableFuture.supplyAsync(
@@ -52,7 +56,7 @@ class FixedSeeds {
         Summary summary = new Summary();
         reports.values().forEach(summary::add);
         System.out.println(summary.totals() + ", violations: " + summary.failingSeeds());
-        assertThat(summary.idleCheckers()).isEmpty();
+        assertThat(summary.shortfalls()).isEmpty();
         listed.forEach((seed, open) -> assertThat(
                         Objects.requireNonNull(reports.get(seed)).violations().keySet())
                 .as("the violations that '.ci/explore 0 %s' explains", seed)

@@ -11,6 +11,7 @@ import io.gossip.explorer.run.Outcome;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
+import io.gossip.transport.StartHold;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
@@ -37,7 +38,7 @@ class GroupScenarioTest {
     void aRollingRestartFailsNoOperation() {
         Outcome outcome = passes(cluster(3, Seeds.NAME).restart(1).restart(2).restart(3), Checker.AVAILABILITY);
 
-        assertThat(outcome.exemptions()).doesNotContain(Exemptions.Reason.GROUP_AT_RISK);
+        assertThat(outcome.verdict(Checker.AVAILABILITY).forgiven()).isEmpty();
     }
 
     @Test
@@ -45,7 +46,7 @@ class GroupScenarioTest {
         Scenario scenario = cluster(2, Seeds.FIRST).restart(1).stop(2).awaitEnd(2);
 
         passesWithSeveralSeeds(scenario, Checker.LINEARIZABILITY)
-                .forEach(outcome -> assertThat(outcome.exemptions()).doesNotContain(Exemptions.Reason.GROUP_AT_RISK));
+                .forEach(outcome -> assertThat(outcome.history().groups).hasSize(1));
     }
 
     @Test
@@ -55,6 +56,27 @@ class GroupScenarioTest {
         Outcome outcome = passes(scenario.stop(2).awaitEnd(2).start(1).sleep(10_000), Checker.LINEARIZABILITY);
 
         assertThat(outcome.toString()).contains("m2#1 WARNING This member leaves although consistent maps");
+    }
+
+    @Test
+    void membersThatStartBehindAPartitionBootstrapARivalOnlyIfTheirSettingsAllowIt() {
+        Scenario scenario = cluster(3, Seeds.NAME)
+                .withRandomSeed(7700901)
+                .isolatePair(4, 5, 90_000)
+                .start(4)
+                .start(5)
+                .sleep(90_000);
+
+        Outcome outcome = passes(scenario, Checker.SUCCESSION);
+        assertThat(outcome.exemptions()).contains(Exemptions.Reason.FORCED_BOOTSTRAP);
+
+        // The same run would be wrong for members that were told to wait for their seed nodes.
+        History history = outcome.history();
+        history.lives.forEach(life -> life.options.setStartHold(StartHold.SEEDS));
+        assertThat(List.of(Checker.JOIN, Checker.SUCCESSION, Checker.EXCLUSION, Checker.LINEARIZABILITY))
+                .noneMatch(checker -> checker.check(history, new Exemptions(history))
+                        .violations()
+                        .isEmpty());
     }
 
     @Test

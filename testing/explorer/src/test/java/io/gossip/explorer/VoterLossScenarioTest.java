@@ -5,7 +5,6 @@ import static io.gossip.explorer.Expect.passes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Checker;
-import io.gossip.explorer.check.Exemptions;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.run.Outcome;
@@ -130,10 +129,8 @@ class VoterLossScenarioTest {
                 Checker.LINEARIZABILITY);
 
         assertThat(groups(outcome)).hasSize(5);
-        Exemptions exemptions = new Exemptions(outcome.history());
-        Checker.LINEARIZABILITY.check(outcome.history(), exemptions);
-        Checker.RECOVERY.check(outcome.history(), exemptions);
-        assertThat(exemptions.used()).isEmpty();
+        assertThat(List.of(Checker.LINEARIZABILITY, Checker.SUCCESSION, Checker.RECOVERY))
+                .allMatch(checker -> outcome.verdict(checker).exempt() == 0);
     }
 
     @Test

@@ -51,6 +51,10 @@ public final class Flow {
         dropsToClient |= toClient;
     }
 
+    public void reset() {
+        opener.resetBothEnds();
+    }
+
     long lastPacketNanos() {
         return lastPacketNanos;
     }

@@ -288,6 +288,12 @@ public final class TcpSocket {
         end();
     }
 
+    /** Fails both ends, as the resets of a proxy or a firewall do. */
+    void resetBothEnds() {
+        fail(new SocketException("Connection reset"));
+        connection().peer().fail(new SocketException("Connection reset"));
+    }
+
     private void fail(IOException cause) {
         if (!isGone()) {
             failure = cause;

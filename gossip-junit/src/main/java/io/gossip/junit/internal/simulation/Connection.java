@@ -26,6 +26,12 @@ public final class Connection {
         flow.drop(direction != Direction.TO_CLIENT, direction != Direction.TO_SERVER);
     }
 
+    /** Resets both ends at once. Data that is on its way is lost. */
+    public void reset() {
+        timeline.note("reset the " + this);
+        flow.reset();
+    }
+
     /** {@return whether the client still uses it} */
     public boolean isOpen() {
         return flow.isOpen();

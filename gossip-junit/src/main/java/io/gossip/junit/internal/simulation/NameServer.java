@@ -18,9 +18,12 @@ public final class NameServer {
 
     private record Delay(String name, Duration duration) {}
 
+    private record Stale(String name, List<Host> hosts) {}
+
     private final Simulation simulation;
     private final Map<String, Supplier<List<Host>>> records = new HashMap<>();
     private final List<Delay> delays = new ArrayList<>();
+    private final List<Stale> stale = new ArrayList<>();
     private final List<String> failing = new ArrayList<>();
 
     NameServer(Simulation simulation) {
@@ -46,10 +49,23 @@ public final class NameServer {
         return simulation.begin("fail the lookups of " + name, () -> failing.remove(name));
     }
 
+    /** Makes a name keep its current hosts, as a cache does. */
+    public Fault freeze(String name) {
+        Stale answer = new Stale(name, List.copyOf(hosts(name)));
+        stale.add(answer);
+        return simulation.begin("freeze " + name + " at " + answer.hosts(), () -> stale.remove(answer));
+    }
+
+    private List<Host> hosts(String name) {
+        return stale.stream()
+                .filter(answer -> answer.name().equals(name))
+                .map(Stale::hosts)
+                .findFirst()
+                .orElseGet(records.getOrDefault(name, List::of));
+    }
+
     Future<List<byte[]>> resolve(String name) {
-        List<Host> hosts = failing.contains(name)
-                ? List.of()
-                : records.getOrDefault(name, List::of).get();
+        List<Host> hosts = failing.contains(name) ? List.of() : hosts(name);
         Duration duration = delays.stream()
                 .filter(delay -> delay.name().equals(name))
                 .map(Delay::duration)

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.check;
 
+import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Operation;
-import java.util.Optional;
 
 /** The rules that every run must keep. */
 public enum Checker {
@@ -11,7 +11,9 @@ public enum Checker {
     DURABILITY,
     /** No earlier write undoes the removal of a session. */
     REMOVAL,
-    /** A member that becomes ready has the sessions of every seed node that it could reach. */
+    /** When a write to a session is acknowledged, every serving member has it, also during faults. */
+    READ_YOUR_WRITES,
+    /** A member that becomes ready has the sessions of every seed node that it could reach, or that its settings make it wait for. */
     JOIN,
     /** The operations on consistent maps and counters are linearizable, including a last read of each. */
     LINEARIZABILITY,
@@ -21,12 +23,26 @@ public enum Checker {
     KEYED_REQUESTS,
     /** Every operation of a ready member, and every graceful stop, ends within a bound, whatever the faults. */
     LATENCY,
-    /** Without faults, no start, stop or operation fails, even while members start and stop gracefully. */
+    /** No start, stop or operation fails at a member that reaches the members that it needs. */
     AVAILABILITY,
-    /** One crash after a completed start keeps the quorum. */
+    /** A graceful stop keeps the quorum, and so does one crash after a completed start. */
     QUORUM,
+    /** There is one Raft group, or a successor with all its data. */
+    SUCCESSION,
     /** After the faults have ended, everything works again within a bound. */
     RECOVERY,
+    /** A plain message arrives at most once, and over a working link exactly once, while consumers come and go. */
+    EVENT_BUS,
+    /** An entry is there until it expires or its map is cleared, and is gone afterwards. */
+    EXPIRY,
+    /** A full map and an overloaded member reject writes without applying them, and recover. */
+    LIMITS,
+    /** Requests for a lock are granted in order, and a free lock is granted. */
+    FAIRNESS,
+    /** A stalled node fails readiness and then liveness, a closed one fails readiness, and a member that is cut off lists a problem. */
+    HEALTH_DOWN,
+    /** Only a stalled node fails liveness. A member that has been ready is not held, and an ordinary rollout goes on after its fault. */
+    HEALTH_UP,
     /** No exception escapes from a task of a member, and no member logs a bug of its own. */
     EXCEPTIONS;
 
@@ -35,27 +51,44 @@ public enum Checker {
 
     public Verdict check(History history, Exemptions exemptions) {
         return switch (this) {
-            case DURABILITY -> SessionRules.checkWrites(history, exemptions, Operation.Kind.SESSION_PUT);
-            case REMOVAL -> SessionRules.checkWrites(history, exemptions, Operation.Kind.SESSION_REMOVE);
+            case DURABILITY -> SessionRules.checkReads(history, exemptions, Operation.Kind.SESSION_PUT);
+            case REMOVAL -> SessionRules.checkReads(history, exemptions, Operation.Kind.SESSION_REMOVE);
+            case READ_YOUR_WRITES -> SessionRules.checkAcknowledgements(history, exemptions);
             case JOIN -> SessionRules.checkJoins(history, exemptions);
             case LINEARIZABILITY -> Linearizability.check(history, exemptions);
             case EXCLUSION -> Exclusion.check(history, exemptions);
             case KEYED_REQUESTS -> KeyedRules.check(history, exemptions);
             case LATENCY -> ProgressRules.checkLatency(history, exemptions);
             case AVAILABILITY -> ProgressRules.checkAvailability(history, exemptions);
-            case QUORUM -> ProgressRules.checkQuorum(history, exemptions);
+            case QUORUM -> GroupRules.checkQuorum(history, exemptions);
+            case SUCCESSION -> GroupRules.checkSuccession(history, exemptions);
             case RECOVERY -> ProgressRules.checkRecovery(history, exemptions);
-            case EXCEPTIONS -> checkExceptions(history, exemptions);
+            case EVENT_BUS -> BusRules.check(history, exemptions);
+            case EXPIRY -> ExpiryRules.check(history, exemptions);
+            case LIMITS -> LimitRules.check(history);
+            case FAIRNESS -> FairnessRules.check(history, exemptions);
+            case HEALTH_DOWN -> HealthRules.checkAlarms(history, exemptions);
+            case HEALTH_UP -> HealthRules.checkPasses(history, exemptions);
+            case EXCEPTIONS -> checkExceptions(history);
         };
     }
 
-    private static Verdict checkExceptions(History history, Exemptions exemptions) {
+    private static Verdict checkExceptions(History history) {
         Verdict verdict = new Verdict();
-        if (!history.lives.isEmpty()) {
-            Optional<History.Bug> first = history.bugs.stream()
-                    .filter(bug -> !exemptions.mayEscape(bug))
-                    .findFirst();
-            verdict.check(first.isEmpty(), () -> first.orElseThrow().text());
+        if (history.bugs.isEmpty() && !history.lives.isEmpty()) {
+            verdict.check(true, () -> "");
+        }
+        for (History.Bug bug : history.bugs) {
+            String text = bug.text();
+            boolean isSend =
+                    text.contains("OutboundConnection.writeMessage") || text.contains("DelegatingChannelPromise");
+            boolean isLateStart = bug.life() != null && bug.life().leaving < bug.life().deployed;
+            verdict.judge(
+                    false,
+                    Harm.EXCEPTION,
+                    Reason.COMPLETED_TWICE_BY_VERTX.when(
+                            text.contains("Promise already completed") && (isSend || isLateStart)),
+                    bug::text);
         }
         return verdict;
     }

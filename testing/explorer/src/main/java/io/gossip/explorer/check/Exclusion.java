@@ -1,16 +1,28 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.check;
 
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.Group;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Hold;
+import io.gossip.explorer.scenario.Action;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The rules for locks and singletons. */
 final class Exclusion {
+    /** The time that a member gets after a freeze to notice what has happened. */
+    private static final long THAW_MILLIS = 1_000;
+
+    /** Sums of times are rounded. */
+    private static final double ROUNDING_MILLIS = 1e-6;
+
     private Exclusion() {}
 
     static Verdict check(History history, Exemptions exemptions) {
@@ -18,23 +30,83 @@ final class Exclusion {
         Map<String, List<Hold>> earlier = new HashMap<>();
         for (Hold hold : history.holds) {
             List<Hold> before = earlier.computeIfAbsent(hold.name, name -> new ArrayList<>());
-            Optional<Hold> conflict = before.stream()
-                    .filter(other -> overlap(other, hold, history, exemptions) || isOutOfOrder(other, hold, exemptions))
-                    .findFirst();
             if (!before.isEmpty()) {
-                verdict.check(conflict.isEmpty(), () -> conflict.orElseThrow() + ", and " + hold);
+                judge(
+                        verdict,
+                        hold,
+                        Harm.TWO_HOLDERS,
+                        before.stream().filter(other -> hold.from < commonEnd(history, other, hold)),
+                        other -> forOverlap(history, exemptions, other, hold));
+                judge(
+                        verdict,
+                        hold,
+                        Harm.FALLING_TOKEN,
+                        before.stream().filter(other -> hold.token <= other.token),
+                        other -> forOlderToken(history, exemptions, other, hold));
             }
             before.add(hold);
         }
         return verdict;
     }
 
-    private static boolean overlap(Hold first, Hold second, History history, Exemptions exemptions) {
-        double to = Math.min(history.ended, Math.min(first.to(), second.to()));
-        return second.from < to && !exemptions.mayOverlap(first, second, second.from, to);
+    /** Judges a hold by its worst conflict. */
+    private static void judge(
+            Verdict verdict, Hold hold, Harm harm, Stream<Hold> conflicts, Function<Hold, @Nullable Reason> excuse) {
+        Hold worst = conflicts
+                .min(Comparator.comparing(other -> excuse.apply(other) != null))
+                .orElse(null);
+        verdict.judge(worst == null, harm, worst == null ? null : excuse.apply(worst), () -> worst + ", and " + hold);
     }
 
-    private static boolean isOutOfOrder(Hold first, Hold second, Exemptions exemptions) {
-        return second.token <= first.token && !exemptions.mayHaveOlderToken(first, second);
+    private static double commonEnd(History history, Hold first, Hold second) {
+        return Math.min(history.ended, Math.min(first.to(), second.to()));
+    }
+
+    private static @Nullable Reason forOverlap(History history, Exemptions exemptions, Hold first, Hold second) {
+        double to = commonEnd(history, first, second);
+        double frozen = exemptions
+                .faults()
+                .frozenMillis(
+                        List.of(first.life, second.life), Action::freezesApplication, second.from, to, THAW_MILLIS);
+        return frozen + ROUNDING_MILLIS >= to - second.from
+                ? Reason.FROZEN
+                : forTwoGroups(history, exemptions, first, second);
+    }
+
+    /** A frozen member learns of its grant late. The tokens of a new group begin at the wall clock of its leader. */
+    private static @Nullable Reason forOlderToken(History history, Exemptions exemptions, Hold first, Hold second) {
+        Faults faults = exemptions.faults();
+        if (second.token != first.token
+                && faults.frozenMillis(
+                                List.of(second.life),
+                                Action::freezesApplication,
+                                second.from - THAW_MILLIS,
+                                second.from,
+                                0)
+                        > 0) {
+            return Reason.FROZEN;
+        }
+        Group one = group(history, first);
+        Group other = group(history, second);
+        if (one != null
+                && other != null
+                && exemptions.groups.forDisagreement(one, other) != null
+                && history.lives.stream()
+                        .anyMatch(life -> faults.clockErrorMillis(life, 1, 0, first.from)
+                                        + faults.clockErrorMillis(life, -1, one.born, second.from)
+                                > 0)) {
+            return Reason.WRONG_CLOCK;
+        }
+        return forTwoGroups(history, exemptions, first, second);
+    }
+
+    /** Only groups that have run side by side can disagree about a lock. */
+    private static @Nullable Reason forTwoGroups(History history, Exemptions exemptions, Hold first, Hold second) {
+        Reason reason = exemptions.groups.forDisagreement(group(history, first), group(history, second));
+        return reason == Reason.NO_COPY_SURVIVED ? null : reason;
+    }
+
+    private static @Nullable Group group(History history, Hold hold) {
+        return hold.group == null ? hold.life.groupAt(hold.from) : history.groups.get(hold.group);
     }
 }

@@ -28,10 +28,12 @@ final class KeyedRules {
                         () -> request + ", but was handled as " + handled);
                 if (isAnswered) {
                     Life consumer = handled.get(0).life();
-                    if (previous != null && !consumer.equals(owner)) {
+                    if (previous != null && owner != null && !consumer.equals(owner)) {
                         Operation before = previous;
-                        verdict.check(
-                                exemptions.mayChangeOwner(before.invoked, Math.max(before.returned, request.returned)),
+                        verdict.judge(
+                                false,
+                                Harm.CHANGED_OWNER,
+                                exemptions.progress.forNewOwner(before, owner, request, consumer),
                                 () -> "The owner changed in a stable cluster: " + before + ", and " + request);
                     }
                     previous = request;

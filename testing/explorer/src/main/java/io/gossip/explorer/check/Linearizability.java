@@ -1,16 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.check;
 
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.Group;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Operation;
-import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,22 +49,55 @@ final class Linearizability {
         Verdict verdict = new Verdict();
         for (List<Operation> key : history.byKey(kind -> kind.isConsistent() && kind != Operation.Kind.LOCK)
                 .values()) {
-            String group = key.stream()
-                    .filter(operation -> operation.hasSucceeded() && operation.group != null)
-                    .min(Comparator.comparingDouble(operation -> operation.returned))
-                    .map(operation -> operation.group)
-                    .orElse(null);
-            if (group != null) {
-                Linearizability search = new Linearizability(
-                        key, operation -> operation.hasSucceeded() && !exemptions.mayHaveReplaced(group, operation));
-                verdict.check(
-                        search.completes(new State(0, null)),
+            if (key.stream().anyMatch(Operation::hasSucceeded)) {
+                verdict.judge(
+                        hasOrder(key, Operation::hasSucceeded),
+                        Harm.LOST_CONSISTENT_DATA,
+                        forLoss(history, exemptions, key),
                         () -> key.stream()
                                 .map(Operation::toString)
                                 .collect(Collectors.joining("\n  ", "No order explains:\n  ", "")));
             }
         }
         return verdict;
+    }
+
+    /** {@return why the groups that served a key may disagree} Each must still explain its own results, and those that its founder had a copy of. */
+    private static @Nullable Reason forLoss(History history, Exemptions exemptions, List<Operation> key) {
+        Map<Operation, Group> served = new LinkedHashMap<>();
+        Set<Group> groups = new LinkedHashSet<>();
+        for (Operation operation : key) {
+            Group group = history.groups.get(operation.group);
+            if (operation.hasSucceeded() && group != null) {
+                served.put(operation, group);
+                groups.add(group);
+            } else if (operation.hasSucceeded()) {
+                Stream.of(operation.invoked, operation.returned + History.SAMPLE_MILLIS)
+                        .map(operation.life::groupAt)
+                        .filter(Objects::nonNull)
+                        .forEach(groups::add);
+            }
+        }
+        Reason reason = null;
+        for (Group group : groups) {
+            Predicate<Operation> isBinding = operation -> {
+                Group other = served.get(operation);
+                return other != null
+                        && (exemptions.groups.forDisagreement(group, other) == null
+                                || Groups.inherits(group, other, operation.returned));
+            };
+            if (key.stream().filter(Operation::hasSucceeded).allMatch(isBinding) || !hasOrder(key, isBinding)) {
+                return null;
+            }
+            for (Group other : groups) {
+                reason = reason == null ? exemptions.groups.forDisagreement(group, other) : reason;
+            }
+        }
+        return reason;
+    }
+
+    private static boolean hasOrder(List<Operation> key, Predicate<Operation> isCertain) {
+        return new Linearizability(key, isCertain).completes(new State(0, null));
     }
 
     private boolean completes(State state) {
@@ -94,14 +132,22 @@ final class Linearizability {
             case MAP_PUT_IF_ABSENT -> value == null ? operation.argument : value;
             case MAP_REPLACE -> value == null ? null : operation.argument;
             case MAP_REMOVE -> null;
+            case MAP_REPLACE_IF, MAP_REMOVE_IF, COUNTER_SET_IF ->
+                matches(operation, value) ? operation.argument : value;
             case COUNTER_INCREMENT -> Long.toString(value == null ? 1 : Long.parseLong(value) + 1);
             case MAP_GET, COUNTER_GET, LOCK, KEYED_REQUEST, SESSION_GET, SESSION_PUT, SESSION_REMOVE -> value;
         };
     }
 
+    private static boolean matches(Operation conditional, @Nullable String value) {
+        boolean isNewCounter = value == null && conditional.kind == Operation.Kind.COUNTER_SET_IF;
+        return Objects.equals(conditional.expected, isNewCounter ? "0" : value);
+    }
+
     private static @Nullable String result(Operation operation, @Nullable String value) {
         return switch (operation.kind) {
             case MAP_GET, MAP_PUT_IF_ABSENT, MAP_REPLACE, MAP_REMOVE -> value;
+            case MAP_REPLACE_IF, MAP_REMOVE_IF, COUNTER_SET_IF -> Boolean.toString(matches(operation, value));
             case COUNTER_GET -> value == null ? "0" : value;
             case COUNTER_INCREMENT -> apply(operation, value);
             case MAP_PUT, LOCK, KEYED_REQUEST, SESSION_GET, SESSION_PUT, SESSION_REMOVE -> null;

@@ -13,35 +13,30 @@ final class ProgressRules {
     /** The limits of the keyed consumer (5 s), the singleton (10 s), the voter's handover (25 s) and that of the maps (25 s). */
     private static final long STOP_MILLIS = 70_000;
 
-    /** An election takes about a second. */
-    private static final long ELECTION_MILLIS = 10_000;
-
-    /** A group works if it has completed an operation this recently. */
-    private static final long WORKING_MILLIS = 2_000;
-
     private ProgressRules() {}
 
     static Verdict checkLatency(History history, Exemptions exemptions) {
         Verdict verdict = new Verdict();
         for (Operation operation : history.operations) {
             double end = Math.min(history.ended, Math.min(operation.returned, operation.life.leaving));
-            verdict.check(
-                    isWithin(OPERATION_MILLIS, operation.life, operation.invoked, end, exemptions),
+            verdict.judge(
+                    end - operation.invoked <= OPERATION_MILLIS,
+                    Harm.DELAY,
+                    exemptions.progress.forDelay(operation.life, operation.invoked, end, OPERATION_MILLIS),
                     operation::toString);
         }
         for (Life life : history.lives) {
             if (life.leaving < life.ended) {
-                verdict.check(
-                        isWithin(STOP_MILLIS, life, life.leaving, Math.min(history.ended, life.ended), exemptions),
+                double end = Math.min(history.ended, life.ended);
+                verdict.judge(
+                        end - life.leaving <= STOP_MILLIS,
+                        Harm.DELAY,
+                        exemptions.progress.forDelay(life, life.leaving, end, STOP_MILLIS),
                         () -> life + " was stopping from " + History.format(life.leaving) + " to "
                                 + History.format(life.ended));
             }
         }
         return verdict;
-    }
-
-    private static boolean isWithin(long millis, Life life, double from, double to, Exemptions exemptions) {
-        return to - from <= millis || to - from - exemptions.excusedMillis(life, from, to) <= millis;
     }
 
     static Verdict checkAvailability(History history, Exemptions exemptions) {
@@ -52,42 +47,27 @@ final class ProgressRules {
                 : History.NEVER; // reported once
         for (Operation operation : history.operations) {
             if (operation.returned < Math.min(until, operation.life.leaving)) {
-                verdict.check(operation.hasSucceeded() || exemptions.mayFail(operation), operation::toString);
+                verdict.judge(
+                        operation,
+                        operation.hasSucceeded(),
+                        Harm.FAILURE,
+                        exemptions.progress.forFailure(operation),
+                        operation::toString);
             }
         }
         for (Life life : history.lives) {
             if (life.ending == Life.Ending.FAILED || life.hasReportedLoss) {
-                verdict.check(
-                        exemptions.mayFailToStartOrStop(life),
+                verdict.judge(
+                        false,
+                        Harm.FAILURE,
+                        life.ending == Life.Ending.FAILED
+                                ? exemptions.progress.forFailedStart(life)
+                                : exemptions.sessions.forHandover(life),
                         () -> life + " failed to " + (life.hasReportedLoss ? "hand its sessions over" : "start")
                                 + " at " + History.format(life.ended));
             }
         }
         return verdict;
-    }
-
-    static Verdict checkQuorum(History history, Exemptions exemptions) {
-        Verdict verdict = new Verdict();
-        for (Life life : history.lives) {
-            if (life.ending == Life.Ending.CRASHED
-                    && worked(
-                            history, Math.max(life.ended - WORKING_MILLIS, exemptions.lastRisk(life.ended)), life.ended)
-                    && !exemptions.mayLoseQuorum(life, ELECTION_MILLIS)) {
-                verdict.check(
-                        worked(history, life.ended, life.ended + ELECTION_MILLIS),
-                        () -> "No consistent operation succeeded for " + ELECTION_MILLIS / 1_000
-                                + " s after the crash of " + life + " at " + History.format(life.ended));
-            }
-        }
-        return verdict;
-    }
-
-    private static boolean worked(History history, double from, double to) {
-        return history.operations.stream()
-                .anyMatch(operation -> operation.kind.isConsistent()
-                        && operation.hasSucceeded()
-                        && operation.invoked > from
-                        && operation.returned <= to);
     }
 
     static Verdict checkRecovery(History history, Exemptions exemptions) {
@@ -97,16 +77,20 @@ final class ProgressRules {
             return verdict;
         }
         String since = " after the faults had ended at " + History.format(recovery.healed()) + ": ";
-        if (recovery.lastingTrouble() != null) {
-            verdict.check(false, () -> "The cluster never recovered" + since + recovery.lastingTrouble());
-        } else if (recovery.operatorActed() != History.NEVER) {
-            verdict.check(
-                    exemptions.mayNeedOperator(recovery.healed()),
+        verdict.check(
+                recovery.lastingTrouble() == null,
+                () -> "The cluster never recovered" + since + recovery.lastingTrouble());
+        if (recovery.operatorActed() != History.NEVER) {
+            verdict.judge(
+                    false,
+                    Harm.OPERATOR_NEEDED,
+                    exemptions.progress.forOperator(recovery.operatorActed()),
                     () -> "The cluster needed an operator" + since + recovery.trouble());
-        } else {
-            verdict.check(
-                    recovery.trouble() == null
-                            || (recovery.awaitedBootstrap() && exemptions.mayAwaitBootstrap(recovery.healed())),
+        } else if (recovery.trouble() != null && recovery.lastingTrouble() == null) {
+            verdict.judge(
+                    false,
+                    Harm.OUTAGE,
+                    recovery.awaitedBootstrap() ? exemptions.progress.forLateBootstrap(recovery.healed()) : null,
                     () -> "The cluster recovered only at " + History.format(recovery.finished()) + since
                             + recovery.trouble());
         }

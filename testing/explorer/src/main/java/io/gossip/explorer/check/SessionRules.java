@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.check;
 
+import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Operation;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for sessions. Each session has one client, which waits for an operation before it begins the next. So its writes have an
@@ -19,54 +19,111 @@ final class SessionRules {
     private SessionRules() {}
 
     /** Checks the reads that follow an acknowledged write of the given kind. */
-    static Verdict checkWrites(History history, Exemptions exemptions, Operation.Kind kind) {
+    static Verdict checkReads(History history, Exemptions exemptions, Operation.Kind kind) {
         Verdict verdict = new Verdict();
         for (List<Operation> session :
                 history.byKey(Operation.Kind::isOnSession).values()) {
             Operation acknowledged = null;
-            Set<Optional<String>> uncertain = new HashSet<>();
             List<Operation> writes = new ArrayList<>();
             for (Operation operation : session) {
                 if (operation.kind != Operation.Kind.SESSION_GET) {
                     writes.add(operation);
-                    if (operation.hasSucceeded()) {
-                        acknowledged = operation;
-                        uncertain.clear();
-                    } else {
-                        uncertain.add(Optional.ofNullable(operation.argument));
-                    }
-                } else if (acknowledged != null
-                        && acknowledged.kind == kind
-                        && operation.hasSucceeded()
-                        && !exemptions.mayBeStale(operation)) {
-                    Operation write = acknowledged;
-                    verdict.check(
-                            Objects.equals(operation.result, write.argument)
-                                    || uncertain.contains(Optional.ofNullable(operation.result))
-                                    || exemptions.mayLose(write, writes, operation),
-                            () -> describe(history, write, operation));
+                    acknowledged = operation.hasSucceeded() ? operation : acknowledged;
+                } else if (acknowledged != null && acknowledged.kind == kind && operation.hasSucceeded()) {
+                    checkRead(history, exemptions.sessions, acknowledged, writes, operation, verdict);
                 }
             }
         }
         return verdict;
     }
 
-    private static String describe(History history, Operation write, Operation read) {
+    private static void checkRead(
+            History history,
+            SessionExemptions exemptions,
+            Operation write,
+            List<Operation> writes,
+            Operation read,
+            Verdict verdict) {
+        int index = writes.indexOf(write);
+        Predicate<Operation> isRead = other -> Objects.equals(other.argument, read.result);
+        boolean isRight = writes.subList(index, writes.size()).stream().anyMatch(isRead);
+        Reason reason = exemptions.forLoss(write, read.returned);
+        Harm harm = write.argument == null ? Harm.UNDONE_REMOVAL : Harm.LOST_SESSION;
+        if (reason == null) {
+            reason = exemptions.forStaleRead(write, read);
+            harm = reason == null ? harm : Harm.STALE_READ;
+        }
+        for (Operation earlier : writes.subList(0, index)) {
+            // An earlier write that has won can be lost in turn.
+            if (reason == null
+                    && (isRight || isRead.test(earlier) || exemptions.forLoss(earlier, read.returned) != null)) {
+                reason = exemptions.forReordering(earlier, write, writes);
+            }
+        }
+        if (read.result != null && writes.stream().noneMatch(isRead)) {
+            reason = null; // nobody wrote that
+        }
         List<Life> last = history.lastCopies.get(write);
-        return write + ". Then " + read + (last == null ? "" : ". The last copy was at " + last);
+        verdict.judge(
+                read,
+                isRight,
+                harm,
+                reason,
+                () -> write + ". Then " + read + (last == null ? "" : ". The last copy was at " + last));
+    }
+
+    /** Checks each write as if its client had read it at every serving member, at the moment of the acknowledgement. */
+    static Verdict checkAcknowledgements(History history, Exemptions exemptions) {
+        Verdict verdict = new Verdict();
+        for (List<Operation> writes : history.byKey(kind -> kind.isOnSession() && kind != Operation.Kind.SESSION_GET)
+                .values()) {
+            for (Operation write : writes) {
+                for (Life life : history.lives) {
+                    if (write.hasSucceeded() && life.serves(write.returned, write.returned)) {
+                        Reason reason = exemptions.sessions.forMiss(write, life);
+                        for (Operation earlier : writes.subList(0, writes.indexOf(write))) {
+                            if (reason == null) {
+                                reason = Reason.WRONG_CLOCK.when(
+                                        exemptions.sessions.forReordering(earlier, write, writes)
+                                                == Reason.WRONG_CLOCK);
+                            }
+                        }
+                        verdict.judge(
+                                !write.missedBy.contains(life),
+                                Harm.MISSED_WRITE,
+                                reason,
+                                () -> write + ", but " + life + " lacked it, and was "
+                                        + (write.lagging.contains(life) ? "" : "not ") + "reported as lagging or dead");
+                    }
+                }
+            }
+        }
+        return verdict;
     }
 
     static Verdict checkJoins(History history, Exemptions exemptions) {
         Verdict verdict = new Verdict();
-        for (History.Join join : history.joins) {
-            if (join.offered() > 0 && !exemptions.mayMissSeed(join)) {
-                verdict.check(
-                        join.missing() == 0,
-                        () -> join.life() + " was ready at " + History.format(join.life().ready) + " without "
-                                + join.missing() + " of the " + join.offered() + " sessions of its seed node "
-                                + join.seed());
-            }
-        }
+        history.joins.forEach(join -> checkJoin(
+                join,
+                exemptions.joins.forStart(join),
+                " had started at " + History.format(join.life().ready),
+                verdict));
+        history.admissions.forEach(join -> checkJoin(
+                join,
+                exemptions.joins.forReadiness(join),
+                " passed readiness at " + History.format(join.life().passedReadiness),
+                verdict));
         return verdict;
+    }
+
+    private static void checkJoin(History.Join join, @Nullable Reason reason, String event, Verdict verdict) {
+        if (join.offered() > 0) {
+            verdict.judge(
+                    join.missing() == 0,
+                    Harm.INCOMPLETE_START,
+                    reason,
+                    () -> join.life() + event + " without " + join.missing() + " of the " + join.offered()
+                            + " sessions of its seed node " + join.seed());
+        }
     }
 }

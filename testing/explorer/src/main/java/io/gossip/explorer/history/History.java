@@ -17,6 +17,9 @@ public final class History {
     /** The time of something that has not happened. */
     public static final double NEVER = Double.POSITIVE_INFINITY;
 
+    /** Meetings and changes of Raft groups are recorded up to this much later than they happen. */
+    public static final long SAMPLE_MILLIS = 100;
+
     /**
      * A comparison of a member that has become ready with a seed node, by the sessions that the seed node had during the whole start.
      *
@@ -69,6 +72,17 @@ public final class History {
     public final List<Hold> holds = new ArrayList<>();
     public final List<Join> joins = new ArrayList<>();
     public final List<Delivery> deliveries = new ArrayList<>();
+    public final List<Probe> probes = new ArrayList<>();
+    public final List<Subscription> subscriptions = new ArrayList<>();
+    public final List<BusMessage> messages = new ArrayList<>();
+    public final List<CacheCall> cacheCalls = new ArrayList<>();
+    public final List<Burst> bursts = new ArrayList<>();
+
+    /** The same comparisons as {@link #joins}, at the time when the member first passed readiness. */
+    public final List<Join> admissions = new ArrayList<>();
+
+    /** The Raft groups by name, oldest first. */
+    public final Map<String, Group> groups = new LinkedHashMap<>();
 
     /** For an acknowledged write to a session, the processes that ended while no other had it. */
     public final Map<Operation, List<Life>> lastCopies = new HashMap<>();
@@ -90,18 +104,6 @@ public final class History {
     public boolean isFaultless(double from, double to) {
         return disturbances.stream()
                 .noneMatch(fault -> fault.step().action() != Action.JUMP_CLOCK && fault.overlaps(from, to));
-    }
-
-    /**
-     * {@return for how long in the interval a member was frozen by some kinds of fault} Each freeze counts as longer by a grace period, and overlapping ones count twice.
-     */
-    public double frozenMillis(Life life, Predicate<Action> kinds, double from, double to, long graceMillis) {
-        return disturbances.stream()
-                .filter(fault ->
-                        kinds.test(fault.step().action()) && fault.step().involves(life.member))
-                .mapToDouble(fault ->
-                        Math.max(0, Math.min(to, fault.to() + graceMillis) - Math.max(from, fault.from())))
-                .sum();
     }
 
     /** {@return the operations of some kinds by their key, in the order of their invocation} */

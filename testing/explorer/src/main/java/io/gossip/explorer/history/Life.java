@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.history;
 
+import io.gossip.transport.GossipNodeOptions;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
 /** One process of a member, from its start to its end. Times that have not come are {@link History#NEVER}. */
 public final class Life {
     /** How a process has ended. */
@@ -33,6 +40,23 @@ public final class Life {
     /** Whether it logged, while it stopped, that entries may be lost. */
     public boolean hasReportedLoss;
 
+    /** Whether it has taken or installed a Raft snapshot. */
+    public boolean hasSnapshot;
+
+    /** When it first passed readiness. */
+    public double passedReadiness = History.NEVER;
+
+    /** The id of its node, once it is ready. */
+    public String nodeId = "";
+
+    public GossipNodeOptions options = new GossipNodeOptions();
+
+    /** When it first took each other process for live. */
+    public final Map<Life, Double> met = new HashMap<>();
+
+    /** The Raft groups that it has joined, by the time of that. */
+    public final NavigableMap<Double, Group> groups = new TreeMap<>();
+
     public Life(int member, String name, String address, double started) {
         this.member = member;
         this.name = name;
@@ -49,6 +73,29 @@ public final class Life {
     /** {@return whether it was ready, and not leaving, for the whole interval} */
     public boolean serves(double from, double to) {
         return ready <= from && leaving > to;
+    }
+
+    /** {@return whether it ran at some time in the interval} */
+    public boolean runsWithin(double from, double to) {
+        return started <= to && ended > from;
+    }
+
+    /** {@return whether it has ended without a graceful stop} */
+    public boolean hasCrashed() {
+        return ending == Ending.CRASHED || ending == Ending.FAILED;
+    }
+
+    /** {@return when this process and another had both heard of each other} */
+    public double meeting(Life other) {
+        return equals(other)
+                ? started
+                : Math.max(met.getOrDefault(other, History.NEVER), other.met.getOrDefault(this, History.NEVER));
+    }
+
+    /** {@return the last Raft group that it had joined by a time; null if there is none} */
+    public @Nullable Group groupAt(double time) {
+        Map.Entry<Double, Group> joined = groups.floorEntry(time);
+        return joined == null ? null : joined.getValue();
     }
 
     @Override

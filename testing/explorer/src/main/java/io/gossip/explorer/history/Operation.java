@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.history;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a client at one member. Its outcome is unknown unless it has {@linkplain #hasSucceeded succeeded}. */
@@ -16,8 +18,11 @@ public final class Operation {
         MAP_PUT_IF_ABSENT,
         MAP_REPLACE,
         MAP_REMOVE,
+        MAP_REPLACE_IF,
+        MAP_REMOVE_IF,
         COUNTER_GET,
         COUNTER_INCREMENT,
+        COUNTER_SET_IF,
         /** A request for a lock. Finding it held by another counts as a success. */
         LOCK;
 
@@ -38,6 +43,12 @@ public final class Operation {
     /** The value to write or to send, which no other operation has; null for the other kinds. */
     public final @Nullable String argument;
 
+    /** The value that a conditional write expects; null for the other kinds. */
+    public @Nullable String expected;
+
+    /** For a keyed request: the node id of the member that it was sent to; null if there was none. */
+    public @Nullable String owner;
+
     public final double invoked;
     public double returned = History.NEVER;
     public @Nullable String result;
@@ -45,6 +56,15 @@ public final class Operation {
 
     /** The Raft group that its member belonged to throughout; null if that is not certain. */
     public @Nullable String group;
+
+    /** For a write to a session: the value that its member had at the invocation. */
+    public @Nullable String replaced;
+
+    /** For such a write: the members that lacked it at the acknowledgement, or at the end of their start if that was later. */
+    public final List<Life> missedBy = new ArrayList<>();
+
+    /** For such a write: the members that the writer reported as lagging, or not as live, at the acknowledgement. */
+    public final List<Life> lagging = new ArrayList<>();
 
     public Operation(Kind kind, Life life, String key, @Nullable String argument, double invoked) {
         this.kind = kind;
@@ -64,7 +84,7 @@ public final class Operation {
                 ? "never returned"
                 : (failure == null ? "returned " + result : "failed with " + failure) + " at "
                         + History.format(returned);
-        return kind + "(" + key + (argument == null ? "" : ", " + argument) + ") at " + life + ", invoked at "
-                + History.format(invoked) + ", " + outcome;
+        return kind + "(" + key + (expected == null ? "" : ", " + expected) + (argument == null ? "" : ", " + argument)
+                + ") at " + life + ", invoked at " + History.format(invoked) + ", " + outcome;
     }
 }

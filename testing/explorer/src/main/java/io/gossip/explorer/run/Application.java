@@ -12,8 +12,9 @@ import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.history.Operation.Kind;
 import io.gossip.junit.internal.simulation.Member;
-import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.GossipNode;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -52,10 +53,14 @@ final class Application {
     private final DoubleSupplier clock;
     private final SplittableRandom random;
     private final Replica replica;
+    private final Promise<Void> passedReadiness = Promise.promise();
     private @Nullable KeyedBus keyed;
     private @Nullable ConsistentData data;
 
     private int pending;
+    private boolean wasLeader;
+    private boolean isNodeClosed;
+    private Supplier<Future<?>> lastWork = Future::succeededFuture;
 
     Application(Member member, Life life, History history, DoubleSupplier clock, SplittableRandom random) {
         this.member = member;
@@ -78,7 +83,7 @@ final class Application {
         return replica;
     }
 
-    /** {@return whether a load balancer would send it requests} It does not notice a pause. */
+    /** {@return whether its verticles run, and it has not been told to stop} It may be paused or fail readiness. */
     boolean isServing() {
         return life.deployed != History.NEVER && life.leaving == History.NEVER;
     }
@@ -86,6 +91,30 @@ final class Application {
     /** {@return the number of operations that have not returned} */
     int pending() {
         return pending;
+    }
+
+    /** {@return completes when it first passes readiness} */
+    Future<Void> passedReadiness() {
+        return passedReadiness.future();
+    }
+
+    void passReadiness() {
+        life.passedReadiness = Math.min(life.passedReadiness, clock.getAsDouble());
+        passedReadiness.tryComplete();
+    }
+
+    /** Sets the work that a verticle waits for when it stops. */
+    void onStop(Supplier<Future<?>> work) {
+        lastWork = work;
+    }
+
+    Future<Void> closeNode() {
+        return member.call(vertx -> Objects.requireNonNull(member.node()).close())
+                .onComplete(closed -> isNodeClosed = true);
+    }
+
+    boolean isNodeClosed() {
+        return isNodeClosed;
     }
 
     /** Deploys the keyed consumer and the singleton. The member must be ready. */
@@ -110,6 +139,11 @@ final class Application {
                         message.reply(message.body() + " " + life);
                     })
                     .completion();
+        }
+
+        @Override
+        public Future<?> stop() {
+            return lastWork.get();
         }
     }
 
@@ -154,7 +188,13 @@ final class Application {
 
     /** Runs an operation and records it. The result completes when it has returned, or the process has ended, and never fails. */
     Future<Operation> invoke(Kind kind, String key, @Nullable String argument) {
+        return invoke(kind, key, null, argument);
+    }
+
+    /** Does the same for a conditional write. */
+    Future<Operation> invoke(Kind kind, String key, @Nullable String expected, @Nullable String argument) {
         Operation operation = new Operation(kind, life, key, argument, clock.getAsDouble());
+        operation.expected = expected;
         history.operations.add(operation);
         pending++;
         return member.call(vertx -> {
@@ -187,6 +227,7 @@ final class Application {
     private Future<?> perform(Vertx vertx, Operation operation) {
         String key = operation.key;
         String value = String.valueOf(operation.argument);
+        String expected = String.valueOf(operation.expected);
         Supplier<Future<AsyncMap<String, String>>> map =
                 () -> vertx.sharedData().getAsyncMap(operation.kind.isOnSession() ? SESSIONS : "orders");
         return switch (operation.kind) {
@@ -196,12 +237,20 @@ final class Application {
             case MAP_PUT -> map.get().compose(orders -> orders.put(key, value));
             case MAP_PUT_IF_ABSENT -> map.get().compose(orders -> orders.putIfAbsent(key, value));
             case MAP_REPLACE -> map.get().compose(orders -> orders.replace(key, value));
+            case MAP_REPLACE_IF -> map.get().compose(orders -> orders.replaceIfPresent(key, expected, value));
+            case MAP_REMOVE_IF -> map.get().compose(orders -> orders.removeIfPresent(key, expected));
+            case COUNTER_SET_IF ->
+                vertx.sharedData()
+                        .getCounter(key)
+                        .compose(counter -> counter.compareAndSet(Long.parseLong(expected), Long.parseLong(value)));
             case COUNTER_GET -> vertx.sharedData().getCounter(key).compose(Counter::get);
             case COUNTER_INCREMENT -> vertx.sharedData().getCounter(key).compose(Counter::incrementAndGet);
-            case KEYED_REQUEST ->
-                Objects.requireNonNull(keyed)
-                        .request(key, value, new DeliveryOptions().setSendTimeout(REQUEST_MILLIS))
+            case KEYED_REQUEST -> {
+                KeyedBus bus = Objects.requireNonNull(keyed);
+                operation.owner = bus.owner(key).orElse(null);
+                yield bus.request(key, value, new DeliveryOptions().setSendTimeout(REQUEST_MILLIS))
                         .map(Message::body);
+            }
             case LOCK -> lock(vertx, key);
         };
     }
@@ -228,7 +277,16 @@ final class Application {
     }
 
     private Future<@Nullable String> group() {
-        return data().status().<@Nullable String>map(GroupStatus::group);
+        return data().status().<@Nullable String>map(status -> {
+            GossipNode node = member.node();
+            wasLeader = node != null && node.self().nodeId().equals(status.leader());
+            return status.group();
+        });
+    }
+
+    /** {@return whether it led the Raft group at its last consistent operation} */
+    boolean wasLeader() {
+        return wasLeader;
     }
 
     ConsistentData data() {

@@ -6,20 +6,30 @@ import static java.time.Duration.ofMillis;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.history.Operation.Kind;
+import io.gossip.explorer.scenario.Scenario;
+import io.gossip.explorer.scenario.Trait;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 
 /**
  * The workload: about 20 operations a second, each at a random member.
  *
  * <p>Only recent sessions are written again, and consistent keys are retired after a few operations. Most data therefore rests until the
  * audit, and no later write hides its loss.
+ *
+ * <p>The {@linkplain Trait#FULL_WORKLOAD full workload} spends its operations where they can find something: it is ten times as fast just
+ * after an event, and slow when nothing has happened for a while.
  */
 final class Clients {
     private static final long MAX_GAP_MILLIS = 100;
+    private static final long RUSH_MILLIS = 200;
+    private static final long LULL_AFTER_MILLIS = 12_000;
+    private static final int OTHER_LOCKS = 2;
     private static final int RECENT_SESSIONS = 10;
     private static final int OPERATIONS_PER_KEY = 12;
 
@@ -47,34 +57,90 @@ final class Clients {
     private final SplittableRandom random;
     private final boolean hasConsistentData;
     private final List<Session> sessions = new ArrayList<>();
+    private final CopyTracker copies;
+    private final boolean isFull;
+    private final Prober prober;
+    private final BusClients bus;
+    private final List<CacheClients> caches = new ArrayList<>();
+    private double lastEvent;
+    private boolean isSuspended;
     private int mapOperations;
     private int counterOperations;
     private int values;
+    private int rounds;
     private boolean isStopped;
 
-    Clients(Simulation simulation, Cluster cluster, History history, boolean hasConsistentData) {
+    Clients(
+            Simulation simulation,
+            Scenario scenario,
+            Cluster cluster,
+            Prober prober,
+            CopyTracker copies,
+            History history) {
+        this.copies = copies;
         this.simulation = simulation;
         this.cluster = cluster;
         this.history = history;
         this.random = simulation.random("clients");
-        this.hasConsistentData = hasConsistentData;
-    }
-
-    List<Session> sessions() {
-        return sessions;
+        this.prober = prober;
+        this.hasConsistentData = scenario.hasConsistentData();
+        this.isFull = scenario.has(Trait.FULL_WORKLOAD);
+        this.bus = new BusClients(cluster, history, random);
+        caches.add(new CacheClients(cluster, history, random, false));
+        if (hasConsistentData) {
+            caches.add(new CacheClients(cluster, history, random, true));
+        }
     }
 
     void start() {
-        simulation.after(ofMillis(random.nextLong(1, MAX_GAP_MILLIS)), () -> {
-            if (!isStopped) {
-                List<Application> serving = cluster.serving();
-                Application application = serving.isEmpty() ? null : serving.get(random.nextInt(serving.size()));
-                if (application != null && application.pending() < MAX_PENDING) {
-                    operate(application);
-                }
+        int round = ++rounds;
+        simulation.after(ofMillis(random.nextLong(1, maxGapMillis())), () -> {
+            if (!isStopped && round == rounds) {
+                anyMember().ifPresent(isFull && random.nextInt(5) < 2 ? this::operateFurther : this::operate);
                 start();
             }
         });
+    }
+
+    /** Follows a process that has just been started. */
+    void follow(Application started) {
+        if (isFull) {
+            started.onStop(() -> logIn(started));
+        }
+        started.member().ready().onSuccess(ready -> rush());
+    }
+
+    /** Takes note of an event, such as a stop or the end of a fault. */
+    void rush() {
+        if (isFull) {
+            lastEvent = cluster.now();
+            start();
+        }
+    }
+
+    private long maxGapMillis() {
+        double since = cluster.now() - lastEvent;
+        if (isFull && since < RUSH_MILLIS) {
+            return MAX_GAP_MILLIS / 10;
+        }
+        return isFull && since > LULL_AFTER_MILLIS ? 5 * MAX_GAP_MILLIS : MAX_GAP_MILLIS;
+    }
+
+    /** Begins no operation during a step that would have it rejected, and returns the result of that step. */
+    boolean suspendDuring(Supplier<Boolean> step) {
+        isSuspended = true;
+        boolean result = step.get();
+        isSuspended = false;
+        return result;
+    }
+
+    private Optional<Application> anyMember() {
+        List<Application> serving =
+                cluster.running().stream().filter(prober::isInService).toList();
+        return serving.isEmpty() || isSuspended || isStopped
+                ? Optional.empty()
+                : Optional.of(serving.get(random.nextInt(serving.size())))
+                        .filter(application -> application.pending() < MAX_PENDING);
     }
 
     void stop() {
@@ -103,6 +169,61 @@ final class Clients {
             count(application, choice == 16 ? Kind.COUNTER_GET : Kind.COUNTER_INCREMENT);
         } else {
             lock(application);
+        }
+    }
+
+    private void operateFurther(Application application) {
+        int choice = random.nextInt(hasConsistentData ? 16 : 12);
+        if (choice < 4) {
+            bus.operate(application, anyMember().orElse(application));
+        } else if (choice < 8) {
+            caches.get(random.nextInt(caches.size())).operate(application);
+        } else if (choice < 12) {
+            redirect(application);
+        } else if (choice < 14) {
+            application.invoke(Kind.LOCK, Application.LOCK + "-" + random.nextInt(OTHER_LOCKS), null);
+        } else if (choice == 14) {
+            race(application.invoke(Kind.MAP_PUT, "order-" + mapOperations++ / OPERATIONS_PER_KEY, newValue()));
+            mapOperations += 2;
+        } else {
+            race(count(application, Kind.COUNTER_INCREMENT));
+            counterOperations += 2;
+        }
+    }
+
+    /** Changes a session, and reads it at any member as soon as that is acknowledged. */
+    private void redirect(Application application) {
+        boolean isNew = sessions.isEmpty() || sessions.get(sessions.size() - 1).isLoggedOut || random.nextBoolean();
+        Future<Operation> write = isNew
+                ? logIn(application)
+                : use(
+                        sessions.get(sessions.size() - 1),
+                        application,
+                        random.nextBoolean() ? Kind.SESSION_PUT : Kind.SESSION_REMOVE);
+        Session session = sessions.get(sessions.size() - 1);
+        write.onSuccess(written -> anyMember().ifPresent(next -> use(session, next, Kind.SESSION_GET)));
+    }
+
+    /** Lets two clients act on a write at the same time, as soon as it is acknowledged. */
+    private void race(Future<Operation> write) {
+        write.onSuccess(written -> {
+            for (int client = 0; client < 2 && written.hasSucceeded(); client++) {
+                anyMember().ifPresent(next -> followUp(written, next));
+            }
+        });
+    }
+
+    private void followUp(Operation write, Application application) {
+        boolean isCounter = write.kind == Kind.COUNTER_INCREMENT;
+        int choice = random.nextInt(3);
+        if (choice == 0) {
+            application.invoke(isCounter ? Kind.COUNTER_GET : Kind.MAP_GET, write.key, null);
+        } else if (isCounter) {
+            application.invoke(Kind.COUNTER_SET_IF, write.key, write.result, Integer.toString(100 * ++values));
+        } else if (choice == 1) {
+            application.invoke(Kind.MAP_REPLACE_IF, write.key, write.argument, newValue());
+        } else {
+            application.invoke(Kind.MAP_REMOVE_IF, write.key, write.argument, null);
         }
     }
 
@@ -137,6 +258,7 @@ final class Clients {
         Future<Operation> done = application.invoke(kind, session.key, kind == Kind.SESSION_PUT ? newValue() : null);
         if (kind != Kind.SESSION_GET) {
             session.writes.add(history.operations.get(history.operations.size() - 1));
+            copies.follow(application, session, done);
         }
         return done.andThen(returned -> session.isWaiting = false);
     }

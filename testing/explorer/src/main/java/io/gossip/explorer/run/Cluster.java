@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.run;
 
+import static java.time.Duration.ofSeconds;
+
+import io.gossip.explorer.history.Disturbance;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Life.Ending;
@@ -8,6 +11,7 @@ import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import io.gossip.explorer.scenario.Step;
+import io.gossip.explorer.scenario.Trait;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
@@ -15,6 +19,7 @@ import io.gossip.transport.GossipNodeOptions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -64,7 +69,8 @@ final class Cluster {
         }
         if (scenario.seeds() == Seeds.PLAIN_NODE) {
             options.addSeedNode(host(0).gossipAddress());
-            simulation.await(host(0).startNode(options).ready());
+            simulation.await(host(0).startNode(MemberSettings.apply(scenario, 0, 1, options))
+                    .ready());
         }
         if (scenario.hasConsistentData()) {
             options.setExpectedMembers(scenario.size());
@@ -128,16 +134,21 @@ final class Cluster {
             endFaults(number, action -> action != Action.ISOLATE_PAIR && !action.targetsName());
             hosts.put(number, simulation.addHost("m" + number + "-" + ++moves));
         }
-        GossipNodeOptions own = new GossipNodeOptions(options);
+        GossipNodeOptions own = MemberSettings.apply(scenario, number, history.lives.size() + 1L, options);
         settings.change(number, own);
         Member member = host(number).start(own);
+        if (scenario.has(Trait.FULL_WORKLOAD)) {
+            member.manager().setEventualMaps(Set.of(Application.SESSIONS, CacheClients.EVENTUAL, Ballast.EVENTUAL));
+        }
         Life life = new Life(number, member.toString(), member.host().address(), now());
+        life.options = own;
         history.lives.add(life);
         Application application =
                 new Application(member, life, history, this::now, simulation.random("application " + life));
         running.put(number, application);
         member.ready().onSuccess(ready -> {
             life.ready = now();
+            life.nodeId = Objects.requireNonNull(member.node()).self().nodeId();
             application.deploy(scenario.hasConsistentData());
         });
         member.ended().onSuccess(ended -> {
@@ -149,6 +160,24 @@ final class Cluster {
         });
         onStart.accept(application);
         return true;
+    }
+
+    /** Starts a member on the host of another that has ended, if neither a fault nor a seed list depends on who has which. */
+    boolean startAt(int number, int other) {
+        if (!running.containsKey(number)
+                && !running.containsKey(other)
+                && history.seedAddresses.isEmpty()
+                && faultsEnd() < now()) {
+            Host own = host(number);
+            hosts.put(number, host(other));
+            hosts.put(other, own);
+        }
+        return start(number, false);
+    }
+
+    /** {@return when the faults so far end; negative infinity if there were none} */
+    double faultsEnd() {
+        return history.disturbances.stream().mapToDouble(Disturbance::to).max().orElse(Double.NEGATIVE_INFINITY);
     }
 
     /** Records that some faults of a member do not affect its next process. */
@@ -166,6 +195,16 @@ final class Cluster {
         }
         life.leaving = Math.min(life.leaving, now());
         application.member().stop();
+    }
+
+    void closeNode(Application application) {
+        if (!application.isServing()) {
+            stop(application);
+            return;
+        }
+        simulation.timeline().note("close the node of " + application.life());
+        application.life().leaving = now();
+        application.closeNode().onComplete(closed -> simulation.after(ofSeconds(1), application.member()::stop));
     }
 
     void kill(Application application) {

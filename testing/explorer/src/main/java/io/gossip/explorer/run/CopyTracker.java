@@ -7,20 +7,22 @@ import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.run.Clients.Session;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
-/** Records which sessions a process has when it becomes ready, and of which it has the last copy when it ends. */
+/** Records which sessions a process has when it becomes ready, which writes it misses, and of which it has the last copy when it ends. */
 final class CopyTracker {
     private final Cluster cluster;
-    private final List<Session> sessions;
+    private final Set<Session> sessions = new LinkedHashSet<>();
     private final History history;
     private final int seedNames;
 
-    CopyTracker(Cluster cluster, List<Session> sessions, History history, int seedNames) {
+    CopyTracker(Cluster cluster, History history, int seedNames) {
         this.cluster = cluster;
-        this.sessions = sessions;
         this.history = history;
         this.seedNames = seedNames;
     }
@@ -30,25 +32,72 @@ final class CopyTracker {
         for (int name = 0; name <= seedNames; name++) {
             for (Application seed : cluster.seeds(name)) {
                 if (seed.isServing()) {
-                    compareWhenReady(started, seed, name);
+                    compare(started, seed, name, started.member().ready(), history.joins);
+                    compare(started, seed, name, started.passedReadiness(), history.admissions);
                 }
             }
         }
+        started.member().ready().onSuccess(ready -> sessions.forEach(session -> recordIfMissed(started, session)));
         started.member().ended().onSuccess(ended -> recordLastCopies(started));
     }
 
-    private void compareWhenReady(Application started, Application seed, int name) {
+    /** Follows the last write of a session, which has just been invoked. */
+    void follow(Application writer, Session session, Future<Operation> done) {
+        sessions.add(session);
+        session.writes.get(session.writes.size() - 1).replaced =
+                writer.replica().value(session.key);
+        done.onSuccess(write -> {
+            if (write.hasSucceeded()) {
+                recordAcknowledgement(writer, session, write);
+            }
+        });
+    }
+
+    private void recordAcknowledgement(Application writer, Session session, Operation write) {
+        List<String> lagging = writer.replica().lagging();
+        for (Application other : cluster.running()) {
+            GossipNode node = other.replica().node();
+            if (node != null && other.life().ready != History.NEVER) {
+                recordIfMissed(other, session);
+                if (!writer.replica().seesLive(other.replica())
+                        || lagging.contains(node.self().nodeId())) {
+                    write.lagging.add(other.life());
+                }
+            }
+        }
+    }
+
+    private static void recordIfMissed(Application application, Session session) {
+        int last = lastAcknowledged(session);
+        if (last >= 0
+                && !(application.replica().knows(session.key)
+                        && has(application, session, session.writes.subList(last, session.writes.size())))) {
+            session.writes.get(last).missedBy.add(application.life());
+        }
+    }
+
+    /** {@return the index of a write, or -1} */
+    private static int lastAcknowledged(Session session) {
+        int index = session.writes.size() - 1;
+        while (index >= 0 && !session.writes.get(index).hasSucceeded()) {
+            index--;
+        }
+        return index;
+    }
+
+    private void compare(
+            Application started, Application seed, int name, Future<Void> moment, List<History.Join> results) {
         List<Session> atStart = sessions.stream()
                 .filter(session -> seed.replica().knows(session.key))
                 .toList();
-        started.member().ready().onSuccess(ready -> {
+        moment.onSuccess(reached -> {
             List<Session> offered = atStart.stream()
                     .filter(session -> session.writes.stream().allMatch(write -> write.argument != null))
                     .toList();
             long missing = offered.stream()
                     .filter(session -> !started.replica().knows(session.key))
                     .count();
-            history.joins.add(new History.Join(started.life(), seed.life(), name, offered.size(), (int) missing));
+            results.add(new History.Join(started.life(), seed.life(), name, offered.size(), (int) missing));
         });
     }
 
@@ -57,10 +106,7 @@ final class CopyTracker {
                 .filter(other -> !hasHandedOver(other))
                 .toList();
         for (Session session : sessions) {
-            int last = session.writes.size() - 1;
-            while (last >= 0 && !session.writes.get(last).hasSucceeded()) {
-                last--;
-            }
+            int last = lastAcknowledged(session);
             if (last >= 0) {
                 List<Operation> current = session.writes.subList(last, session.writes.size());
                 // A purged tombstone looks like a session that never arrived. So only a tombstone proves that another

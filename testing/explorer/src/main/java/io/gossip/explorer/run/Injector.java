@@ -4,10 +4,13 @@ package io.gossip.explorer.run;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 
+import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.history.Disturbance;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.scenario.Action;
+import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Step;
+import io.gossip.explorer.scenario.Trait;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Connection;
 import io.gossip.junit.internal.simulation.Host;
@@ -17,12 +20,17 @@ import io.gossip.junit.internal.simulation.Port;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Carries out the steps of a scenario. */
@@ -35,13 +43,25 @@ final class Injector {
     /** The same for the event bus: the ping interval of Vert.x, and its wait for the reply. */
     private static final long BUS_REPAIR_MILLIS = 40_000;
 
+    private static final long RECONNECT_MILLIS = 1_000;
+
     private final Simulation simulation;
     private final Cluster cluster;
     private final Clients clients;
+    private final Platform platform;
+    private final Scenario scenario;
     private final History history;
     private final Map<Action, Integer> fired = new EnumMap<>(Action.class);
 
-    Injector(Simulation simulation, Cluster cluster, Clients clients, History history) {
+    Injector(
+            Simulation simulation,
+            Scenario scenario,
+            Cluster cluster,
+            Clients clients,
+            Prober prober,
+            History history) {
+        this.scenario = scenario;
+        this.platform = new Platform(simulation, cluster, prober, history, scenario.size());
         this.simulation = simulation;
         this.cluster = cluster;
         this.clients = clients;
@@ -54,7 +74,11 @@ final class Injector {
     }
 
     void perform(Step step) {
-        if (apply(step)) {
+        Action action = step.action();
+        if ((!history.isOrdinary || platform.admits(action)) && apply(Roles.resolve(step, cluster, history))) {
+            if (action.isFault() || action.isStop() || action.isCrash()) {
+                clients.rush();
+            }
             fired.merge(step.action(), 1, Integer::sum);
         } else if (step.action() != Action.AWAIT_END && step.action() != Action.AWAIT_READY) {
             simulation.timeline().note("skip " + step + ", which does not apply");
@@ -64,20 +88,28 @@ final class Injector {
     private boolean apply(Step step) {
         Optional<Application> process = cluster.process(step.target());
         Optional<Member> member = process.map(Application::member);
+        Optional<Ballast> ballast = member.map(writer -> new Ballast(simulation, history, writer));
         Network network = simulation.network();
         Supplier<Host> host = () -> cluster.host(step.target());
         Supplier<Host> second = () -> cluster.host((int) step.amount());
         String name = Cluster.seedName(step.target());
         return switch (step.action()) {
             case SLEEP -> !simulation.runUntil(() -> false, ofMillis(step.millis()));
-            case AWAIT_READY -> ifPresent(member, starting -> await(starting.ready()));
+            case AWAIT_READY ->
+                history.isOrdinary ? platform.awaitReady() : ifPresent(member, starting -> await(starting.ready()));
             case AWAIT_END ->
                 ifPresent(
                         process.filter(running -> running.life().leaving != History.NEVER),
                         stopping -> await(stopping.member().ended()));
             case FILL -> ifPresent(process, application -> fill(application, step.amount()));
+            case GROW_LOG ->
+                scenario.hasConsistentData() && ballast.filter(Ballast::growLog).isPresent();
+            case EXHAUST -> scenario.has(Trait.SMALL_LIMITS) && atRest(ballast, this::exhaust);
+            case OVERLOAD -> scenario.hasConsistentData() && atRest(ballast, Ballast::overload);
             case START -> cluster.start(step.target(), false);
             case START_ELSEWHERE -> cluster.start(step.target(), true);
+            case START_AT -> cluster.startAt(step.target(), (int) step.amount());
+            case CLOSE_NODE -> ifPresent(process, cluster::closeNode);
             case STOP -> ifPresent(process, cluster::stop);
             case KILL -> ifPresent(process, cluster::kill);
             case POWER_OFF -> ifPresent(process, cluster::powerOff);
@@ -91,11 +123,13 @@ final class Injector {
                         step,
                         network.partition(
                                 Stream.of(host.get(), second.get()).distinct().toList()));
+            case SPLIT -> split(step);
             case CUT -> step.target() != step.amount() && last(step, network.cut(host.get(), second.get()));
             case BLOCK_GOSSIP -> last(step, host.get().block(Port.GOSSIP));
             case BLOCK_PEER_PORT -> last(step, host.get().block(Port.PEER));
             case BLOCK_BUS -> last(step, host.get().block(Port.BUS));
             case DROP_CONNECTION -> drop(step, network.connections(host.get()));
+            case RESET_CONNECTION -> reset(step, network.connections(host.get()));
             case FORGET_IDLE -> {
                 network.forgetIdleConnections(host.get(), ofMillis(step.amount()));
                 yield true;
@@ -105,6 +139,7 @@ final class Injector {
             case THROTTLE -> last(step, network.throttle(host.get(), step.amount()));
             case JUMP_CLOCK -> last(step, host.get().jumpClock(ofMillis(step.amount())));
             case DELAY_LOOKUPS -> last(step, simulation.nameServer().delay(name, ofMillis(step.amount())));
+            case STALE_LOOKUPS -> last(step, simulation.nameServer().freeze(name));
             case FAIL_LOOKUPS -> last(step, simulation.nameServer().fail(name));
         };
     }
@@ -116,9 +151,54 @@ final class Injector {
 
     /** Lets a fault last for the time of its step. */
     private boolean last(Step step, Fault fault) {
-        history.disturbances.add(new Disturbance(step, cluster.addresses(step), cluster.now()));
+        return last(step, cluster.addresses(step), fault);
+    }
+
+    private boolean last(Step step, Set<String> addresses, Fault fault) {
+        history.disturbances.add(new Disturbance(step, addresses, cluster.now()));
         fault.endAfter(ofMillis(step.millis()));
+        simulation.after(ofMillis(step.millis()), clients::rush);
         return true;
+    }
+
+    /** The checkers know one kind of partition, whose side they take from the addresses. */
+    private boolean split(Step step) {
+        List<Host> side =
+                IntStream.rangeClosed(1, step.target()).mapToObj(cluster::host).toList();
+        return last(
+                new Step(Action.ISOLATE_PAIR, 1, step.target(), step.millis()),
+                side.stream().map(Host::address).collect(Collectors.toSet()),
+                simulation.network().partition(side));
+    }
+
+    /** To the checkers, this is a dropped connection that both ends notice at once. */
+    private boolean reset(Step step, List<Connection> open) {
+        if (open.isEmpty()) {
+            return false;
+        }
+        open.get(Math.floorMod(step.amount(), open.size())).reset();
+        Step timed = new Step(Action.DROP_CONNECTION, step.target(), step.amount(), RECONNECT_MILLIS);
+        history.disturbances.add(new Disturbance(timed, cluster.addresses(step), cluster.now()));
+        return true;
+    }
+
+    /** Runs a burst if all members serve and know each other, so that it is clear whose limits apply. */
+    private boolean atRest(Optional<Ballast> ballast, Predicate<Ballast> burst) {
+        List<Application> members = cluster.running();
+        return cluster.faultsEnd() + Checker.SETTLE_MILLIS < cluster.now()
+                && members.stream()
+                        .allMatch(each -> each.isServing()
+                                && each.member().manager().getNodes().size() == members.size())
+                && clients.suspendDuring(() -> ballast.filter(burst).isPresent());
+    }
+
+    /** The smallest limit applies to the eventually consistent maps, and that of the leader to the others. */
+    private boolean exhaust(Ballast ballast) {
+        List<Long> limits = cluster.running().stream()
+                .map(each -> MemberSettings.smallLimit(each.life().member))
+                .toList();
+        return ballast.exhaust(false, Collections.min(limits))
+                && (!scenario.hasConsistentData() || ballast.exhaust(true, Collections.max(limits)));
     }
 
     /** Drops a connection for good, which counts as a disturbance only until it must have been replaced. */

@@ -7,7 +7,6 @@ import static java.time.Duration.ofSeconds;
 
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus;
-import io.gossip.explorer.history.Disturbance;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.scenario.Scenario;
@@ -54,9 +53,8 @@ final class Operator {
     }
 
     History.Recovery recover() {
-        double faultsEnd =
-                history.disturbances.stream().mapToDouble(Disturbance::to).max().orElse(0);
-        simulation.sleep(ofMillis((long) Math.max(0, faultsEnd - cluster.now()) + 1));
+
+        simulation.sleep(ofMillis((long) Math.max(0, cluster.faultsEnd() - cluster.now()) + 1));
         simulation.runUntil(() -> stopping().isEmpty(), Injector.WAIT_LIMIT);
         stopping().forEach(cluster::kill);
         startMissingMembers();
@@ -84,7 +82,10 @@ final class Operator {
 
     private void startMissingMembers() {
         for (int member = 1; member <= scenario.size(); member++) {
-            cluster.start(member, false);
+            // The rollouts of an ordinary scenario replace the initial members with others.
+            if (!history.isOrdinary || cluster.running().size() < scenario.size()) {
+                cluster.start(member, false);
+            }
         }
     }
 

@@ -17,21 +17,24 @@ import java.util.stream.Collectors;
  * The result of a run.
  *
  * @param verdicts what each checker has found
- * @param exemptions the reasons that excused something
  * @param fired how many steps of each kind had an effect
  * @param history what the checkers were given
  * @param timeline the faults and the members' logs
  * @param trace the hash of the run
  */
 public record Outcome(
-        Map<Checker, Verdict> verdicts,
-        Set<Exemptions.Reason> exemptions,
-        Map<Action, Integer> fired,
-        History history,
-        Timeline timeline,
-        long trace) {
+        Map<Checker, Verdict> verdicts, Map<Action, Integer> fired, History history, Timeline timeline, long trace) {
+
     public Verdict verdict(Checker checker) {
         return Objects.requireNonNull(verdicts.get(checker));
+    }
+
+    /** {@return the reasons that have excused some harm} */
+    public Set<Exemptions.Reason> exemptions() {
+        return verdicts.values().stream()
+                .flatMap(verdict -> verdict.forgiven().keySet().stream())
+                .map(Verdict.Pardon::reason)
+                .collect(Collectors.toSet());
     }
 
     /** {@return the checkers that have found a violation} */

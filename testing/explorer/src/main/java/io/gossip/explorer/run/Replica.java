@@ -7,9 +7,14 @@ import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.core.internal.table.Member;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
 import java.lang.reflect.Field;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +48,29 @@ final class Replica {
         return node;
     }
 
-    private static @Nullable Object read(Class<?> type, String name, Object owner) {
+    /** {@return whether this member takes another for live} */
+    boolean seesLive(Replica other) {
+        GossipNode own = node();
+        GossipNode theirs = other.node();
+        Member member = own == null || theirs == null
+                ? null
+                : NodeInternals.of(own).members().find(theirs.self());
+        return member != null && member.isLive();
+    }
+
+    /** {@return the node ids that this member's status lists as lagging} The published status follows within a tick. */
+    List<String> lagging() {
+        Object recorder = NodeInternals.of(Objects.requireNonNull(node()))
+                .extension(ClusterManagerStatusSupplier.class)
+                .orElseThrow();
+        return read(ClusterManagerStatusRecorder.class, "source", recorder)
+                        instanceof ClusterManagerStatusRecorder.Source source
+                ? source.summary().laggingMembers()
+                : List.of();
+    }
+
+    /** {@return the value of a private field} */
+    static @Nullable Object read(Class<?> type, String name, Object owner) {
         try {
             Field field = type.getDeclaredField(name);
             field.setAccessible(true);

@@ -9,6 +9,7 @@ import io.gossip.explorer.check.Verdict;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.scenario.Scenario;
+import io.gossip.explorer.scenario.Trait;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.junit.internal.simulation.Timeline;
 import io.gossip.transport.GossipNodeOptions;
@@ -42,17 +43,27 @@ public final class Runner {
     private final History history = new History();
     private final Cluster cluster;
     private final Clients clients;
+    private final Prober prober;
 
     private Runner(Simulation simulation, Scenario scenario, Settings settings) {
         this.simulation = simulation;
         this.scenario = scenario;
         this.cluster = new Cluster(simulation, scenario, settings, history);
-        this.clients = new Clients(simulation, cluster, history, scenario.hasConsistentData());
-        cluster.onStart(new CopyTracker(
-                cluster, clients.sessions(), history, scenario.seeds().names())::follow);
+        history.isOrdinary = scenario.has(Trait.ORDINARY);
+        this.prober = new Prober(simulation, cluster, history);
+        CopyTracker copies = new CopyTracker(cluster, history, scenario.seeds().names());
+        this.clients = new Clients(simulation, scenario, cluster, prober, copies, history);
+        Sampler sampler = new Sampler(simulation, cluster, history);
+        cluster.onStart(started -> {
+            copies.follow(started);
+            sampler.follow(started);
+            prober.follow(started);
+            clients.follow(started);
+        });
+        sampler.start();
     }
 
-    /** Runs a scenario with default settings. */
+    /** Runs a scenario with the settings of its traits. */
     public static Outcome run(Scenario scenario) {
         return run(scenario, (member, options) -> {});
     }
@@ -62,7 +73,7 @@ public final class Runner {
     }
 
     private Outcome run() {
-        Injector injector = new Injector(simulation, cluster, clients, history);
+        Injector injector = new Injector(simulation, scenario, cluster, clients, prober, history);
         clients.start();
         scenario.steps().forEach(injector::perform);
         simulation.timeline().note("the steps are over");
@@ -75,8 +86,7 @@ public final class Runner {
         for (Checker checker : Checker.values()) {
             verdicts.put(checker, checker.check(history, exemptions));
         }
-        return new Outcome(
-                verdicts, exemptions.used(), injector.fired(), history, simulation.timeline(), simulation.trace());
+        return new Outcome(verdicts, injector.fired(), history, simulation.timeline(), simulation.trace());
     }
 
     private void audit(double healed) {

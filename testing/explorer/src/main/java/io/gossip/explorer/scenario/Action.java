@@ -10,9 +10,14 @@ public enum Action {
     AWAIT_READY(Shape.MEMBER),
     AWAIT_END(Shape.MEMBER),
     FILL(Shape.MEMBER_AMOUNT),
+    GROW_LOG(Shape.MEMBER),
+    EXHAUST(Shape.MEMBER),
+    OVERLOAD(Shape.MEMBER),
     START(Shape.MEMBER),
     START_ELSEWHERE(Shape.MEMBER),
+    START_AT(Shape.MEMBER_AMOUNT),
     STOP(Shape.MEMBER),
+    CLOSE_NODE(Shape.MEMBER),
     KILL(Shape.MEMBER),
     POWER_OFF(Shape.MEMBER),
     PAUSE(Shape.FAULT),
@@ -21,17 +26,20 @@ public enum Action {
     STALL_NODE(Shape.FAULT),
     ISOLATE(Shape.FAULT),
     ISOLATE_PAIR(Shape.FAULT_AMOUNT),
+    SPLIT(Shape.FAULT),
     CUT(Shape.FAULT_AMOUNT),
     BLOCK_GOSSIP(Shape.FAULT),
     BLOCK_PEER_PORT(Shape.FAULT),
     BLOCK_BUS(Shape.FAULT),
     DROP_CONNECTION(Shape.MEMBER_AMOUNT),
+    RESET_CONNECTION(Shape.MEMBER_AMOUNT),
     FORGET_IDLE(Shape.MEMBER_AMOUNT),
     LOSE(Shape.FAULT_AMOUNT),
     DELAY(Shape.FAULT_AMOUNT),
     THROTTLE(Shape.FAULT_AMOUNT),
     JUMP_CLOCK(Shape.FAULT_AMOUNT),
     DELAY_LOOKUPS(Shape.FAULT_AMOUNT),
+    STALE_LOOKUPS(Shape.FAULT),
     FAIL_LOOKUPS(Shape.FAULT);
 
     /** The components of a step that an action uses. */
@@ -58,9 +66,19 @@ public enum Action {
         return shape == Shape.FAULT || shape == Shape.FAULT_AMOUNT;
     }
 
-    /** {@return whether this is a fault that never ends, so that the members have to work around it} */
-    boolean isLastingFault() {
-        return this == DROP_CONNECTION || this == FORGET_IDLE;
+    /** {@return whether this is a timed fault, or one that never ends, so that the members have to work around it} */
+    public boolean isFault() {
+        return isTimedFault() || this == DROP_CONNECTION || this == RESET_CONNECTION || this == FORGET_IDLE;
+    }
+
+    /** {@return whether this ends a process gracefully} */
+    public boolean isStop() {
+        return this == STOP || this == CLOSE_NODE;
+    }
+
+    /** {@return whether this ends a process without a handover} */
+    public boolean isCrash() {
+        return this == KILL || this == POWER_OFF;
     }
 
     /** {@return whether this keeps some or all threads of a member from running} */
@@ -75,7 +93,7 @@ public enum Action {
 
     /** {@return whether the target is a seed name rather than a member} */
     public boolean targetsName() {
-        return this == DELAY_LOOKUPS || this == FAIL_LOOKUPS;
+        return this == DELAY_LOOKUPS || this == STALE_LOOKUPS || this == FAIL_LOOKUPS;
     }
 
     /** {@return whether the amount is a second member} */

@@ -2,45 +2,92 @@
 package io.gossip.explorer.scenario;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The steps that a cluster goes through while its clients work. Immutable: each method returns a longer scenario.
  *
- * <p>Members are numbered from 1. Only {@link #sleep}, {@link #fill} and the {@code await} steps take time. A fault with the argument
+ * <p>Members are numbered from 1. Only {@link #sleep}, the {@code await} steps and those that write data take time. A fault with the argument
  * {@code millis} ends by itself. A step that does not apply, such as the kill of a stopped member, does nothing, so any steps can be
  * removed. After the last step, the run waits for the faults to end, starts the initial members that are missing, and audits the cluster.
  *
  * @param randomSeed decides everything that the steps leave open
  * @param size the number of initial members
  * @param seeds how members find each other
- * @param hasConsistentData whether {@code expectedMembers} is set, to the size. All other settings are the defaults
+ * @param hasConsistentData whether {@code expectedMembers} is set, to the size
+ * @param traits what else differs from default settings and the basic workload
  * @param steps the steps in order
  */
-public record Scenario(long randomSeed, int size, Seeds seeds, boolean hasConsistentData, List<Step> steps) {
+public record Scenario(
+        long randomSeed, int size, Seeds seeds, boolean hasConsistentData, Set<Trait> traits, List<Step> steps) {
+    /** As the first member of a step: the one that leads the Raft group at that time. */
+    public static final int LEADER = 1_001;
+
+    /** As the first member of a step: the one that was last granted a lock. */
+    public static final int HOLDER = 1_002;
+
+    /** As the first member of a step: the one that last started the singleton. */
+    public static final int SINGLETON = 1_003;
+
+    /** As the first member of a step: the one that crashed last. */
+    public static final int CRASHED = 1_004;
+
+    /** The longest fault of an ordinary scenario. */
+    static final long MAX_ORDINARY_FAULT_MILLIS = 100_000;
+
     public Scenario {
-        if (size < 2) {
-            throw new IllegalArgumentException("A scenario needs at least 2 initial members, but has " + size);
+        if (size < 1) {
+            throw new IllegalArgumentException("A scenario needs at least 1 initial member, but has " + size);
         }
+        if (traits.contains(Trait.ORDINARY)
+                && (size < 3
+                        || seeds.names() == 0
+                        || steps.stream()
+                                .anyMatch(step ->
+                                        step.action().isFault() && step.millis() > MAX_ORDINARY_FAULT_MILLIS))) {
+            throw new IllegalArgumentException(
+                    "An ordinary scenario needs at least 3 members, a seed name and faults of at most 100 s, but has "
+                            + size + " members, the seeds " + seeds + " and the steps " + steps);
+        }
+        traits = Collections.unmodifiableSet(new TreeSet<>(traits));
         steps = List.copyOf(steps);
     }
 
     /** {@return a scenario with consistent data and no steps} */
     public static Scenario of(long randomSeed, int size, Seeds seeds) {
-        return new Scenario(randomSeed, size, seeds, true, List.of());
+        return new Scenario(randomSeed, size, seeds, true, Set.of(), List.of());
     }
 
     /** Leaves {@code expectedMembers} unset, so that there are only sessions and keyed requests. */
     public Scenario withoutConsistentData() {
-        return new Scenario(randomSeed, size, seeds, false, steps);
+        return new Scenario(randomSeed, size, seeds, false, traits, steps);
     }
 
     public Scenario withRandomSeed(long other) {
-        return new Scenario(other, size, seeds, hasConsistentData, steps);
+        return new Scenario(other, size, seeds, hasConsistentData, traits, steps);
+    }
+
+    public Scenario with(Trait trait) {
+        Set<Trait> more = new TreeSet<>(traits);
+        more.add(trait);
+        return new Scenario(randomSeed, size, seeds, hasConsistentData, more, steps);
+    }
+
+    public Scenario without(Trait trait) {
+        Set<Trait> fewer = new TreeSet<>(traits);
+        fewer.remove(trait);
+        return new Scenario(randomSeed, size, seeds, hasConsistentData, fewer, steps);
+    }
+
+    public boolean has(Trait trait) {
+        return traits.contains(trait);
     }
 
     Scenario withSteps(List<Step> others) {
-        return new Scenario(randomSeed, size, seeds, hasConsistentData, others);
+        return new Scenario(randomSeed, size, seeds, hasConsistentData, traits, others);
     }
 
     Scenario then(Action action, int target, long amount, long millis) {
@@ -69,7 +116,7 @@ public record Scenario(long randomSeed, int size, Seeds seeds, boolean hasConsis
         return then(Action.SLEEP, 0, 0, millis);
     }
 
-    /** Waits until the start of a member has succeeded or failed, for at most two minutes. */
+    /** Waits until the start of a member has succeeded or failed, for at most two minutes. In an ordinary scenario, waits until all members pass readiness. */
     public Scenario awaitReady(int member) {
         return then(Action.AWAIT_READY, member, 0, 0);
     }
@@ -84,6 +131,21 @@ public record Scenario(long randomSeed, int size, Seeds seeds, boolean hasConsis
         return then(Action.FILL, member, sessions, 0);
     }
 
+    /** Writes 9 MB through the Raft log, so that the voters take a snapshot, and later voters have to install it. */
+    public Scenario growLog(int member) {
+        return then(Action.GROW_LOG, member, 0, 0);
+    }
+
+    /** Fills both kinds of map until they reject writes, and frees the space again. Needs {@link Trait#SMALL_LIMITS} and a cluster at rest. */
+    public Scenario exhaust(int member) {
+        return then(Action.EXHAUST, member, 0, 0);
+    }
+
+    /** Begins more consistent writes at once than a member accepts. Needs a cluster at rest. */
+    public Scenario overload(int member) {
+        return then(Action.OVERLOAD, member, 0, 0);
+    }
+
     /** Starts a member at the address that it had before, if any. */
     public Scenario start(int member) {
         return then(Action.START, member, 0, 0);
@@ -92,6 +154,16 @@ public record Scenario(long randomSeed, int size, Seeds seeds, boolean hasConsis
     /** Starts a member at a new address, and turns its former host off. Member 1 keeps an address that is a literal seed node. */
     public Scenario startElsewhere(int member) {
         return then(Action.START_ELSEWHERE, member, 0, 0);
+    }
+
+    /** Starts a member at the address of another that has ended. It keeps its own during a fault, and if seed nodes are literal addresses. */
+    public Scenario startAt(int member, int other) {
+        return then(Action.START_AT, member, other, 0);
+    }
+
+    /** Closes the node of the cluster manager while the application runs, and stops the process a second later. */
+    public Scenario closeNode(int member) {
+        return then(Action.CLOSE_NODE, member, 0, 0);
     }
 
     /** Begins a graceful stop. */
@@ -139,6 +211,11 @@ public record Scenario(long randomSeed, int size, Seeds seeds, boolean hasConsis
         return then(Action.ISOLATE_PAIR, member, other, millis);
     }
 
+    /** Partitions the members from 1 up to the given one from all others, including those that start on new hosts. */
+    public Scenario split(int last, long millis) {
+        return then(Action.SPLIT, last, 0, millis);
+    }
+
     /** Drops the packets in one direction. */
     public Scenario cut(int from, int to, long millis) {
         return then(Action.CUT, from, to, millis);
@@ -175,6 +252,11 @@ public record Scenario(long randomSeed, int size, Seeds seeds, boolean hasConsis
         return then(Action.FORGET_IDLE, member, timeoutMillis, 0);
     }
 
+    /** Resets one TCP connection of a host at both ends. The choice counts through the open connections. */
+    public Scenario resetConnection(int member, int choice) {
+        return then(Action.RESET_CONNECTION, member, choice, 0);
+    }
+
     /** Loses packets from and to a host. */
     public Scenario lose(int member, int percent, long millis) {
         return then(Action.LOSE, member, percent, millis);
@@ -200,6 +282,11 @@ public record Scenario(long randomSeed, int size, Seeds seeds, boolean hasConsis
         return then(Action.DELAY_LOOKUPS, name, delayMillis, millis);
     }
 
+    /** Makes a seed name keep its current addresses. */
+    public Scenario staleLookups(int name, long millis) {
+        return then(Action.STALE_LOOKUPS, name, 0, millis);
+    }
+
     /** Makes a seed name unknown. */
     public Scenario failLookups(int name, long millis) {
         return then(Action.FAIL_LOOKUPS, name, 0, millis);
@@ -210,6 +297,7 @@ public record Scenario(long randomSeed, int size, Seeds seeds, boolean hasConsis
     public String toString() {
         StringBuilder code = new StringBuilder("Scenario.of(" + randomSeed + "L, " + size + ", Seeds." + seeds + ")");
         code.append(hasConsistentData ? "" : ".withoutConsistentData()");
+        traits.forEach(trait -> code.append(".with(Trait.").append(trait).append(')'));
         steps.forEach(step -> code.append("\n        ").append(step));
         return code.toString();
     }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Makes a failing scenario smaller: it removes ever shorter runs of steps, and then halves the durations. */
+/** Makes a failing scenario smaller: it removes ever shorter runs of steps, then the settings, and then halves the durations. */
 public final class Shrinker {
     private final Predicate<Scenario> fails;
     private Scenario smallest;
@@ -28,6 +28,9 @@ public final class Shrinker {
             before = shrinker.smallest.steps().size();
             shrinker.removeRuns(1);
         } while (shrinker.smallest.steps().size() < before);
+        failing.traits().stream()
+                .filter(trait -> trait != Trait.ORDINARY)
+                .forEach(trait -> shrinker.accepts(shrinker.smallest.without(trait)));
         shrinker.halveDurations();
         return shrinker.smallest;
     }
@@ -53,7 +56,10 @@ public final class Shrinker {
     }
 
     private boolean accepts(List<Step> steps) {
-        Scenario candidate = smallest.withSteps(steps);
+        return accepts(smallest.withSteps(steps));
+    }
+
+    private boolean accepts(Scenario candidate) {
         if (attemptsLeft-- <= 0 || !fails.test(candidate)) {
             return false;
         }

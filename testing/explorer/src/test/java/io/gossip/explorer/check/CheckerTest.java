@@ -12,7 +12,9 @@ import static io.gossip.explorer.history.Operation.Kind.SESSION_PUT;
 import static io.gossip.explorer.history.Operation.Kind.SESSION_REMOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.Disturbance;
+import io.gossip.explorer.history.Group;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Hold;
 import io.gossip.explorer.history.Life;
@@ -20,6 +22,9 @@ import io.gossip.explorer.history.Life.Ending;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Step;
+import io.gossip.transport.QuorumRecovery;
+import io.gossip.transport.StartHold;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -35,12 +40,40 @@ class CheckerTest {
     private final Life one = start(1, 0);
     private final Life two = start(2, 0);
     private final Life three = start(3, 0);
+    private final Group first = found("first", 1, null, one, two, three);
 
     private Life start(int member, double seconds) {
         Life life = new Life(member, "m" + member + "@" + seconds, "address " + member, seconds * 1_000);
         life.ready = life.started + 100;
+        life.deployed = life.ready;
+        life.passedReadiness = life.ready;
+        for (Life other : history.lives) {
+            life.met.put(other, life.started);
+            other.met.put(life, life.started);
+        }
         history.lives.add(life);
         return life;
+    }
+
+    private Life startAlone(int member, double seconds) {
+        Life life = start(member, seconds);
+        life.met.clear();
+        return life;
+    }
+
+    /** The first of the voters is the founder and the leader. */
+    private Group found(String name, double seconds, @Nullable Group parent, Life... voters) {
+        Group group = new Group(name, seconds * 1_000, voters[0], parent, voters(voters));
+        for (Life voter : voters) {
+            voter.groups.put(group.born, group);
+            group.copied.put(voter, group.born);
+        }
+        history.groups.put(name, group);
+        return group;
+    }
+
+    private static Group.Voters voters(Life... voters) {
+        return new Group.Voters(Set.of(voters), Set.of(voters), voters[0]);
     }
 
     private static void end(Life life, double seconds, Ending how) {
@@ -97,10 +130,12 @@ class CheckerTest {
         assertThat(verdict.hasPassed()).isFalse();
     }
 
-    private void assertExcused(Checker checker, Exemptions.Reason reason) {
-        Exemptions exemptions = new Exemptions(history);
-        assertThat(checker.check(history, exemptions).violations()).isEmpty();
-        assertThat(exemptions.used()).contains(reason);
+    private void assertExcused(Checker checker, Reason reason) {
+        Verdict verdict = checker.check(history, new Exemptions(history));
+        assertThat(verdict.violations()).isEmpty();
+        assertThat(verdict.forgiven().keySet())
+                .extracting(Verdict.Pardon::reason)
+                .contains(reason);
     }
 
     @ParameterizedTest
@@ -122,41 +157,112 @@ class CheckerTest {
 
         succeed(two, 55, SESSION_GET, null, "old");
         assertFails(Checker.DURABILITY);
-
-        disturb(Action.ISOLATE, 2, 0, 30, 1);
-        assertExcused(Checker.DURABILITY, Exemptions.Reason.NOT_SETTLED);
     }
 
     @Test
-    void aWriteMayBeLostOnlyWithItsLastCopyAndNotInSilence() {
+    void aReadIsStaleOnlyAtAMemberThatMissedTheWriteAndIsStillCutOff() {
+        Operation write = succeed(one, 50, SESSION_PUT, "value", null);
+        Operation read = succeed(two, 60, SESSION_GET, null, null);
+        write.missedBy.add(two);
+        disturb(Action.ISOLATE, 2, 0, 49, 2);
+        disturb(Action.CUT, 1, 3, 45, 20);
+        disturb(Action.DELAY, 2, 5, 45, 20);
+        disturb(Action.BLOCK_BUS, 2, 0, 45, 20);
+        assertFails(Checker.DURABILITY);
+
+        disturb(Action.ISOLATE, 2, 0, 45, 20);
+        assertExcused(Checker.DURABILITY, Reason.CUT_OFF);
+
+        read.result = "never written";
+        assertFails(Checker.DURABILITY);
+
+        read.result = null;
+        write.missedBy.clear();
+        assertFails(Checker.DURABILITY);
+    }
+
+    @Test
+    void aRightReadThatCouldNotHaveFailedIsNotJudged() {
+        succeed(one, 50, SESSION_PUT, "value", null).missedBy.add(two);
+        disturb(Action.ISOLATE, 2, 0, 45, 20);
+        succeed(two, 51, SESSION_GET, null, "value");
+        Operation judged = succeed(three, 52, SESSION_GET, null, "value");
+
+        Verdict verdict = Checker.DURABILITY.check(history, new Exemptions(history));
+
+        assertThat(verdict.judged()).containsExactly(judged);
+        assertThat(verdict.exempt()).isOne();
+        assertThat(verdict.forgiven()).isEmpty();
+    }
+
+    @Test
+    void aWriteSkipsOnlyAMemberThatIsCutOffAndReportedAsLagging() {
+        Operation write = succeed(one, 50, SESSION_PUT, "value", null);
+        assertPasses(Checker.READ_YOUR_WRITES);
+
+        write.missedBy.add(two);
+        write.lagging.add(two);
+        disturb(Action.ISOLATE, 3, 0, 45, 20);
+        assertFails(Checker.READ_YOUR_WRITES);
+
+        disturb(Action.CUT, 1, 2, 45, 20);
+        assertExcused(Checker.READ_YOUR_WRITES, Reason.CUT_OFF);
+
+        write.lagging.clear();
+        assertFails(Checker.READ_YOUR_WRITES);
+    }
+
+    @Test
+    void aWriteSkipsANewMemberOnlyIfNoSeedNodeCouldIntroduceIt() {
+        Life newcomer = startAlone(4, 49);
+        succeed(one, 50, SESSION_PUT, "value", null).missedBy.add(newcomer);
+        assertExcused(Checker.READ_YOUR_WRITES, Reason.STRANGERS);
+
+        history.joins.add(new History.Join(newcomer, two, 1, 0, 0));
+        assertFails(Checker.READ_YOUR_WRITES);
+    }
+
+    @Test
+    void aCrashLosesOnlyAWriteThatNoOtherMemberCouldGet() {
         Operation write = succeed(one, 50, SESSION_PUT, "value", null);
         end(one, 60, Ending.CRASHED);
-        succeed(start(4, 61), 200, SESSION_GET, null, null);
-        assertFails(Checker.DURABILITY);
-
+        succeed(two, 200, SESSION_GET, null, null);
         history.lastCopies.put(write, List.of(one));
+        disturb(Action.CUT, 1, 2, 45, 20);
         assertFails(Checker.DURABILITY);
-        disturb(Action.CUT, 1, 2, 20, 1);
-        assertExcused(Checker.DURABILITY, Exemptions.Reason.LAST_COPY_CRASHED);
 
+        disturb(Action.CUT, 1, 3, 45, 20);
+        assertExcused(Checker.DURABILITY, Reason.LAST_COPY_CRASHED);
+
+        history.lastCopies.clear();
+        assertFails(Checker.DURABILITY);
+    }
+
+    @Test
+    void aStopLosesAWriteOnlyIfNoHeirWasReachableInTimeAndNotInSilence() {
+        history.lastCopies.put(succeed(one, 50, SESSION_PUT, "value", null), List.of(one));
         end(one, 60, Ending.STOPPED);
-        assertFails(Checker.DURABILITY);
+        succeed(start(4, 61), 200, SESSION_GET, null, null);
         one.hasReportedLoss = true;
+        disturb(Action.ISOLATE, 1, 0, 59, 2);
+        disturb(Action.CUT, 1, 2, 45, 60);
         assertFails(Checker.DURABILITY);
-        disturb(Action.ISOLATE, 1, 0, 45, 20);
-        assertExcused(Checker.DURABILITY, Exemptions.Reason.LOSS_REPORTED);
+        assertFails(Checker.AVAILABILITY);
+
+        disturb(Action.CUT, 1, 3, 45, 60);
+        assertExcused(Checker.DURABILITY, Reason.HEIR_UNREACHABLE);
 
         one.hasReportedLoss = false;
         assertFails(Checker.DURABILITY);
         end(two, 60, Ending.STOPPED);
         end(three, 60, Ending.STOPPED);
-        assertExcused(Checker.DURABILITY, Exemptions.Reason.NOBODY_STAYED);
+        assertExcused(Checker.DURABILITY, Reason.NOBODY_STAYED);
     }
 
     @Test
     void aRemovedSessionStaysRemovedUnlessAClockWasWrong() {
         succeed(one, 50, SESSION_PUT, "value", null);
-        succeed(two, 51, SESSION_REMOVE, null, null);
+        Operation removal = succeed(two, 51, SESSION_REMOVE, null, null);
         succeed(one, 52, SESSION_GET, null, null);
         assertPasses(Checker.REMOVAL);
 
@@ -164,22 +270,42 @@ class CheckerTest {
         assertFails(Checker.REMOVAL);
 
         disturb(Action.JUMP_CLOCK, 1, 500, 40, 20);
+        disturb(Action.JUMP_CLOCK, 1, 60_000, 10, 20);
+        disturb(Action.JUMP_CLOCK, 3, 60_000, 40, 20);
         assertFails(Checker.REMOVAL);
         disturb(Action.JUMP_CLOCK, 1, 60_000, 40, 20);
-        assertExcused(Checker.REMOVAL, Exemptions.Reason.WRONG_CLOCK);
+        assertExcused(Checker.REMOVAL, Reason.WRONG_CLOCK);
+
+        removal.replaced = "value"; // so the two were not concurrent
+        assertFails(Checker.REMOVAL);
     }
 
     @Test
-    void aRemovalIsNotKeptForAMemberThatStartedBehindALongPartition() {
-        succeed(start(4, 45), 50, SESSION_PUT, "value", null);
-        succeed(two, 51, SESSION_REMOVE, null, null);
+    void aRemovalIsNotKeptForAMemberThatNobodyHasMet() {
+        Life stranger = startAlone(4, 45);
+        succeed(stranger, 50, SESSION_PUT, "value", null);
+        succeed(two, 51, SESSION_REMOVE, null, null).missedBy.add(stranger);
         succeed(two, 800, SESSION_GET, null, "value");
-        disturb(Action.ISOLATE, 4, 0, 46, 700);
-        disturb(Action.ISOLATE, 4, 0, 40, 500);
-        assertFails(Checker.REMOVAL);
-
         disturb(Action.ISOLATE, 4, 0, 40, 700);
-        assertExcused(Checker.REMOVAL, Exemptions.Reason.UNKNOWN_WRITER);
+        assertExcused(Checker.REMOVAL, Reason.UNKNOWN_WRITER);
+
+        stranger.met.put(three, 500_000.0);
+        assertFails(Checker.REMOVAL);
+    }
+
+    @Test
+    void aMemberThatAwaitsItsSeedsMayStartWithoutThemButNotPassReadiness() {
+        disturb(Action.ISOLATE, 4, 0, 40, 700);
+        Life joiner = startAlone(4, 50);
+        List.of(one, two).forEach(seed -> history.joins.add(new History.Join(joiner, seed, 1, 10, 10)));
+        history.admissions.addAll(history.joins);
+        assertExcused(Checker.JOIN, Reason.SEED_UNREACHABLE);
+
+        joiner.options.setStartHold(StartHold.SEEDS);
+        assertFails(Checker.JOIN);
+
+        joiner.passedReadiness = 350_000;
+        assertExcused(Checker.JOIN, Reason.SEED_UNREACHABLE);
     }
 
     @Test
@@ -192,7 +318,7 @@ class CheckerTest {
         assertFails(Checker.DURABILITY);
 
         disturb(Action.JUMP_CLOCK, 2, -60_000, 40, 20);
-        assertExcused(Checker.DURABILITY, Exemptions.Reason.WRONG_CLOCK);
+        assertExcused(Checker.DURABILITY, Reason.WRONG_CLOCK);
     }
 
     @Test
@@ -210,7 +336,7 @@ class CheckerTest {
         assertFails(Checker.JOIN);
 
         disturb(Action.CUT, 4, 2, 45, 10);
-        assertExcused(Checker.JOIN, Exemptions.Reason.SEED_UNREACHABLE);
+        assertExcused(Checker.JOIN, Reason.SEED_UNREACHABLE);
     }
 
     @Test
@@ -223,7 +349,7 @@ class CheckerTest {
         Life moved = new Life(4, "m4-1", "another address", 50_000);
         moved.ready = 53_000;
         history.joins.add(new History.Join(moved, one, 1, 10, 1));
-        assertExcused(Checker.JOIN, Exemptions.Reason.SEED_UNREACHABLE);
+        assertExcused(Checker.JOIN, Reason.SEED_UNREACHABLE);
     }
 
     @Test
@@ -257,14 +383,72 @@ class CheckerTest {
     }
 
     @Test
-    void aNewGroupMayLackDataOnlyIfTheOldOneLostItsMajority() {
+    void aNewGroupMayLackDataOnlyIfNoCopySurvived() {
         succeed(three, 10, MAP_PUT, "a", null);
-        succeed(three, 200, MAP_GET, null, null).group = "second";
+        assertPasses(Checker.SUCCESSION);
+
+        Life founder = start(4, 70);
+        found("second", 190, null, founder);
+        succeed(founder, 200, MAP_GET, null, null).group = "second";
         end(one, 60, Ending.CRASHED);
+        end(two, 60, Ending.CRASHED);
+        List<Checker> checkers = List.of(Checker.LINEARIZABILITY, Checker.SUCCESSION);
+        checkers.forEach(this::assertFails);
+
+        end(three, 61, Ending.CRASHED);
+        checkers.forEach(checker -> assertExcused(checker, Reason.NO_COPY_SURVIVED));
+
+        history.isOrdinary = true;
+        checkers.forEach(this::assertFails);
+    }
+
+    @Test
+    void aRestartedGroupKeepsWhatItsFounderHad() {
+        succeed(one, 10, MAP_PUT, "a", null);
+        found("second", 190, first, three);
+        succeed(three, 200, MAP_GET, null, null).group = "second";
         assertFails(Checker.LINEARIZABILITY);
 
-        end(two, 61, Ending.CRASHED);
-        assertExcused(Checker.LINEARIZABILITY, Exemptions.Reason.GROUP_AT_RISK);
+        recover("no quorum", false, 190_000, null);
+        assertExcused(Checker.LINEARIZABILITY, Reason.OPERATOR);
+
+        first.copied.put(three, 11_000.0);
+        assertFails(Checker.LINEARIZABILITY);
+    }
+
+    @Test
+    void aRecoveryWithLossNeedsTheSettingAndAnOutage() {
+        found("second", 70, first, three);
+        three.options.setQuorumRecovery(QuorumRecovery.AVAILABLE);
+        assertFails(Checker.SUCCESSION);
+
+        disturb(Action.ISOLATE, 3, 0, 50, 30);
+        assertExcused(Checker.SUCCESSION, Reason.FORCED_RECOVERY);
+
+        three.options.setQuorumRecovery(QuorumRecovery.SAFE);
+        assertFails(Checker.SUCCESSION);
+    }
+
+    @Test
+    void aRivalNeedsAPartitionAndSettingsThatAllowItsBootstrap() {
+        Life founder = startAlone(4, 50);
+        found("second", 111, null, founder);
+        hold(one, 1, 100, 130);
+        hold(founder, 2, 120, 130).group = "second";
+        List<Checker> checkers = List.of(Checker.SUCCESSION, Checker.EXCLUSION);
+        checkers.forEach(this::assertFails);
+
+        disturb(Action.ISOLATE, 4, 0, 45, 90);
+        checkers.forEach(checker -> assertExcused(checker, Reason.FORCED_BOOTSTRAP));
+
+        founder.options.setBootstrapTimeout(Duration.ofSeconds(70));
+        checkers.forEach(this::assertFails);
+
+        history.seedAddresses.add(founder.address);
+        checkers.forEach(checker -> assertExcused(checker, Reason.SEEDS_MISLED));
+
+        history.seedAddresses.add(one.address);
+        checkers.forEach(this::assertFails);
     }
 
     @Test
@@ -279,7 +463,7 @@ class CheckerTest {
         assertFails(Checker.EXCLUSION);
 
         disturb(Action.PAUSE, 2, 0, 52, 8);
-        assertExcused(Checker.EXCLUSION, Exemptions.Reason.FROZEN);
+        assertExcused(Checker.EXCLUSION, Reason.FROZEN);
     }
 
     @Test
@@ -306,6 +490,41 @@ class CheckerTest {
     }
 
     @Test
+    void aKeyedRequestFailsOnlyIfItsOwnConsumerIsOutOfReach() {
+        two.nodeId = "two";
+        fail(one, 51, KEYED_REQUEST, "a").owner = two.nodeId;
+        disturb(Action.ISOLATE, 3, 0, 45, 20);
+        end(three, 50, Ending.CRASHED);
+        assertFails(Checker.AVAILABILITY);
+
+        disturb(Action.BLOCK_BUS, 2, 0, 45, 20);
+        assertExcused(Checker.AVAILABILITY, Reason.CUT_OFF);
+    }
+
+    @Test
+    void aLinkWorksSoonAfterAFaultThatDroppedNoPacket() {
+        fail(one, 70, MAP_GET, null);
+        disturb(Action.PAUSE, 1, 0, 45, 20);
+        assertFails(Checker.AVAILABILITY);
+
+        disturb(Action.ISOLATE, 1, 0, 45, 20);
+        assertExcused(Checker.AVAILABILITY, Reason.NO_MAJORITY);
+    }
+
+    @Test
+    void aSessionReadFailsOnlyAtAMemberThatCannotCatchUpAfterAPause() {
+        fail(one, 51, SESSION_GET, null).returned = 59_000;
+        disturb(Action.PAUSE, 1, 0, 45, 5);
+        assertFails(Checker.AVAILABILITY);
+
+        disturb(Action.ISOLATE, 1, 0, 45, 20);
+        assertExcused(Checker.AVAILABILITY, Reason.RESUMED);
+
+        history.disturbances.remove(0);
+        assertFails(Checker.AVAILABILITY);
+    }
+
+    @Test
     void aKeyChangesItsOwnerOnlyWithTheMembers() {
         request("a", 50, two);
         request("b", 60, three);
@@ -326,7 +545,7 @@ class CheckerTest {
         assertFails(Checker.LATENCY);
 
         disturb(Action.PAUSE, 1, 0, 50, 10);
-        assertExcused(Checker.LATENCY, Exemptions.Reason.FROZEN);
+        assertExcused(Checker.LATENCY, Reason.FROZEN);
     }
 
     @Test
@@ -338,47 +557,83 @@ class CheckerTest {
     }
 
     @Test
-    void aGracefulStopExcusesNoFailureButACrashDoes() {
+    void aConsistentOperationFailsOnlyWithoutAConnectedMajority() {
         succeed(one, 10, MAP_GET, null, null);
         assertPasses(Checker.AVAILABILITY);
 
-        end(two, 50, Ending.STOPPED);
         fail(one, 51, MAP_GET, null);
+        end(two, 50, Ending.CRASHED);
+        disturb(Action.DELAY, 1, 5, 45, 20);
+        disturb(Action.ISOLATE, 3, 0, 30, 4);
         assertFails(Checker.AVAILABILITY);
 
-        end(two, 50, Ending.CRASHED);
-        assertExcused(Checker.AVAILABILITY, Exemptions.Reason.NOT_SETTLED);
+        disturb(Action.ISOLATE, 3, 0, 50, 4);
+        assertExcused(Checker.AVAILABILITY, Reason.NO_MAJORITY);
+    }
+
+    @Test
+    void aSilentLeaderMustBeReplacedButASlowOneNeedNot() {
+        fail(two, 51, MAP_GET, null);
+        disturb(Action.PAUSE, 1, 0, 45, 20);
+        assertFails(Checker.AVAILABILITY);
+
+        disturb(Action.LOSE, 1, 30, 45, 20);
+        assertExcused(Checker.AVAILABILITY, Reason.LEADER_IMPAIRED);
+    }
+
+    @Test
+    void aWriteToASessionFailsOnlyAtAMemberThatReachesNoOther() {
+        fail(one, 51, SESSION_PUT, "value");
+        disturb(Action.ISOLATE, 2, 0, 45, 20);
+        assertFails(Checker.AVAILABILITY);
+
+        disturb(Action.ISOLATE, 3, 0, 45, 20);
+        assertExcused(Checker.AVAILABILITY, Reason.CUT_OFF);
     }
 
     @Test
     void aCrashKeepsTheQuorumIfACompletedStartFollowedTheOneBefore() {
-        succeed(one, 10, MAP_GET, null, null);
         end(three, 50, Ending.CRASHED);
         Life successor = start(3, 51);
-        succeed(one, 51.5, MAP_GET, null, null);
+        history.joins.add(new History.Join(successor, one, 1, 0, 0));
         end(two, 52, Ending.CRASHED);
         assertFails(Checker.QUORUM);
 
-        successor.ready = 52_001;
-        assertExcused(Checker.QUORUM, Exemptions.Reason.GROUP_AT_RISK);
+        successor.passedReadiness = 52_001;
+        assertExcused(Checker.QUORUM, Reason.VOTERS_CRASHED);
 
-        successor.ready = 51_100;
-        succeed(one, 55, MAP_GET, null, null);
+        history.isOrdinary = true;
+        assertFails(Checker.QUORUM);
+    }
+
+    @Test
+    void aMajorityThatSurvivesACrashResumes() {
+        end(one, 50, Ending.CRASHED);
+        fail(two, 51, MAP_GET, null);
+        assertFails(Checker.QUORUM);
+
+        succeed(two, 55, MAP_GET, null, null);
         assertPasses(Checker.QUORUM);
     }
 
     @Test
-    void aRestartOfTheOnlySeedNodeIsAFirstStartAndDoesNotAwaitItsPromotion() {
-        history.seedAddresses.add(one.address);
-        succeed(one, 10, MAP_GET, null, null);
+    void aStoppingVoterOutwaitsAShortPartition() {
+        first.voters.put(40_000.0, voters(one, two));
+        end(two, 51, Ending.STOPPED);
+        disturb(Action.ISOLATE, 2, 0, 50, 4);
+        assertFails(Checker.QUORUM);
+
+        disturb(Action.ISOLATE, 2, 0, 50, 30);
+        assertExcused(Checker.QUORUM, Reason.HEIR_UNREACHABLE);
+    }
+
+    @Test
+    void aMemberThatFoundNoSeedNodeDoesNotAwaitItsPromotion() {
         end(one, 50, Ending.CRASHED);
         start(1, 51);
-        succeed(two, 51.5, MAP_GET, null, null);
         end(two, 52, Ending.CRASHED);
-        assertExcused(Checker.QUORUM, Exemptions.Reason.GROUP_AT_RISK);
 
-        history.seedAddresses.add(three.address);
-        assertFails(Checker.QUORUM);
+        assertExcused(Checker.QUORUM, Reason.VOTERS_CRASHED);
     }
 
     @Test
@@ -392,7 +647,7 @@ class CheckerTest {
         assertFails(Checker.RECOVERY);
 
         end(two, 50, Ending.CRASHED);
-        assertExcused(Checker.RECOVERY, Exemptions.Reason.GROUP_AT_RISK);
+        assertExcused(Checker.RECOVERY, Reason.NO_MAJORITY);
 
         recover("no quorum", false, 190_000, "still no quorum");
         assertFails(Checker.RECOVERY);
@@ -402,7 +657,7 @@ class CheckerTest {
     void aBootstrapWaitsOnlyForAnAddressWithoutAMember() {
         end(one, 50, Ending.CRASHED);
         recover("no group", true, History.NEVER, null);
-        assertExcused(Checker.RECOVERY, Exemptions.Reason.BOOTSTRAP_WAIT);
+        assertExcused(Checker.RECOVERY, Reason.BOOTSTRAP_WAIT);
 
         start(1, 60);
         assertFails(Checker.RECOVERY);
@@ -411,7 +666,7 @@ class CheckerTest {
     @Test
     void noExceptionEscapesButTheKnownOneOfVertx() {
         history.bugs.add(new History.Bug(one, "Promise already completed at OutboundConnection.writeMessage"));
-        assertExcused(Checker.EXCEPTIONS, Exemptions.Reason.COMPLETED_TWICE_BY_VERTX);
+        assertExcused(Checker.EXCEPTIONS, Reason.COMPLETED_TWICE_BY_VERTX);
 
         one.deployed = 200;
         history.bugs.add(new History.Bug(one, "Promise already completed at JoinSyncBarrier.poll"));
@@ -428,14 +683,15 @@ class CheckerTest {
     }
 
     @Test
-    void aRiskExcusesNothingOnceTheGroupHasGotOverIt() {
-        disturb(Action.BLOCK_BUS, 3, 0, 0, 1);
-        succeed(one, 10, MAP_GET, null, null);
-        fail(one, 100, MAP_GET, null);
-        assertExcused(Checker.AVAILABILITY, Exemptions.Reason.GROUP_AT_RISK);
+    void oneOfTwoVotersThatReturnsAtItsAddressNeedsNoOperator() {
+        end(three, 5, Ending.STOPPED);
+        first.voters.put(5_000.0, voters(one, two));
+        end(two, 50, Ending.CRASHED);
+        recover("no quorum", false, 190_000, null);
+        assertExcused(Checker.RECOVERY, Reason.NO_MAJORITY);
 
-        succeed(one, 50, MAP_GET, null, null);
-        assertFails(Checker.AVAILABILITY);
+        start(2, 60);
+        assertFails(Checker.RECOVERY);
     }
 
     @Test
@@ -446,6 +702,6 @@ class CheckerTest {
         assertFails(Checker.AVAILABILITY);
 
         disturb(Action.BLOCK_PEER_PORT, 4, 0, 50, 10);
-        assertExcused(Checker.AVAILABILITY, Exemptions.Reason.NOT_SETTLED);
+        assertExcused(Checker.AVAILABILITY, Reason.CUT_OFF);
     }
 }

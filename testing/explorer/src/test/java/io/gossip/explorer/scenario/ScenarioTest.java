@@ -2,9 +2,11 @@
 package io.gossip.explorer.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -15,6 +17,16 @@ import org.junit.jupiter.api.Test;
 class ScenarioTest {
     private static final List<Scenario> RANDOM =
             LongStream.range(0, 500).mapToObj(RandomScenario::of).toList();
+
+    private static final Map<String, Integer> ROLES = Map.of(
+            "LEADER",
+            Scenario.LEADER,
+            "HOLDER",
+            Scenario.HOLDER,
+            "SINGLETON",
+            Scenario.SINGLETON,
+            "CRASHED",
+            Scenario.CRASHED);
 
     private static Set<Action> actions(Scenario scenario) {
         return scenario.steps().stream().map(Step::action).collect(Collectors.toSet());
@@ -29,15 +41,34 @@ class ScenarioTest {
     }
 
     @Test
-    void everyRandomScenarioLastsAMinuteAndSomeFaultsOutlastATombstone() {
-        assertThat(RANDOM)
-                .allMatch(scenario -> scenario.steps().stream()
+    void halfOfTheHarshScenariosLastAMinuteAndSomeFaultsOutlastATombstone() {
+        assertThat(LongStream.range(0, 1_000).mapToObj(index -> RandomScenario.of(2 * index + 1)))
+                .filteredOn(scenario -> scenario.steps().stream()
                                 .filter(step -> step.action() == Action.SLEEP)
                                 .mapToLong(Step::millis)
                                 .sum()
                         >= 60_000)
+                .hasSizeGreaterThan(500)
                 .anyMatch(scenario -> scenario.steps().stream()
                         .anyMatch(step -> step.action() == Action.ISOLATE && step.millis() > 600_000));
+    }
+
+    @Test
+    void halfOfTheScenariosAreOrdinaryAndAllSettingsAndSizesOccur() {
+        assertThat(RANDOM).filteredOn(scenario -> scenario.has(Trait.ORDINARY)).hasSize(RANDOM.size() / 2);
+        assertThat(RANDOM.stream().flatMap(scenario -> scenario.traits().stream()))
+                .contains(Trait.values());
+        assertThat(RANDOM.stream().map(Scenario::size)).contains(1, 2, 3, 8);
+    }
+
+    @Test
+    void anOrdinaryScenarioNeedsThreeMembersASeedNameAndShortFaults() {
+        for (Scenario harsh : List.of(
+                Scenario.of(1, 2, Seeds.NAME),
+                Scenario.of(1, 3, Seeds.ALL),
+                Scenario.of(1, 3, Seeds.NAME).pause(1, 100_001))) {
+            assertThatIllegalArgumentException().isThrownBy(() -> harsh.with(Trait.ORDINARY));
+        }
     }
 
     @Test
@@ -51,7 +82,11 @@ class ScenarioTest {
                         .findFirst()
                         .orElseThrow();
                 built = method.invoke(
-                        built, Stream.of(words).skip(1).map(Integer::valueOf).toArray());
+                        built,
+                        Stream.of(words)
+                                .skip(1)
+                                .map(word -> ROLES.containsKey(word) ? ROLES.get(word) : Integer.valueOf(word))
+                                .toArray());
             }
             assertThat(built).isEqualTo(scenario);
         }
@@ -60,7 +95,8 @@ class ScenarioTest {
     @Test
     void shrinkingKeepsOnlyWhatTheFailureNeeds() {
         Scenario empty = Scenario.of(1, 3, Seeds.ALL);
-        Scenario failing = empty.startAll()
+        Scenario failing = empty.with(Trait.ZONES)
+                .startAll()
                 .sleep(9_000)
                 .pause(2, 64_000)
                 .restart(3)

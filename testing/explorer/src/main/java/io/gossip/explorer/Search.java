@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofMillis;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/**
+ * The arguments of a search, which {@code .ci/explore} describes.
+ *
+ * @param duration the time after which no further scenario begins
+ * @param firstSeed where it begins
+ * @param options the options by name, each with its value or an empty string
+ */
+record Search(Duration duration, long firstSeed, Map<String, String> options) {
+    static final String USAGE =
+            "Usage: .ci/explore MINUTES [FIRST_SEED] [--seeds=COUNT] [--skip=SEED,...] [--jobs=COUNT]"
+                    + " [--fail-fast] [--no-shrink] [--verbose], with minutes such as 10 or 0.5, and seeds of at most 18 digits";
+
+    private static final String SEED = "-?[0-9]{1,18}";
+    private static final String OPTION = "--(seeds=[1-9][0-9]{0,8}|jobs=[1-9][0-9]{0,2}|skip=(" + SEED + "(," + SEED
+            + ")*+)?|fail-fast|no-shrink|verbose)";
+
+    /** {@return the search; empty if the arguments are wrong} */
+    static Optional<Search> parse(List<String> arguments, long defaultSeed) {
+        Map<String, String> options = new HashMap<>();
+        List<String> numbers = new ArrayList<>();
+        for (String argument : arguments) {
+            if (argument.matches(OPTION)) {
+                String[] parts = (argument + "=").split("=", -1);
+                options.put(parts[0], parts[1]);
+            } else {
+                numbers.add(argument);
+            }
+        }
+        if (numbers.size() == 1) {
+            numbers.add(Long.toString(defaultSeed));
+        }
+        if (numbers.size() != 2
+                || !numbers.get(0).matches("[0-9]{1,5}(\\.[0-9]+)?")
+                || !numbers.get(1).matches(SEED)) {
+            return Optional.empty();
+        }
+        Duration duration = ofMillis((long) (Double.parseDouble(numbers.get(0)) * 60_000));
+        return Optional.of(new Search(duration, Long.parseLong(numbers.get(1)), options));
+    }
+
+    /** {@return whether the seeds were chosen, so that they need not give every checker something to check} */
+    boolean isCounted() {
+        return duration.isZero() || options.containsKey("--seeds");
+    }
+
+    LongStream seeds() {
+        List<String> skipped = List.of(options.getOrDefault("--skip", "").split(",", -1));
+        return LongStream.iterate(firstSeed, seed -> seed + 1)
+                .filter(seed -> !skipped.contains(Long.toString(seed)))
+                .limit(number("--seeds", duration.isZero() ? 1 : Integer.MAX_VALUE));
+    }
+
+    int jobs() {
+        return number(
+                "--jobs",
+                duration.isZero() && !options.containsKey("--seeds")
+                        ? 1
+                        : Runtime.getRuntime().availableProcessors());
+    }
+
+    boolean failsFast() {
+        return options.containsKey("--fail-fast");
+    }
+
+    boolean shrinks() {
+        return !failsFast() && !options.containsKey("--no-shrink");
+    }
+
+    boolean isVerbose() {
+        return options.containsKey("--verbose");
+    }
+
+    private int number(String option, int otherwise) {
+        String value = options.get(option);
+        return value == null ? otherwise : Integer.parseInt(value);
+    }
+}

@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.BusMessage;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.history.Subscription;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The rules for plain event bus messages. A consumer is owed the messages that are sent after its registration has completed. */
+final class BusRules {
+    /** The time within which a message arrives over a working link, which may first have to connect. */
+    private static final long TRANSIT_MILLIS = 500;
+
+    private BusRules() {}
+
+    static Verdict check(History history, Exemptions exemptions) {
+        Verdict verdict = new Verdict();
+        for (BusMessage message : history.messages) {
+            List<Subscription> receivers = message.receivers;
+            boolean isPublished = message.mode == BusMessage.Mode.PUBLISH;
+            verdict.check(
+                    receivers.size()
+                                    <= (isPublished
+                                            ? receivers.stream().distinct().count()
+                                            : 1)
+                            && receivers.stream().allMatch(receiver -> receiver.address.equals(message.address)),
+                    message::toString);
+            if (message.sent + TRANSIT_MILLIS < Math.min(message.life.leaving, history.ended)) {
+                List<Subscription> consumers = history.subscriptions.stream()
+                        .filter(consumer -> consumer.address.equals(message.address))
+                        .toList();
+                List<Subscription> owed = consumers.stream()
+                        .filter(consumer -> consumer.registered <= message.sent && stays(consumer, message))
+                        .toList();
+                if (isPublished) {
+                    owed.forEach(consumer -> verdict.judge(
+                            receivers.contains(consumer),
+                            Harm.FAILURE,
+                            forLink(message, consumer.life, exemptions),
+                            () -> message + ", but not " + consumer));
+                } else if (!owed.isEmpty()) {
+                    boolean hasArrived =
+                            message.mode == BusMessage.Mode.REQUEST ? message.isAnswered : !receivers.isEmpty();
+                    Reason reason = consumers.stream()
+                            .map(consumer -> forChoice(message, consumer, exemptions))
+                            .filter(Objects::nonNull)
+                            .findFirst()
+                            .orElse(null);
+                    verdict.judge(
+                            hasArrived,
+                            Harm.FAILURE,
+                            reason,
+                            () -> message + " and was lost, although there was " + owed.get(0));
+                }
+            }
+        }
+        return verdict;
+    }
+
+    private static boolean stays(Subscription consumer, BusMessage message) {
+        return Math.min(consumer.cancelled, consumer.life.leaving) > message.sent + TRANSIT_MILLIS;
+    }
+
+    /** {@return why a message may be lost if the sender chooses a consumer} */
+    private static @Nullable Reason forChoice(BusMessage message, Subscription consumer, Exemptions exemptions) {
+        Life life = consumer.life;
+        if (!life.runsWithin(message.sent - Checker.SETTLE_MILLIS, message.sent + TRANSIT_MILLIS)) {
+            return null;
+        }
+        boolean isKnownToBeGone = consumer.unregistered <= message.sent
+                || (!life.hasCrashed()
+                        && life.ended <= message.sent
+                        && exemptions.faults().areConnected(message.life, life, life.leaving, life.ended));
+        return stays(consumer, message) || isKnownToBeGone
+                ? forLink(message, life, exemptions)
+                : Reason.MEMBERS_CHANGED;
+    }
+
+    private static @Nullable Reason forLink(BusMessage message, Life receiver, Exemptions exemptions) {
+        return exemptions
+                        .faults()
+                        .isBroken(message.life, receiver, message.sent, message.sent + TRANSIT_MILLIS, fault -> true)
+                ? Reason.CUT_OFF
+                : Reason.STRANGERS.when(exemptions.joins.areStrangers(message.life, receiver, message.sent));
+    }
+}

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.CacheCall;
+import io.gossip.explorer.history.CacheCall.Method;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Life;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The rules for entries that expire or are cleared. A wrong wall clock excuses nothing. */
+final class ExpiryRules {
+    /** Clocks count whole milliseconds. */
+    private static final long EARLY_MILLIS = 10;
+
+    /** Each transfer of an entry, and each change of the leader, delays an expiry a little. */
+    private static final long LATE_MILLIS = 2_000;
+
+    private ExpiryRules() {}
+
+    static Verdict check(History history, Exemptions exemptions) {
+        Verdict verdict = new Verdict();
+        for (List<CacheCall> map : history.cacheCalls.stream()
+                .collect(Collectors.partitioningBy(CacheCall::isConsistent))
+                .values()) {
+            List<CacheCall> clears =
+                    map.stream().filter(call -> call.method() == Method.CLEAR).toList();
+            Map<Integer, CacheCall> puts = new HashMap<>();
+            for (CacheCall call : map) {
+                CacheCall put = puts.get(call.key());
+                if (call.method() == Method.PUT) {
+                    puts.put(call.key(), call);
+                } else if (call.method() == Method.GET
+                        && put != null
+                        && put.returned() <= call.invoked()
+                        && call.returned() != History.NEVER) {
+                    checkRead(put, call, clears, history, exemptions, verdict);
+                }
+            }
+        }
+        return verdict;
+    }
+
+    private static void checkRead(
+            CacheCall put,
+            CacheCall read,
+            List<CacheCall> clears,
+            History history,
+            Exemptions exemptions,
+            Verdict verdict) {
+        boolean isCleared = clears.stream()
+                .anyMatch(clear -> put.returned() <= clear.invoked() && clear.returned() <= read.invoked());
+        boolean isExpired = read.invoked() > put.returned() + put.ttlMillis() + LATE_MILLIS;
+        boolean isValid = read.returned() < put.invoked() + put.ttlMillis() - EARLY_MILLIS
+                && clears.stream()
+                        .noneMatch(clear -> put.invoked() <= clear.returned() && clear.invoked() <= read.returned());
+        if (isCleared || isExpired || isValid) {
+            // Only the time of an expiry depends on faults in a linearizable map.
+            boolean isCertain = put.isConsistent() && (isCleared || isValid);
+            Reason reason = put.isConsistent()
+                    ? exemptions.groups.forDisagreement(
+                            put.life().groupAt(put.returned()),
+                            read.life().groupAt(read.returned() + History.SAMPLE_MILLIS))
+                    : null;
+            verdict.judge(
+                    read.isFound() == isValid,
+                    Harm.STALE_READ,
+                    isCertain || reason != null ? reason : forTransfer(put, read, history, exemptions),
+                    () -> put + ". Then " + (isCleared ? "the map was cleared, and " : "") + read);
+        }
+    }
+
+    /** {@return why an entry or its removal may have reached the reader late, or never} Any member may have passed it on. */
+    private static @Nullable Reason forTransfer(CacheCall put, CacheCall read, History history, Exemptions exemptions) {
+        double from = put.invoked();
+        double to = read.returned();
+        List<Life> members =
+                history.lives.stream().filter(life -> life.runsWithin(from, to)).toList();
+        if (members.stream()
+                .anyMatch(life -> !exemptions.faults().areConnected(life, read.life(), from, to)
+                        || !exemptions.faults().areConnected(life, put.life(), from, to)
+                        || (put.isConsistent() && life.hasCrashed() && life.ended <= to))) {
+            return Reason.CUT_OFF;
+        }
+        if (members.stream().anyMatch(life -> exemptions.joins.areStrangers(life, read.life(), from))) {
+            return Reason.STRANGERS;
+        }
+        return Reason.NOBODY_STAYED.when(
+                !history.isOrdinary && members.stream().noneMatch(life -> life.serves(from, to)));
+    }
+}

@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.Group;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.history.Life.Ending;
+import io.gossip.explorer.history.Operation;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The rules for the life of a Raft group. */
+final class GroupRules {
+    /** An election takes about a second. */
+    private static final long ELECTION_MILLIS = 10_000;
+
+    private GroupRules() {}
+
+    static Verdict checkQuorum(History history, Exemptions exemptions) {
+        Verdict verdict = new Verdict();
+        for (Life life : history.lives) {
+            Group group = life.groupAt(life.ended);
+            if (life.ending == Ending.NONE || group == null || Groups.isLost(group, Math.nextDown(life.ended))) {
+                continue;
+            }
+            if (Groups.isLost(group, life.ended)) {
+                verdict.judge(
+                        false,
+                        Harm.LOST_QUORUM,
+                        exemptions.groups.forLostQuorum(group, life),
+                        () -> "The end of " + life + " at " + History.format(life.ended) + " cost " + group
+                                + " the majority of "
+                                + group.votersAt(life.ended).all());
+            } else {
+                checkResumption(history, exemptions, life, verdict);
+            }
+        }
+        return verdict;
+    }
+
+    private static void checkResumption(History history, Exemptions exemptions, Life ended, Verdict verdict) {
+        double from = ended.ended;
+        double to = from + ELECTION_MILLIS;
+        List<Operation> attempts = history.operations.stream()
+                .filter(operation ->
+                        operation.kind.isConsistent() && operation.invoked > from && operation.returned <= to)
+                .toList();
+        if (!attempts.isEmpty()) {
+            boolean isDue = attempts.stream()
+                    .anyMatch(attempt -> attempt.life.leaving > to && exemptions.progress.forFailure(attempt) == null);
+            verdict.judge(
+                    attempts.stream().anyMatch(Operation::hasSucceeded),
+                    Harm.OUTAGE,
+                    Reason.NO_MAJORITY.when(!isDue),
+                    () -> "No consistent operation succeeded for " + ELECTION_MILLIS / 1_000 + " s after the end of "
+                            + ended + " at " + History.format(from));
+        }
+    }
+
+    static Verdict checkSuccession(History history, Exemptions exemptions) {
+        Verdict verdict = new Verdict();
+        List<Group> earlier = new ArrayList<>();
+        for (Group group : history.groups.values()) {
+            boolean isRight = earlier.isEmpty() || (Groups.isLossless(group) && !history.isOrdinary);
+            verdict.judge(
+                    isRight,
+                    Harm.SECOND_GROUP,
+                    isRight ? null : exemptions.groups.forBirth(group),
+                    () -> "Nothing allowed " + group + " after " + earlier);
+            earlier.add(group);
+        }
+        return verdict;
+    }
+}

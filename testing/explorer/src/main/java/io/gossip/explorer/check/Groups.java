@@ -1,0 +1,268 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import static io.gossip.explorer.check.Checker.SETTLE_MILLIS;
+
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.Disturbance;
+import io.gossip.explorer.history.Group;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.history.Life.Ending;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.QuorumRecovery;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Whether a Raft group had a connected majority, why it lost it, and why another group began. In an ordinary scenario, neither of the last two has an excuse. */
+final class Groups {
+    /** The time that a new group gets to add its other voters, because a first start does not wait for that. */
+    private static final long FORMATION_MILLIS = 5_000;
+
+    /** A stopping voter waits this long for its release. */
+    private static final long HANDOVER_MILLIS = 25_000;
+
+    private final History history;
+    private final Faults faults;
+    private final JoinExemptions joins;
+
+    Groups(History history, Faults faults, JoinExemptions joins) {
+        this.history = history;
+        this.faults = faults;
+        this.joins = joins;
+    }
+
+    /** {@return whether a member and a majority of the voters were all connected to each other throughout an interval} */
+    boolean hasMajority(Group group, Life member, double from, double to) {
+        return group.born <= from
+                && group.votersDuring(from, to).stream()
+                        .allMatch(voters -> reaches(member, voters, voter -> isPresent(group, voter, to), from, to));
+    }
+
+    /** A voter that the group has released was there for as long as it was needed. */
+    private static boolean isPresent(Group group, Life voter, double time) {
+        return group.has(voter, time)
+                || (voter.ending == Ending.STOPPED
+                        && !group.votersAt(voter.ended).committed().contains(voter));
+    }
+
+    private boolean reaches(Life member, Group.Voters voters, Predicate<Life> runs, double from, double to) {
+        List<Life> near = voters.all().stream()
+                .filter(voter -> runs.test(voter) && faults.areConnected(member, voter, from, to))
+                .toList();
+        return voters.haveMajority(voter ->
+                near.contains(voter) && near.stream().allMatch(other -> faults.areConnected(voter, other, from, to)));
+    }
+
+    /** {@return why a member may be unable to use consistent data at some time in an interval} */
+    @Nullable
+    Reason forOutage(Life member, double from, double to) {
+        if (hasRivals(from) || hasRivals(to)) {
+            return Reason.RIVALS;
+        }
+        for (Group group : history.groups.values()) {
+            if (hasMajority(group, member, from, to)) {
+                if (!group.has(member, from)
+                        && group.votersAt(from).all().stream()
+                                .anyMatch(voter -> joins.areStrangers(member, voter, from))) {
+                    return Reason.STRANGERS;
+                }
+                return Reason.LEADER_IMPAIRED.when(group.votersDuring(from, to).stream()
+                        .anyMatch(voters -> isLeaderImpaired(member, voters, from, to)));
+            }
+        }
+        return Reason.NO_MAJORITY;
+    }
+
+    private boolean isLeaderImpaired(Life member, Group.Voters voters, double from, double to) {
+        Life leader = voters.leader();
+        Predicate<Disturbance> isPartial = fault -> Faults.hitsData(fault) && !Faults.silences(fault);
+        return leader != null
+                && (faults.isBroken(leader, member, from, to, isPartial)
+                        || !voters.haveMajority(voter -> !faults.isBroken(leader, voter, from, to, isPartial)));
+    }
+
+    boolean hasRivals(double time) {
+        return history.groups.size() > 1
+                && history.groups.values().stream()
+                                .filter(group -> !keepers(group, time).isEmpty())
+                                .count()
+                        > 1;
+    }
+
+    /** {@return the running voters of a group} */
+    private static List<Life> keepers(Group group, double time) {
+        return group.votersAt(time).all().stream()
+                .filter(voter -> group.has(voter, time))
+                .toList();
+    }
+
+    /** {@return whether so many voters had ended that the group could never work again} */
+    static boolean isLost(Group group, double time) {
+        return group.votersDuring(time, History.NEVER).stream()
+                .noneMatch(voters -> voters.haveMajority(voter -> voter.ended > time));
+    }
+
+    /** {@return why the end of a process may cost its group the majority} */
+    @Nullable
+    Reason forLostQuorum(Group group, Life last) {
+        if (history.isOrdinary) {
+            return null;
+        }
+        List<Life> gone = group.votersAt(last.ended).all().stream()
+                .filter(voter -> voter.ended <= last.ended)
+                .toList();
+        if (hasRivals(Math.nextDown(last.ended))) {
+            return Reason.RIVALS;
+        }
+        if (gone.stream().anyMatch(voter -> !voter.hasCrashed() && couldHandOver(group, voter))) {
+            return null;
+        }
+        if (last.hasCrashed()) {
+            return Reason.VOTERS_CRASHED.when(!mustBeWhole(group, last, gone));
+        }
+        if (heirs(last).isEmpty()) {
+            return Reason.NOBODY_STAYED;
+        }
+        return gone.stream().anyMatch(Life::hasCrashed) ? Reason.VOTERS_CRASHED : Reason.HEIR_UNREACHABLE;
+    }
+
+    private List<Life> heirs(Life leaver) {
+        return history.lives.stream()
+                .filter(life -> life.serves(leaver.leaving, leaver.ended))
+                .toList();
+    }
+
+    /** {@return whether a stopping voter, had it waited, would have reached an heir and a majority of the voters} */
+    private boolean couldHandOver(Group group, Life leaver) {
+        Group.Voters voters = group.votersAt(leaver.ended);
+        double from = leaver.leaving + HANDOVER_MILLIS - FORMATION_MILLIS;
+        double to = leaver.leaving + HANDOVER_MILLIS;
+        Predicate<Life> runs = voter ->
+                voter.equals(leaver) || voter.ended > to || (!voter.hasCrashed() && voter.leaving >= leaver.leaving);
+        return heirs(leaver).stream()
+                .anyMatch(heir -> runs.test(heir)
+                        && (leaver.meeting(heir) <= leaver.leaving
+                                || (joins.canFind(leaver, heir, leaver.ended)
+                                        && faults.areConnected(leaver, heir, leaver.leaving, leaver.ended)))
+                        && faults.areConnected(leaver, heir, from, to)
+                        && reaches(heir, voters, runs, from, to));
+    }
+
+    /** {@return whether the group had the members and the occasion to have three running voters when one crashed} */
+    private boolean mustBeWhole(Group group, Life crashed, List<Life> gone) {
+        double time = crashed.ended;
+        List<Life> others = history.lives.stream()
+                .filter(life -> !life.equals(crashed) && life.runsWithin(time, time))
+                .toList();
+        double vacant = gone.stream()
+                .filter(voter -> !voter.equals(crashed))
+                .mapToDouble(voter -> voter.ended)
+                .max()
+                .orElse(Double.NEGATIVE_INFINITY);
+        List<Life> fit = others.stream()
+                .filter(life ->
+                        life.passedReadiness <= time && life.leaving > time && !joins.areStrangers(life, crashed, time))
+                .toList();
+        boolean hadOccasion = vacant + SETTLE_MILLIS <= time
+                || fit.stream().anyMatch(life -> life.started >= vacant && joins.isIntroduced(life, crashed));
+        return fit.size() >= 2
+                && hadOccasion
+                && group.born + FORMATION_MILLIS <= time
+                && others.stream()
+                        .allMatch(life -> life.leaving > time
+                                && others.stream()
+                                        .allMatch(other ->
+                                                faults.areConnected(life, other, time - FORMATION_MILLIS, time))
+                                && faults.areConnected(life, crashed, time - FORMATION_MILLIS, time));
+    }
+
+    /** {@return whether a group continues one of two voters, of which the other has ended} Every write needed its founder. */
+    static boolean isLossless(Group group) {
+        if (group.parent == null) {
+            return false;
+        }
+        Group.Voters voters = group.parent.votersAt(group.born);
+        return voters.all().size() == 2
+                && voters.committed().equals(voters.latest())
+                && voters.committed().contains(group.founder)
+                && isLost(group.parent, group.born)
+                && group.parent.copied.containsKey(group.founder);
+    }
+
+    /** {@return whether a group must have what another had acknowledged by a time} */
+    static boolean inherits(Group group, Group other, double time) {
+        Group parent = group.parent;
+        if (group.equals(other) || parent == null) {
+            return group.equals(other);
+        }
+        return (isLossless(group) || time <= parent.copied.getOrDefault(group.founder, 0.0))
+                && inherits(parent, other, time);
+    }
+
+    /** {@return why two groups may disagree} A null stands for an unknown group, which excuses nothing. */
+    @Nullable
+    Reason forDisagreement(@Nullable Group one, @Nullable Group other) {
+        if (one == null || other == null || one.equals(other)) {
+            return null;
+        }
+        Group younger = one.born > other.born ? one : other;
+        return isLossless(younger)
+                ? forDisagreement(younger.parent, younger.equals(one) ? other : one)
+                : forBirth(younger);
+    }
+
+    /** {@return why a group may begin without all data of the earlier ones} */
+    @Nullable
+    Reason forBirth(Group group) {
+        if (history.isOrdinary) {
+            return null;
+        }
+        double time = group.born;
+        if (history.recovery != null && Math.abs(time - history.recovery.operatorActed()) <= History.SAMPLE_MILLIS) {
+            return Reason.OPERATOR;
+        }
+        if (group.parent != null) {
+            GossipNodeOptions options = group.founder.options;
+            double before = time - History.SAMPLE_MILLIS;
+            return Reason.FORCED_RECOVERY.when(options.getQuorumRecovery() == QuorumRecovery.AVAILABLE
+                    && forOutage(
+                                    group.founder,
+                                    before - options.getQuorumRecoveryTimeout().toMillis(),
+                                    before)
+                            != null);
+        }
+        List<Life> keepers = history.groups.values().stream()
+                .filter(other -> !other.equals(group))
+                .flatMap(other -> keepers(other, time).stream())
+                .toList();
+        return keepers.isEmpty() ? Reason.NO_COPY_SURVIVED : forRival(group, keepers);
+    }
+
+    private @Nullable Reason forRival(Group group, List<Life> keepers) {
+        double time = group.born;
+        Life founder = group.founder;
+        boolean isHidden = keepers.stream()
+                .allMatch(keeper -> !faults.areConnected(founder, keeper, time - Faults.RECONNECT_MILLIS, time)
+                        || (founder.meeting(keeper) > time
+                                && !joins.canFind(founder, keeper, time)
+                                && !history.seedAddresses.contains(founder.address)));
+        if (!isHidden) {
+            return null;
+        }
+        if (group.votersAt(time).all().stream().anyMatch(voter -> mayForceBootstrap(voter, time))) {
+            return Reason.FORCED_BOOTSTRAP;
+        }
+        return Reason.SEEDS_MISLED.when(!history.seedAddresses.isEmpty()
+                && keepers.stream()
+                        .noneMatch(keeper ->
+                                history.seedAddresses.contains(keeper.address) || founder.meeting(keeper) < time));
+    }
+
+    private boolean mayForceBootstrap(Life life, double time) {
+        Duration waited = Duration.ofMillis((long) (time - life.started) + History.SAMPLE_MILLIS);
+        return waited.compareTo(life.options.getBootstrapTimeout()) >= 0 && !joins.mustBeHeld(life, time);
+    }
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+/** What a user suffers when a rule is broken. A search reports the harm that it has forgiven. */
+public enum Harm {
+    /** A member lacked a write to a session when it was acknowledged. */
+    MISSED_WRITE,
+    /** A read missed an acknowledged write that another member had. */
+    STALE_READ,
+    /** A read missed an acknowledged write that was lost. */
+    LOST_SESSION,
+    /** A read found a session whose removal was lost. */
+    UNDONE_REMOVAL,
+    /** A member started, or passed readiness, without the sessions of a seed node. */
+    INCOMPLETE_START,
+    /** No order explains the operations on a consistent key. */
+    LOST_CONSISTENT_DATA,
+    /** The processes of half of the voters have ended. */
+    LOST_QUORUM,
+    /** A Raft group began that need not have the data of an earlier one. */
+    SECOND_GROUP,
+    /** A lock or a singleton had two holders. */
+    TWO_HOLDERS,
+    /** A fencing token was not greater than an earlier one. */
+    FALLING_TOKEN,
+    /** The requests for a key went to another consumer. */
+    CHANGED_OWNER,
+    /** An operation or a stop exceeded its time limit. */
+    DELAY,
+    /** An operation, a start or a handover failed. */
+    FAILURE,
+    /** Consistent operations did not resume in time. */
+    OUTAGE,
+    /** The cluster recovered only when an operator restarted the Raft group. */
+    OPERATOR_NEEDED,
+    /** An exception was logged. */
+    EXCEPTION
+}

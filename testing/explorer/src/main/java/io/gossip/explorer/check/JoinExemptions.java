@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import static io.gossip.explorer.check.Checker.SETTLE_MILLIS;
+
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.Disturbance;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.scenario.Action;
+import io.gossip.transport.StartHold;
+import org.jspecify.annotations.Nullable;
+
+/** What a new member could find through its seed nodes, and how long its settings make it wait for them. */
+final class JoinExemptions {
+    /** The time limit of a DNS lookup, beyond which the name counts as unavailable. */
+    private static final long LOOKUP_MILLIS = 5_000;
+
+    /** The time for which {@code start-hold=seeds} waits for two silent addresses of one name. */
+    private static final long HOLD_MILLIS = 300_000;
+
+    /** The time that members get to exchange their data when they have met. */
+    private static final long MEETING_MILLIS = 5_000;
+
+    private final History history;
+    private final Faults faults;
+
+    JoinExemptions(History history, Faults faults) {
+        this.history = history;
+        this.faults = faults;
+    }
+
+    /** {@return why a start may complete without the sessions of a seed node} */
+    @Nullable
+    Reason forStart(History.Join join) {
+        return Reason.SEED_UNREACHABLE.when(isHidden(join));
+    }
+
+    /** {@return why a member may also pass readiness without them} */
+    @Nullable
+    Reason forReadiness(History.Join join) {
+        return Reason.SEED_UNREACHABLE.when(isHidden(join) && !mustBeHeld(join.life(), join.life().passedReadiness));
+    }
+
+    /** {@return whether a member's settings still hold it at a time, because its seed name lists two serving members and it has met none} */
+    boolean mustBeHeld(Life life, double time) {
+        StartHold level = life.options.getStartHold();
+        boolean waits = level == StartHold.STRICT
+                || (level == StartHold.SEEDS && time < life.started + HOLD_MILLIS - Faults.RECONNECT_MILLIS);
+        long listed = history.joins.stream()
+                .filter(join -> join.life().equals(life)
+                        && join.name() == 1
+                        && join.seed().serves(life.started, time))
+                .count();
+        return waits
+                && listed >= 2
+                && !faults.hasLookupFault(life.started, time)
+                && history.lives.stream()
+                        .noneMatch(other -> !other.equals(life)
+                                && other.passedReadiness < Math.min(time, life.passedReadiness)
+                                && life.met.getOrDefault(other, History.NEVER) <= time + History.SAMPLE_MILLIS
+                                && !mustBeHeld(other, other.passedReadiness));
+    }
+
+    /** {@return whether two members need not have exchanged their data by a time, because no seed node could introduce them} */
+    boolean areStrangers(Life one, Life other, double time) {
+        return !one.equals(other)
+                && one.meeting(other) + MEETING_MILLIS > time
+                && !isIntroduced(one, other)
+                && !isIntroduced(other, one);
+    }
+
+    /** {@return whether the seed nodes of one member lead to another} */
+    boolean canFind(Life seeker, Life other, double time) {
+        return history.seedAddresses.isEmpty()
+                ? !faults.hasLookupFault(Math.min(seeker.started, other.started), time)
+                : history.seedAddresses.contains(other.address);
+    }
+
+    /** {@return whether a new member reached a seed node that was in contact with another member} */
+    boolean isIntroduced(Life newcomer, Life other) {
+        return faults.areConnected(newcomer, other, newcomer.started, newcomer.ready)
+                && history.joins.stream()
+                        .anyMatch(join -> join.life().equals(newcomer)
+                                && join.seed().meeting(other) <= newcomer.started
+                                && other.ready <= newcomer.started
+                                && faults.areConnected(join.seed(), other, newcomer.started, newcomer.ready)
+                                && !isHidden(join));
+    }
+
+    private boolean isHidden(History.Join join) {
+        double from = join.life().started;
+        double to = join.life().ready;
+        long lookupMillis = history.disturbances.stream()
+                .filter(fault -> fault.overlaps(from, to))
+                .map(Disturbance::step)
+                .filter(step -> step.action().targetsName() && step.target() == join.name())
+                .mapToLong(step -> step.action() == Action.DELAY_LOOKUPS ? step.amount() : LOOKUP_MILLIS)
+                .sum();
+        return !join.seed().serves(from, to)
+                || faults.areSeparated(join.life(), join.seed(), from, to)
+                || lookupMillis >= LOOKUP_MILLIS
+                || (lookupMillis > 0 && hasFoundOtherSide(join));
+    }
+
+    /** A member that has found a ready one does not wait for a slow name, although the two sides of a partition have different data. */
+    private boolean hasFoundOtherSide(History.Join join) {
+        double from = join.life().started;
+        double ready = join.life().ready;
+        return history.lives.stream()
+                .filter(other -> !other.equals(join.life()) && !other.equals(join.seed()) && other.serves(ready, ready))
+                .filter(other -> join.life().meeting(other) <= ready + History.SAMPLE_MILLIS)
+                .filter(other -> !faults.areSeparated(other, join.life(), Math.nextDown(ready), Math.nextDown(ready)))
+                .anyMatch(other -> faults.areSeparated(other, join.seed(), from - SETTLE_MILLIS, ready)
+                        || other.meeting(join.seed()) > from + History.SAMPLE_MILLIS);
+    }
+}

@@ -1,0 +1,166 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import static io.gossip.explorer.check.Checker.SETTLE_MILLIS;
+
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.Group;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.history.Operation;
+import io.gossip.explorer.scenario.Action;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** When an operation, a start or a recovery may fail or be late. */
+final class ProgressExemptions {
+    /** A member that resumes holds its map operations this long for a peer that sends nothing. */
+    private static final long CATCH_UP_MILLIS = 10_000;
+
+    private final History history;
+    private final Faults faults;
+    private final JoinExemptions joins;
+    private final Groups groups;
+
+    ProgressExemptions(History history, Faults faults, JoinExemptions joins, Groups groups) {
+        this.history = history;
+        this.faults = faults;
+        this.joins = joins;
+        this.groups = groups;
+    }
+
+    /** {@return why a member may exceed a time limit} Only the time for which it was frozen itself is deducted. */
+    @Nullable
+    Reason forDelay(Life life, double from, double to, long limitMillis) {
+        double excess = to - from - limitMillis;
+        if (excess <= 0 || faults.frozenMillis(List.of(life), Action::freezes, from, to, 0) < excess) {
+            return null;
+        }
+        return forFreeze(life, from, to);
+    }
+
+    private @Nullable Reason forFreeze(Life life, double from, double to) {
+        return faults.frozenMillis(List.of(life), Action::freezesApplication, from, to, 0) > 0
+                ? Reason.FROZEN
+                : Reason.NODE_STALLED.when(faults.frozenMillis(List.of(life), Action::freezes, from, to, 0) > 0);
+    }
+
+    @Nullable
+    Reason forFailure(Operation operation) {
+        Life life = operation.life;
+        double from = operation.invoked;
+        double to = operation.returned;
+        Reason frozen = forFreeze(life, from, to);
+        if (frozen != null) {
+            return frozen;
+        }
+        if (operation.kind.isConsistent()) {
+            return groups.forOutage(life, from - Faults.RECONNECT_MILLIS, to);
+        }
+        if (operation.kind.isOnSession()
+                && faults.hasResumed(life, faults.slowSince(life, from) - CATCH_UP_MILLIS, to)
+                && isCutOff(life, Math.min(to, from + Faults.RECONNECT_MILLIS), to)) {
+            return Reason.RESUMED;
+        }
+        if (operation.kind == Operation.Kind.SESSION_GET) {
+            return null;
+        }
+        if (operation.kind == Operation.Kind.KEYED_REQUEST) {
+            return Reason.CUT_OFF.when(history.lives.stream()
+                    .anyMatch(owner -> owner.nodeId.equals(operation.owner) && isOutOfReach(life, owner, from, to)));
+        }
+        boolean hasPeer = history.lives.stream()
+                .anyMatch(other -> !other.equals(life)
+                        && other.serves(from, to)
+                        && faults.areConnected(life, other, from, to)
+                        && !joins.areStrangers(life, other, from));
+        return Reason.CUT_OFF.when(!hasPeer && isCutOff(life, from, to));
+    }
+
+    /** A sender may not know yet that a consumer has crashed, or has left behind a broken link. */
+    private boolean isOutOfReach(Life sender, Life owner, double from, double to) {
+        return faults.isBroken(sender, owner, from, to, fault -> true)
+                || (owner.ended <= to
+                        && owner.ended >= from - SETTLE_MILLIS
+                        && (owner.hasCrashed() || !faults.areConnected(sender, owner, owner.leaving, from)));
+    }
+
+    private boolean isCutOff(Life life, double from, double to) {
+        return faults.isTouched(life, from, to) || faults.hasCrash(from, to);
+    }
+
+    /** {@return why two requests for one key may reach different consumers} */
+    @Nullable
+    Reason forNewOwner(Operation first, Life owner, Operation second, Life successor) {
+        double from = first.invoked;
+        double to = Math.max(first.returned, second.returned);
+        for (Life consumer : List.of(owner, successor)) {
+            if (consumer.leaving <= to || consumer.deployed + Faults.RECONNECT_MILLIS >= from) {
+                return Reason.MEMBERS_CHANGED;
+            }
+            for (Life sender : List.of(first.life, second.life)) {
+                if (faults.isBroken(sender, consumer, from, to, fault -> true)) {
+                    return Reason.CUT_OFF;
+                }
+                if (joins.areStrangers(sender, consumer, from)) {
+                    return Reason.STRANGERS;
+                }
+            }
+        }
+        return null;
+    }
+
+    @Nullable
+    Reason forFailedStart(Life life) {
+        return history.lives.stream().noneMatch(other -> other.serves(life.started, life.ended))
+                ? Reason.NOBODY_STAYED
+                : Reason.CUT_OFF.when(faults.isTouched(life, life.started, life.ended));
+    }
+
+    /** {@return why the cluster may need the operator who acted at a time} */
+    @Nullable
+    Reason forOperator(double acted) {
+        double time = acted - History.SAMPLE_MILLIS;
+        if (history.isOrdinary) {
+            return null;
+        }
+        return groups.hasRivals(time)
+                ? Reason.RIVALS
+                : Reason.NO_MAJORITY.when(history.groups.values().stream()
+                        .anyMatch(group -> Groups.isLost(group, time)
+                                && !mustRecoverAlone(group, time)
+                                && history.lives.stream().anyMatch(life -> group.has(life, time))));
+    }
+
+    /** The manual promises a recovery if one of two voters comes back at its address, unless there has been a rival. */
+    private boolean mustRecoverAlone(Group group, double time) {
+        Group.Voters voters = group.votersAt(time);
+        List<Life> gone =
+                voters.all().stream().filter(voter -> !group.has(voter, time)).toList();
+        if (voters.all().size() != 2 || gone.size() != 1 || !voters.committed().equals(voters.latest())) {
+            return false;
+        }
+        Life lost = gone.get(0);
+        // With a third member, a change of the voters may have been under way.
+        return history.lives.stream()
+                                .filter(life -> life.runsWithin(lost.ended - SETTLE_MILLIS, Math.nextDown(lost.ended)))
+                                .count()
+                        == 2
+                && group.copied.keySet().containsAll(voters.all())
+                && history.groups.values().stream().noneMatch(other -> other.born > group.born && other.born < time)
+                && history.lives.stream()
+                        .anyMatch(life -> life.address.equals(lost.address) && life.serves(time, time));
+    }
+
+    /** {@return why a bootstrap may wait for its timeout} */
+    @Nullable
+    Reason forLateBootstrap(double time) {
+        Stream<String> unaccounted = history.lives.stream()
+                .filter(life -> life.ended <= time && (life.hasCrashed() || isCutOff(life, life.leaving, life.ended)))
+                .map(life -> life.address);
+        return Reason.BOOTSTRAP_WAIT.when(Stream.concat(history.seedAddresses.stream(), unaccounted)
+                .anyMatch(address ->
+                        history.lives.stream().noneMatch(life -> life.address.equals(address) && life.ended > time)));
+    }
+}

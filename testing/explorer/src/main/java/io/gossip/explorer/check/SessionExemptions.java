@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import static io.gossip.explorer.check.Checker.SETTLE_MILLIS;
+
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.history.Operation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** When a member may lack an acknowledged write to a session, for a while or for good. */
+final class SessionExemptions {
+    /** The time for which a removal is remembered while no known member is absent. */
+    private static final long TOMBSTONE_MILLIS = 600_000;
+
+    /** A stopping member waits this long for an heir. */
+    private static final long HANDOVER_MILLIS = 25_000;
+
+    private final History history;
+    private final Faults faults;
+    private final JoinExemptions joins;
+
+    SessionExemptions(History history, Faults faults, JoinExemptions joins) {
+        this.history = history;
+        this.faults = faults;
+        this.joins = joins;
+    }
+
+    /** {@return why a write may be acknowledged before a member has it} The writer must say so, and must have a cause. */
+    @Nullable
+    Reason forMiss(Operation write, Life other) {
+        if (joins.areStrangers(write.life, other, write.invoked)) {
+            return Reason.STRANGERS;
+        }
+        return Reason.CUT_OFF.when(write.lagging.contains(other)
+                && !faults.areConnected(write.life, other, write.invoked, write.returned));
+    }
+
+    /** {@return why a read may be stale} Its member must have missed that very write. */
+    @Nullable
+    Reason forStaleRead(Operation write, Operation read) {
+        return write.missedBy.contains(read.life) ? forLag(write, read.life, read.invoked) : null;
+    }
+
+    /** {@return why a member that has missed a write need not have caught up by a time} */
+    private @Nullable Reason forLag(Operation write, Life life, double time) {
+        double from = time - SETTLE_MILLIS;
+        Reason reason = null;
+        for (Life other : history.lives) {
+            if (other.equals(life) || !other.runsWithin(Math.max(from, write.invoked), time)) {
+                continue;
+            }
+            if (!faults.areConnected(life, other, time, time)) {
+                reason = Reason.CUT_OFF;
+            } else if (joins.areStrangers(life, other, time)) {
+                reason = Reason.STRANGERS;
+            } else if (write.returned <= from
+                    && !write.missedBy.contains(other)
+                    && other.serves(from, time)
+                    && life.meeting(other) <= from
+                    && faults.areConnected(life, other, from, time)) {
+                return null;
+            }
+        }
+        return reason;
+    }
+
+    /** {@return why no copy of a write need be left by a time} */
+    @Nullable
+    Reason forLoss(Operation write, double time) {
+        for (Life last : history.lastCopies.getOrDefault(write, List.of())) {
+            Reason reason = last.ended <= time ? forLastCopy(write, last) : null;
+            if (reason != null) {
+                return reason;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Reason forLastCopy(Operation write, Life last) {
+        if (last.hasCrashed()) {
+            return Reason.LAST_COPY_CRASHED.when(history.lives.stream()
+                    .filter(life -> life.serves(write.invoked, last.ended))
+                    .allMatch(life -> forLag(write, life, last.ended) != null));
+        }
+        Reason reason = forHandover(last);
+        return reason == Reason.NOBODY_STAYED || last.hasReportedLoss ? reason : null;
+    }
+
+    /** {@return why a stopping member may find no heir} One that gives up early is not excused by a fault that would have ended in time. */
+    @Nullable
+    Reason forHandover(Life leaver) {
+        List<Life> heirs = history.lives.stream()
+                .filter(life -> life.serves(leaver.leaving, leaver.ended))
+                .toList();
+        double limit = leaver.leaving + HANDOVER_MILLIS;
+        return heirs.isEmpty()
+                ? Reason.NOBODY_STAYED
+                : Reason.HEIR_UNREACHABLE.when(heirs.stream().noneMatch(heir -> {
+                    boolean isKnown = leaver.meeting(heir) <= leaver.leaving;
+                    return ((isKnown || joins.canFind(leaver, heir, leaver.ended))
+                                    && faults.areConnected(leaver, heir, leaver.leaving, leaver.ended))
+                            || (isKnown
+                                    && faults.areConnected(
+                                            leaver,
+                                            heir,
+                                            limit - Faults.RECONNECT_MILLIS,
+                                            Math.max(limit, leaver.ended)));
+                }));
+    }
+
+    /** {@return why an earlier one of the writes to a session may win against a later one} */
+    @Nullable
+    Reason forReordering(Operation earlier, Operation write, List<Operation> writes) {
+        if (write.argument == null && isForgotten(write)) {
+            return Reason.UNKNOWN_WRITER;
+        }
+        double stamp = write.invoked - faults.clockErrorMillis(write.life, -1, write.invoked, write.returned);
+        return Reason.WRONG_CLOCK.when(!ancestry(write, writes).contains(earlier)
+                && ancestry(earlier, writes).stream().anyMatch(cause -> {
+                    double end = Math.min(cause.returned, cause.life.ended);
+                    return end + faults.clockErrorMillis(cause.life, 1, cause.invoked, end) > stamp;
+                }));
+    }
+
+    /** {@return a write, the one that it replaced at its member, and so on} Its timestamp is above theirs. */
+    private static List<Operation> ancestry(Operation write, List<Operation> writes) {
+        List<Operation> chain = new ArrayList<>(List.of(write));
+        for (int index = writes.indexOf(write) - 1; index >= 0; index--) {
+            if (Objects.equals(writes.get(index).argument, chain.get(chain.size() - 1).replaced)) {
+                chain.add(writes.get(index));
+            }
+        }
+        return chain;
+    }
+
+    /** {@return whether, when its tombstone ended, those who had a removal had met others, but never a member that had missed it} */
+    private boolean isForgotten(Operation removal) {
+        double end = removal.invoked + TOMBSTONE_MILLIS;
+        if (end > history.ended) {
+            return false;
+        }
+        List<Life> running =
+                history.lives.stream().filter(life -> life.runsWithin(end, end)).toList();
+        return running.stream()
+                .filter(removal.missedBy::contains)
+                .anyMatch(stranger -> running.stream()
+                        .filter(keeper -> !removal.missedBy.contains(keeper))
+                        .allMatch(keeper -> joins.areStrangers(keeper, stranger, end)
+                                && history.lives.stream()
+                                        .anyMatch(other -> !other.equals(keeper) && keeper.meeting(other) <= end)));
+    }
+}

@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.run;
+
+import static java.time.Duration.ofSeconds;
+
+import io.gossip.core.engine.ProtocolChoice;
+import io.gossip.explorer.scenario.Action;
+import io.gossip.explorer.scenario.Scenario;
+import io.gossip.explorer.scenario.Trait;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.QuorumRecovery;
+import io.gossip.transport.StartHold;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Turns the traits of a scenario into the options of its members. */
+final class MemberSettings {
+    private static final long MIB = 1 << 20;
+    private static final List<ProtocolChoice> PROTOCOLS = List.of(ProtocolChoice.values());
+
+    private MemberSettings() {}
+
+    /** @param start counts the starts of all members, from 1 */
+    static GossipNodeOptions apply(Scenario scenario, int member, long start, GossipNodeOptions shared) {
+        GossipNodeOptions options = new GossipNodeOptions(shared);
+        for (Trait trait : scenario.traits()) {
+            options = switch (trait) {
+                case ORDINARY -> options.setStartHold(StartHold.SEEDS);
+                case FULL_WORKLOAD -> options;
+                case SECRET -> options.setSecretFile(Secret.FILE);
+                case ZONES -> options.setZone("zone-" + member % 3);
+                case FIXED_IDS ->
+                    options.setNodeId("member-" + member).setGeneration(hasWrongClocks(scenario) ? start : null);
+                case SHORT_LEASE -> options.setLockLease(ofSeconds(3));
+                case SMALL_DATAGRAMS -> options.setMaxDatagramBytes(1_232);
+                case MIXED_PROTOCOLS -> options.setProtocolVersion(PROTOCOLS.get(member % PROTOCOLS.size()));
+                case SPARSE_GOSSIP -> options.setFanout(2).setPushPauseMillis(50);
+                case NO_LIFE_LINE -> options.setLifeLine(false);
+                case SMALL_LIMITS ->
+                    options.setMaxMapBytes(smallLimit(member)).setMaxConsistentBytes(smallLimit(member));
+                case AVAILABLE_RECOVERY -> options.setQuorumRecovery(QuorumRecovery.AVAILABLE);
+            };
+        }
+        return options;
+    }
+
+    /** {@return a member's limit for each kind of map, with {@link Trait#SMALL_LIMITS}} The sessions of the longest scenario fit. */
+    static long smallLimit(int member) {
+        return 3 * MIB + member % 3 * MIB / 2;
+    }
+
+    /** The manual asks for an explicit generation if the clock can go back between two starts. */
+    private static boolean hasWrongClocks(Scenario scenario) {
+        return scenario.steps().stream().anyMatch(step -> step.action() == Action.JUMP_CLOCK);
+    }
+
+    /** A secret can only be given as a file, which is written when the first scenario needs it. */
+    private static final class Secret {
+        static final String FILE = write();
+
+        private static String write() {
+            try {
+                Path file = Files.createTempFile("gossip-explorer", ".secret");
+                file.toFile().deleteOnExit();
+                return Files.writeString(file, "0123456789abcdef".repeat(4)).toString();
+            } catch (IOException e) {
+                throw new UncheckedIOException("Cannot write a secret file into java.io.tmpdir", e);
+            }
+        }
+    }
+}

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.run;
+
+import static java.time.Duration.ofMillis;
+
+import io.gossip.explorer.history.History;
+import io.gossip.junit.internal.simulation.Simulation;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Records the facts that no event announces: whom each member has met, and the Raft groups. It looks periodically, and whenever a process ends. */
+final class Sampler {
+    private final Simulation simulation;
+    private final Cluster cluster;
+    private final History history;
+    private final GroupTracker groups;
+
+    Sampler(Simulation simulation, Cluster cluster, History history) {
+        this.simulation = simulation;
+        this.cluster = cluster;
+        this.history = history;
+        this.groups = new GroupTracker(cluster, history);
+    }
+
+    void start() {
+        sample(cluster.running());
+        simulation.after(ofMillis(History.SAMPLE_MILLIS), this::start);
+    }
+
+    /** Follows a process that has just been started. */
+    void follow(Application started) {
+        started.member()
+                .ended()
+                .onSuccess(ended -> sample(Stream.concat(cluster.running().stream(), Stream.of(started))
+                        .toList()));
+    }
+
+    private void sample(List<Application> processes) {
+        if (history.ended != History.NEVER) {
+            return;
+        }
+        for (Application application : processes) {
+            for (Application other : processes) {
+                if (!application.life().met.containsKey(other.life())
+                        && application.replica().seesLive(other.replica())) {
+                    application.life().met.put(other.life(), cluster.now());
+                }
+            }
+        }
+        groups.sample(processes);
+    }
+}

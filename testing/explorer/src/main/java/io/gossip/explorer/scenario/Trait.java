@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.scenario;
+
+/** The ways in which a scenario can differ from default settings and the basic workload. */
+public enum Trait {
+    /**
+     * The cluster is run as the guides say, with {@code start-hold=seeds}. Clients call only members that pass readiness. A stop or a
+     * crash waits until all members pass it, and is skipped while fewer than the initial number run. A fault or a crash waits until the
+     * previous one is over. The run enforces this, so a scenario stays ordinary when steps are removed.
+     */
+    ORDINARY,
+    /** Clients use all kinds of operation, at a rate that follows the events. */
+    FULL_WORKLOAD,
+    /** Members share a secret. Keys and nonces stay random, so the traces of two runs differ. */
+    SECRET,
+    /** Members are spread over three zones. */
+    ZONES,
+    /** A member keeps its node id when it restarts. */
+    FIXED_IDS,
+    /** {@code lock-lease} has its smallest value. */
+    SHORT_LEASE,
+    /** No datagram needs IP fragments. */
+    SMALL_DATAGRAMS,
+    /** Members prefer different versions of the gossip protocol. */
+    MIXED_PROTOCOLS,
+    /** Each gossip round contacts only two members, and eager pushes are batched. */
+    SPARSE_GOSSIP,
+    /** Only missing heartbeats reveal a crash. */
+    NO_LIFE_LINE,
+    /** The limits of both kinds of map are a few MiB, and differ among the members. */
+    SMALL_LIMITS,
+    /** {@code quorum-recovery=available}, which may lose data. */
+    AVAILABLE_RECOVERY
+}

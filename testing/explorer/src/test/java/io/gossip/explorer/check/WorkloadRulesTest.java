@@ -1,0 +1,220 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.explorer.history.Burst;
+import io.gossip.explorer.history.BusMessage;
+import io.gossip.explorer.history.BusMessage.Mode;
+import io.gossip.explorer.history.CacheCall;
+import io.gossip.explorer.history.CacheCall.Method;
+import io.gossip.explorer.history.Disturbance;
+import io.gossip.explorer.history.Group;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Hold;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.history.Operation;
+import io.gossip.explorer.history.Probe;
+import io.gossip.explorer.history.Subscription;
+import io.gossip.explorer.scenario.Action;
+import io.gossip.explorer.scenario.Step;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Makes each rule of the full workload fail with a forged history, which passes until the one wrong record is added. */
+class WorkloadRulesTest {
+    private final History history = new History();
+    private final Life one = start(1);
+    private final Life two = start(2);
+
+    WorkloadRulesTest() {
+        history.isOrdinary = true;
+        Group group = new Group("group", 0, one, null, new Group.Voters(Set.of(one, two), Set.of(one, two), one));
+        history.groups.put("group", group);
+        history.lives.forEach(life -> life.groups.put(0.0, group));
+        one.met.put(two, 0.0);
+        two.met.put(one, 0.0);
+    }
+
+    private Life start(int member) {
+        Life life = new Life(member, "m" + member, "address " + member, 0);
+        life.ready = 0;
+        life.passedReadiness = 0;
+        history.lives.add(life);
+        return life;
+    }
+
+    /** Hits the first member from 100 s to 200 s. */
+    private void disturb(Action action) {
+        history.disturbances.add(new Disturbance(new Step(action, 1, 0, 100_000), Set.of(one.address), 100_000));
+    }
+
+    private void assertBreaks(Checker checker, Runnable forgery) {
+        assertThat(checker.check(history, new Exemptions(history)).violations()).isEmpty();
+        forgery.run();
+        assertThat(checker.check(history, new Exemptions(history)).violations()).hasSize(1);
+    }
+
+    private void probe(int seconds, boolean isReady, boolean isAlive, String... problems) {
+        history.probes.add(new Probe(one, seconds * 1_000.0, false, isReady, isAlive, List.of(problems)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"105, true", "107, false"})
+    void aStalledNodeFailsReadinessAndThenLiveness(int seconds, boolean isReady) {
+        disturb(Action.STALL_NODE);
+        probe(102, true, true);
+        probe(105, false, true);
+        probe(107, false, false);
+        assertBreaks(Checker.HEALTH_DOWN, () -> probe(seconds, isReady, true));
+    }
+
+    @Test
+    void aClosedNodeFailsReadiness() {
+        history.probes.add(new Probe(one, 1, true, false, true, List.of()));
+        assertBreaks(Checker.HEALTH_DOWN, () -> history.probes.add(new Probe(one, 2, true, true, true, List.of())));
+    }
+
+    @Test
+    void aMemberThatIsCutOffListsAProblem() {
+        disturb(Action.ISOLATE);
+        probe(140, true, true, "unreachable_members");
+        assertBreaks(Checker.HEALTH_DOWN, () -> probe(141, true, true));
+    }
+
+    @Test
+    void aPauseDoesNotFailLiveness() {
+        disturb(Action.PAUSE);
+        probe(200, false, true);
+        assertBreaks(Checker.HEALTH_UP, () -> probe(200, false, false));
+    }
+
+    @Test
+    void aMemberThatHasBeenReadyIsNotHeld() {
+        disturb(Action.ISOLATE);
+        probe(150, false, true, "missing_data");
+        assertBreaks(Checker.HEALTH_UP, () -> probe(150, false, true, "start_held"));
+    }
+
+    @Test
+    void aHoldEndsAfterItsFault() {
+        one.passedReadiness = History.NEVER;
+        disturb(Action.ISOLATE);
+        probe(201, false, true, "start_held");
+        assertBreaks(Checker.HEALTH_UP, () -> probe(270, false, true, "start_held"));
+    }
+
+    private Subscription subscribe() {
+        Subscription consumer = new Subscription(two, "news");
+        consumer.registered = 50_000;
+        history.subscriptions.add(consumer);
+        return consumer;
+    }
+
+    private void send(Mode mode, int seconds, Subscription... receivers) {
+        BusMessage message = new BusMessage(mode, one, "news", seconds * 1_000.0);
+        message.receivers.addAll(List.of(receivers));
+        message.isAnswered = receivers.length > 0;
+        history.messages.add(message);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aMessageReachesARegisteredConsumerOverAWorkingLink(Mode mode) {
+        disturb(Action.BLOCK_BUS);
+        send(mode, 49);
+        send(mode, 50, subscribe());
+        send(mode, 150);
+        assertBreaks(Checker.EVENT_BUS, () -> send(mode, 50));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void noFaultExcusesADuplicate(Mode mode) {
+        disturb(Action.ISOLATE);
+        Subscription consumer = subscribe();
+        send(Mode.PUBLISH, 150, consumer, subscribe());
+        assertBreaks(Checker.EVENT_BUS, () -> send(mode, 150, consumer, consumer));
+    }
+
+    private void cache(Method method, boolean isConsistent, int seconds, boolean isFound) {
+        history.cacheCalls.add(new CacheCall(
+                method,
+                method == Method.GET ? two : one,
+                isConsistent,
+                0,
+                10_000,
+                seconds * 1_000.0,
+                seconds * 1_000.0 + 1,
+                isFound));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 109, false", "false, 113, true", "true, 109, false", "true, 113, true"})
+    void anEntryExpiresOnTimeDespiteAWrongClock(boolean isConsistent, int seconds, boolean isFound) {
+        disturb(Action.JUMP_CLOCK);
+        cache(Method.PUT, isConsistent, 100, false);
+        cache(Method.GET, isConsistent, seconds, !isFound);
+        assertBreaks(Checker.EXPIRY, () -> cache(Method.GET, isConsistent, seconds, isFound));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClearedEntryIsGone(boolean isConsistent) {
+        cache(Method.PUT, isConsistent, 100, false);
+        cache(Method.CLEAR, isConsistent, 101, false);
+        cache(Method.GET, isConsistent, 102, false);
+        assertBreaks(Checker.EXPIRY, () -> cache(Method.GET, isConsistent, 102, true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"11, 11, true", "10, 9, true", "9, 10, true", "10, 10, false"})
+    void exactlyTheAcceptedWritesFillALimit(int accepted, int applied, boolean hasRecovered) {
+        history.bursts.add(new Burst("full", 10, 9, 1, 10, true));
+        assertBreaks(
+                Checker.LIMITS, () -> history.bursts.add(new Burst("full", 10, accepted, 0, applied, hasRecovered)));
+    }
+
+    private Operation call(
+            Operation.Kind kind, @Nullable String argument, int fromSeconds, int toSeconds, @Nullable String result) {
+        Operation operation = new Operation(kind, one, "key", argument, fromSeconds * 1_000.0);
+        operation.returned = toSeconds * 1_000.0;
+        operation.result = result;
+        operation.group = "group";
+        history.operations.add(operation);
+        return operation;
+    }
+
+    @Test
+    void aWaitingRequestIsNotOvertaken() {
+        call(Operation.Kind.LOCK, null, 50, 53, "token 2");
+        call(Operation.Kind.LOCK, null, 51, 54, "token 3");
+        assertBreaks(Checker.FAIRNESS, () -> call(Operation.Kind.LOCK, null, 51, 52, "token 1"));
+    }
+
+    @Test
+    void aFreeLockIsGranted() {
+        Hold hold = new Hold("key", two, 1, 40_000);
+        history.holds.add(hold);
+        call(Operation.Kind.LOCK, null, 50, 53, "held");
+        assertBreaks(Checker.FAIRNESS, () -> hold.released = 41_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MAP_REPLACE_IF, 7", "MAP_REMOVE_IF,", "COUNTER_SET_IF, 7"})
+    void onlyOneOfTwoConditionalWritesWins(Operation.Kind kind, @Nullable String argument) {
+        if (kind != Operation.Kind.COUNTER_SET_IF) {
+            call(Operation.Kind.MAP_PUT, "0", 40, 41, null);
+        }
+        call(kind, argument, 50, 51, "true").expected = "0";
+        Operation loser = call(kind, argument, 50, 51, "false");
+        loser.expected = "0";
+        assertBreaks(Checker.LINEARIZABILITY, () -> loser.result = "true");
+    }
+}
