@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
+import io.gossip.common.internal.lifecycle.RunningClock;
 import io.gossip.common.internal.status.LockHealth;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Releases the locks that stopped singletons have left behind. Confined to the node's context, except for {@link #problem}.
  *
  * <p>The work under such a lock may go on, and {@code withLock} does not watch {@code lost()}. So a lock is kept until its instance
- * has been idle for a lease, which is the time that requests under way also get after a crash. Time is counted in ticks, so that
+ * has been idle for a lease, which is the time that requests under way also get after a crash. That is running time, so that
  * a pause does not use it up.
  */
 final class OrphanedLocks implements LockHealth {
@@ -59,8 +61,9 @@ final class OrphanedLocks implements LockHealth {
         private final String singleton;
         private final List<RaftLockHandle> locks;
         private final Set<Context> contexts;
+        private final RunningClock age =
+                new RunningClock(TICK_MILLIS, TimeUnit.NANOSECONDS.toMillis(environment.nanoTime()));
         private WorkProbe probe;
-        private long ageMillis;
 
         /** The age from which an idle instance loses its locks. */
         private long dueMillis = Long.MAX_VALUE;
@@ -75,7 +78,7 @@ final class OrphanedLocks implements LockHealth {
         }
 
         void tick() {
-            ageMillis += TICK_MILLIS;
+            long ageMillis = age.tick(TimeUnit.NANOSECONDS.toMillis(environment.nanoTime()));
             locks.removeIf(lock -> !lock.isHeld());
             WorkProbe.Result result = probe.result();
             if (locks.isEmpty() || (result == WorkProbe.Result.IDLE && ageMillis >= dueMillis)) {

@@ -17,7 +17,7 @@ class RunningClockTest {
         assertThat(clock.millisAt(elapsedMillis - 1_000)).isEqualTo(runningMillis);
         assertThat(clock.millis()).isZero();
         assertThat(clock.tick(elapsedMillis - 1_000)).isEqualTo(runningMillis);
-        assertThat(clock.tick(elapsedMillis - 900)).isEqualTo(runningMillis + 100);
+        assertThat(clock.advance(elapsedMillis - 900)).isEqualTo(100);
     }
 
     @Test

@@ -34,6 +34,12 @@ public final class RunningClock {
         return runningAtTickMillis;
     }
 
+    /** Ticks the clock; {@return the running time since the previous tick} */
+    public long advance(long monotonicMillis) {
+        long beforeMillis = runningAtTickMillis;
+        return tick(monotonicMillis) - beforeMillis;
+    }
+
     /** {@return the running time at the last tick} */
     public long millis() {
         return runningAtTickMillis;

@@ -2,6 +2,8 @@
 package io.gossip.cluster.internal.vertx;
 
 import io.gossip.cluster.internal.status.BusBacklog;
+import io.gossip.common.internal.lifecycle.RunningClock;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.vertx.Sockets;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.vertx.core.Future;
@@ -18,6 +20,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.channels.ClosedChannelException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * connection looks like a blocked or very slow consumer, so a retired one gets more time to deliver its messages before it is aborted. It
  * gets none while the backlog is full, or its successors would use up the reserve of the healthy members.
  *
- * <p>Time is counted in ticks of the connection's event loop, so a pause of this member is not held against the other.
+ * <p>Time is the running time of the connection's event loop, so a pause of this member is not held against the other.
  *
  * <p><b>Threads:</b> thread-safe. The fields that are not volatile are confined to the context.
  */
@@ -65,6 +68,7 @@ final class BusConnection {
 
     private final BusConnections.Client client;
     private final ContextInternal context;
+    private final Environment environment;
     private final BusBacklog backlog;
     private final BusBacklog.Account account;
     private final long pingReplyMillis;
@@ -87,6 +91,7 @@ final class BusConnection {
             Supplier<Future<NetSocket>> dialer) {
         this.client = client;
         this.context = context;
+        this.environment = Environment.of(context.owner());
         this.backlog = backlog;
         this.account = backlog.newAccount();
         this.pingReplyMillis = pingReplyMillis;
@@ -246,18 +251,23 @@ final class BusConnection {
     private void watch() {
         if (!isWatched && state != State.CLOSED) {
             isWatched = true;
-            context.setTimer(TICK_MILLIS, timer -> tick());
+            RunningClock clock = new RunningClock(TICK_MILLIS, monotonicMillis());
+            context.setTimer(TICK_MILLIS, timer -> tick(clock.advance(monotonicMillis())));
         }
     }
 
-    private void tick() {
+    private long monotonicMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(environment.nanoTime());
+    }
+
+    private void tick(long elapsedMillis) {
         isWatched = false;
         if (state == State.CLOSED || (state == State.IN_USE && !awaitsPong)) {
             writer.forgetPosition();
             return;
         }
-        silentMillis = writer.hasAdvanced() ? 0 : silentMillis + TICK_MILLIS;
-        shutdownMillis += state == State.SHUTTING_DOWN ? TICK_MILLIS : 0;
+        silentMillis = writer.hasAdvanced() ? 0 : silentMillis + elapsedMillis;
+        shutdownMillis += state == State.SHUTTING_DOWN ? elapsedMillis : 0;
         NetSocket socket = writer.socket();
         if (state == State.IN_USE && silentMillis >= pingReplyMillis) {
             backlog.silent(member);

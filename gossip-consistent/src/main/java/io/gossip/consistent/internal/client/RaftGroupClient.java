@@ -60,8 +60,8 @@ public final class RaftGroupClient {
     private static final long FIRST_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(4);
 
-    /** A timeout is blamed on load, not on the quorum, if the group has responded within this many ticks. */
-    private static final int RESPONSIVE_TICKS = 10;
+    /** A timeout is blamed on load, not on the quorum, if the group has responded within this time. */
+    private static final long RESPONSIVE_MILLIS = 1_000;
 
     /** The replicas keep each response, including the previous value, until a later write of the session settles it. */
     private static final long MAX_UNSETTLED_CHARACTERS = 100_000;
@@ -140,8 +140,8 @@ public final class RaftGroupClient {
     private boolean isFilling;
     private long leaderHeardNanos;
 
-    /** Counted in ticks, so that a member that was paused asks again before it concludes anything. */
-    private int silentTicks;
+    /** In running time, so that a member that was paused asks again before it concludes anything. */
+    private long silentMillis;
 
     /**
      * Creates a client.
@@ -205,12 +205,12 @@ public final class RaftGroupClient {
 
     /** {@return whether calls are waiting, and none has completed while this member ran for this long} */
     public boolean isSilentFor(long nanos) {
-        return hasCalls() && TimeUnit.MILLISECONDS.toNanos(silentTicks * RaftMemberSettings.TICK_MILLIS) > nanos;
+        return hasCalls() && TimeUnit.MILLISECONDS.toNanos(silentMillis) > nanos;
     }
 
     /** {@return whether the leader has responded to a call recently} */
     public boolean isResponsive() {
-        return silentTicks < RESPONSIVE_TICKS && locator.leader() != null;
+        return silentMillis < RESPONSIVE_MILLIS && locator.leader() != null;
     }
 
     /** {@return whether the leader is responding through another member} */
@@ -425,7 +425,7 @@ public final class RaftGroupClient {
             environment.malformedMessage(from.member(), "it has a malformed decimal number");
             return;
         }
-        silentTicks = 0;
+        silentMillis = 0;
         if (call.command.verb().needsSession()) {
             unsettledCharacters += call.command.length() + encoded.length();
         }
@@ -461,13 +461,13 @@ public final class RaftGroupClient {
     }
 
     /**
-     * Abandons the session if no call has completed for this many ticks, so that lock releases do not pile up. One request
+     * Abandons the session if no call has completed for this running time, so that lock releases do not pile up. One request
      * replaces them, and ends the session in the group. Its locks would otherwise stay held for a lease after the last of its
      * requests has arrived, and TCP can deliver those many seconds after a partition has healed.
      */
-    public void endSilentSession(long ticks) {
+    public void endSilentSession(long millis) {
         long abandoned = session;
-        if (abandoned != 0 && silentTicks > ticks) {
+        if (abandoned != 0 && silentMillis > millis) {
             endSession(abandoned, RaftFailureMessages.NO_QUORUM_UNKNOWN_OUTCOME);
             submit(new EndSession(abandoned), NO_TIMEOUT);
         }
@@ -506,9 +506,9 @@ public final class RaftGroupClient {
                         : isCertain ? RaftFailureMessages.NO_QUORUM : RaftFailureMessages.NO_QUORUM_UNKNOWN_OUTCOME);
     }
 
-    /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}. */
-    public void tick() {
-        silentTicks = hasCalls() || session != 0 ? silentTicks + 1 : 0;
+    /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}, with the running time since the last call. */
+    public void tick(long elapsedMillis) {
+        silentMillis = hasCalls() || session != 0 ? silentMillis + elapsedMillis : 0;
         long nowNanos = environment.nanoTime();
         failOverdueCalls(nowNanos);
         for (Call<?> call : inFlight.values()) {

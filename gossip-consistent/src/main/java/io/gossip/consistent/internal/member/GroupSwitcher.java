@@ -68,7 +68,7 @@ final class GroupSwitcher {
     private long tokenFloor;
     private String published = "";
     private GroupSuccession.@Nullable Group publishedGroup;
-    private int unavailableTicks;
+    private long unavailableMillis;
 
     GroupSwitcher(
             String self,
@@ -132,8 +132,8 @@ final class GroupSwitcher {
     }
 
     /** Must be called at the end of each tick. */
-    void countOutage(LocalRaftGroupView view) {
-        unavailableTicks = view.trouble() == null ? 0 : unavailableTicks + 1;
+    void countOutage(LocalRaftGroupView view, long elapsedMillis) {
+        unavailableMillis = view.trouble() == null ? 0 : unavailableMillis + elapsedMillis;
     }
 
     private void reviewRivals() {
@@ -142,8 +142,9 @@ final class GroupSwitcher {
             return;
         }
         // A replica that has only just started gets time to hear from its leader.
-        boolean hasNothingToLose =
-                voter == null || (!voter.hasLog() && unavailableTicks >= GroupSuccession.SETTLE_TICKS);
+        boolean hasNothingToLose = voter == null
+                || (!voter.hasLog()
+                        && unavailableMillis >= GroupSuccession.SETTLE_TICKS * RaftMemberSettings.TICK_MILLIS);
         if (hasNothingToLose && !groups.hasLeader()) {
             abandonGroupFor(otherGroup);
         }
@@ -192,7 +193,7 @@ final class GroupSwitcher {
         member.wake.run();
         groups.join(next);
         stopVoting();
-        unavailableTicks = 0;
+        unavailableMillis = 0;
         recovery.reset();
         otherGroup = groups.workingRival();
         publish();
@@ -205,13 +206,13 @@ final class GroupSwitcher {
     /** Starts a group that supersedes all others, at an operator's request; {@return whether it has maps or counters} */
     boolean restart(LocalRaftGroupView view, boolean allowEmpty) {
         List<String> rivalVoters = groups.rivals().isEmpty() ? null : groups.rivalVoters();
-        view.requireRestartable(self, rivalVoters, unavailableTicks * RaftMemberSettings.TICK_MILLIS, allowEmpty);
+        view.requireRestartable(self, rivalVoters, unavailableMillis, allowEmpty);
         return replaceGroup(groups.next(true), false);
     }
 
     /** Must be called at each tick while this member has a group. */
-    void recoverIfDue(String current) {
-        QuorumRecoveryPolicy.Kind kind = recovery.tick(current, voter, groups.peers(), groups, client);
+    void recoverIfDue(String current, long elapsedMillis) {
+        QuorumRecoveryPolicy.Kind kind = recovery.tick(elapsedMillis, current, voter, groups.peers(), groups, client);
         if (kind == QuorumRecoveryPolicy.Kind.NONE || member.hasLeft.getAsBoolean()) {
             return;
         }

@@ -55,7 +55,7 @@ final class QuorumRecoveryPolicy {
     private final RaftMemberSettings settings;
     private final RaftMemberEnvironment environment;
 
-    /** Counted in ticks, because a paused process receives nothing. */
+    /** In running time, because a paused process receives nothing. */
     private long leaderlessMillis;
 
     private long majorityMillis;
@@ -78,6 +78,7 @@ final class QuorumRecoveryPolicy {
      * belongs to a group.
      */
     Kind tick(
+            long elapsedMillis,
             String group,
             @Nullable RaftReplicaServer node,
             PeerRaftRoleTable peers,
@@ -87,9 +88,9 @@ final class QuorumRecoveryPolicy {
         boolean isLeaderless = voter == null || voter.leader() == null;
         boolean seesLeader =
                 !isLeaderless || peers.leader(group) != null || (client.session() != 0 && client.isResponsive());
-        leaderlessMillis = seesLeader ? 0 : leaderlessMillis + RaftMemberSettings.TICK_MILLIS;
+        leaderlessMillis = seesLeader ? 0 : leaderlessMillis + elapsedMillis;
         boolean hasMajority = 2 * (peers.live().size() + 1) > settings.expectedMembers();
-        majorityMillis = hasMajority ? majorityMillis + RaftMemberSettings.TICK_MILLIS : 0;
+        majorityMillis = hasMajority ? majorityMillis + elapsedMillis : 0;
 
         boolean prefersAvailability = settings.recoveryTimeoutMillis() != RaftMemberSettings.NEVER;
         String rival = groups.workingRival();

@@ -291,7 +291,7 @@ public final class RaftGroupMember {
         if (current == null) {
             bootstrap.tick(members);
         } else {
-            switcher.recoverIfDue(current);
+            switcher.recoverIfDue(current, ticker.elapsedMillis());
         }
         RaftReplicaServer node = switcher.replica();
         if (node != null) {
@@ -307,10 +307,10 @@ public final class RaftGroupMember {
         if (isKnownToLeader && (number % interval == 0 || isUrgent)) {
             sendKeepAlive();
         }
-        client.tick();
+        client.tick(ticker.elapsedMillis());
         probeVoters();
-        switcher.countOutage(view());
-        client.endSilentSession(2 * settings.leaseMillis() / RaftMemberSettings.TICK_MILLIS);
+        switcher.countOutage(view(), ticker.elapsedMillis());
+        client.endSilentSession(2 * settings.leaseMillis());
         closeSessionIfDue(); // also one that was still being opened when this member began to leave
         stopIfReleased();
     }

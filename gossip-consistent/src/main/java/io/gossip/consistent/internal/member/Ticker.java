@@ -15,14 +15,14 @@ import java.util.function.LongSupplier;
  * The timer of a member's periodic work. A member that has been idle for a while <i>rests</i>: it skips all ticks but
  * those at which a keep-alive can be due. Not thread-safe.
  *
- * <p>Many waits are counted in ticks, so that a pause does not use them up. None of them runs in an idle member, and each
+ * <p>Many waits are counted in running time, so that a pause does not use them up. None of them runs in an idle member, and each
  * event that starts one must {@linkplain #wake wake} it. Idleness is checked again at each tick of a rest, so an event that
  * does not is noticed at most three ticks late.
  */
 final class Ticker {
     static final int TICKS_BETWEEN_KEEP_ALIVES = 4;
 
-    /** Longer than the waits in ticks that follow a change of the membership or the leader. */
+    /** Longer than the waits that follow a change of the membership or the leader. */
     private static final int TICKS_BEFORE_REST = 40;
 
     private final TimerScheduler timers;
@@ -35,7 +35,9 @@ final class Ticker {
     private long next;
     private long busyTick;
     private long restEndNanos;
+    private long elapsedMillis;
     private boolean isResting;
+    private boolean followsRest;
 
     /** Creates a stopped timer. {@code work} is given the number of each tick, which also counts the skipped ones. */
     Ticker(
@@ -57,6 +59,11 @@ final class Ticker {
         return clock.millisAt(monotonicMillis());
     }
 
+    /** {@return the running time that the current tick adds to a wait} No wait has begun in the skipped ticks of a rest. */
+    long elapsedMillis() {
+        return elapsedMillis;
+    }
+
     private long monotonicMillis() {
         return TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong());
     }
@@ -67,7 +74,8 @@ final class Ticker {
     }
 
     private void tick() {
-        clock.tick(monotonicMillis());
+        long ranMillis = clock.advance(monotonicMillis());
+        elapsedMillis = followsRest ? Math.min(ranMillis, TICK_MILLIS) : ranMillis;
         long number = next;
         boolean mayRest = number % TICKS_BETWEEN_KEEP_ALIVES == 0;
         boolean isBusy = mayRest;
@@ -84,6 +92,7 @@ final class Ticker {
 
     private void schedule(boolean rests) {
         isResting = rests;
+        followsRest = rests;
         int ticks = rests ? TICKS_BETWEEN_KEEP_ALIVES : 1;
         next += ticks;
         clock.rest(ticks * TICK_MILLIS);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.singleton;
 
+import io.gossip.common.internal.lifecycle.RunningClock;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.core.identity.NodeIdentity;
@@ -39,6 +40,7 @@ public final class SingletonCandidacyManager {
     private final NodeIdentity self;
     private final RaftGroupMember member;
     private final RaftMemberEnvironment environment;
+    private final RunningClock clock;
     private final BiConsumer<String, Optional<String>> announcer;
     private final Map<String, SingletonCandidate> candidates = new LinkedHashMap<>();
     private List<SingletonCandidateAnnouncement> announcements = List.of();
@@ -58,6 +60,7 @@ public final class SingletonCandidacyManager {
         this.self = self;
         this.member = member;
         this.environment = environment;
+        this.clock = new RunningClock(TICK_MILLIS, TimeUnit.NANOSECONDS.toMillis(environment.nanoTime()));
         this.announcer = announcer;
     }
 
@@ -127,11 +130,12 @@ public final class SingletonCandidacyManager {
             return;
         }
         environment.setTimer(TICK_MILLIS, this::tick);
+        long elapsedMillis = clock.advance(TimeUnit.NANOSECONDS.toMillis(environment.nanoTime()));
         if (plan.prefersNewest() && !isUpdateLikely()) {
             update(announcements);
         }
         boolean isBlocked = candidates.values().stream().anyMatch(SingletonCandidate::isBlocked);
-        List.copyOf(candidates.values()).forEach(candidate -> candidate.tick(plan, isBlocked));
+        List.copyOf(candidates.values()).forEach(candidate -> candidate.tick(plan, isBlocked, elapsedMillis));
         long nowNanos = environment.nanoTime();
         if (nowNanos - candidatesChangedNanos >= REBALANCE_NANOS
                 && nowNanos - holdersChangedNanos >= MOVE_INTERVAL_NANOS) {

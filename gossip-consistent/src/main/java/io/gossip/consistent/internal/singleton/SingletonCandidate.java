@@ -82,7 +82,7 @@ final class SingletonCandidate {
     private @Nullable Term term;
     private CompletableFuture<Void> probe = CompletableFuture.completedFuture(null);
 
-    /** Counted in ticks, so that a pause of the whole process does not count. */
+    /** In running time, so that a pause of the whole process does not count. */
     private long probeAgeMillis;
 
     private boolean isBlocked;
@@ -126,11 +126,11 @@ final class SingletonCandidate {
     }
 
     /** {@code isMemberBlocked} tells whether any candidate of this member {@linkplain #isBlocked() is blocked}. */
-    void tick(SingletonPlacementPlan plan, boolean isMemberBlocked) {
+    void tick(SingletonPlacementPlan plan, boolean isMemberBlocked, long elapsedMillis) {
         this.isMemberBlocked = isMemberBlocked;
         if (term != null) {
             supervise(term);
-            watchEventLoop();
+            watchEventLoop(elapsedMillis);
         } else if (isBlocked) {
             isBlocked = !probe.isDone();
             idleSinceNanos = environment.nanoTime();
@@ -252,12 +252,12 @@ final class SingletonCandidate {
         }
     }
 
-    private void watchEventLoop() {
+    private void watchEventLoop(long elapsedMillis) {
         Term current = term;
         if (current == null || current.isStopping || limits.blockedMillis() == 0) {
             return;
         }
-        probeAgeMillis += SingletonCandidacyManager.TICK_MILLIS;
+        probeAgeMillis += elapsedMillis;
         if (probe.isDone() && probeAgeMillis >= PROBE_INTERVAL_MILLIS) {
             probeAgeMillis = 0;
             probe = current.instance.probe();
