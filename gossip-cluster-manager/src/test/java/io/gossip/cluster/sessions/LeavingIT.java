@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Members stop gracefully while they hold the only copies of sessions. The processes must keep up with the real time limits of a stop,
- * so these are long tests for an idle machine: {@code .ci/sessions long restart scale-down}. The explorer's {@code LeaveTest} and
- * {@code SessionScenarioTest} have the same cases in virtual time.
+ * Members stop gracefully while they hold the only copies of sessions. {@code .ci/sessions} runs the tests, in continuous
+ * integration too, because they are its check of the handover with real processes. Cases that come close to a time limit belong in
+ * virtual time, in the explorer's {@code LeaveTest} and {@code SessionScenarioTest}.
  */
 class LeavingIT {
     private static final int RESTARTS = Scale.of("restarts", 2, 50);
