@@ -79,6 +79,24 @@ class StartHoldTest {
     }
 
     @Test
+    void aVoterThatNeedsLongForTheStateIsReadyOnlyWhenItVotes() {
+        run(StartHold.MEMBERS, cluster -> {
+            cluster.form();
+            for (int i = 0; i < 120; i++) {
+                cluster.put("large", "key" + i, "x".repeat(100_000));
+            }
+            cluster.stop(0);
+            cluster.simulation.network().throttle(cluster.hosts.get(3), 1_250_000);
+
+            assertThat(cluster.secondsUntilReady(cluster.start(3))).isBetween(12.0, 200.0);
+            cluster.member(1).kill();
+            cluster.sleep(30); // the slow link still carries batches that the leader has repeated
+
+            cluster.assertDataAt(cluster.member(2));
+        });
+    }
+
+    @Test
     void byDefaultAMemberWithSilentSeedsIsReadyAndNamesTheSetting() {
         run(StartHold.MEMBERS, cluster -> {
             cluster.form();

@@ -17,7 +17,8 @@ class OutageTest {
             impaired:200 calm:1 impaired:200                | false
             impaired:200 held:101                           | true
             held:100 calm:20 held:100 calm:20 held:61       | true
-            held:60 calm:300 held:60 calm:300 held:62       | true
+            held:60 calm:300 held:60 calm:300 held:62       | false
+            held:60 calm:300 held:60 calm:300 held:63       | true
             held:60 calm:500 held:60                        | false
             held:301 calm:599                               | true
             held:301 calm:600                               | false
