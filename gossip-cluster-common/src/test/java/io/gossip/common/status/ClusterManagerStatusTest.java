@@ -31,7 +31,8 @@ class ClusterManagerStatusTest {
                         Kind.OFFLINE,
                         Kind.ADDRESS_LOST,
                         Kind.LOOP_BLOCKED,
-                        Kind.LOOP_STOPPED);
+                        Kind.LOOP_STOPPED,
+                        Kind.START_HELD);
         assertThat(status(List.of(), Map.of()).isUp()).isTrue();
     }
 

@@ -79,6 +79,24 @@ class StartHoldTest {
     }
 
     @Test
+    void aHeldMemberThatMeetsTheClusterThroughTheFallbackWaitsForAllEntries() {
+        run(StartHold.SEEDS, cluster -> {
+            cluster.options.setExpectedMembers(null);
+            IntStream.range(0, 3).forEach(cluster::start);
+            cluster.sleep(5);
+            cluster.hosts.get(3).block(Port.PEER);
+            Fault partition = cluster.cutOff(3);
+            Member added = cluster.start(3);
+            assertThat(cluster.becomesReady(added, 10)).isFalse();
+            IntStream.range(0, 100).forEach(i -> cluster.put(SESSIONS, "session" + i, "user"));
+            partition.end();
+
+            assertThat(cluster.secondsUntilReady(added)).isLessThan(30);
+            assertThat(cluster.sessionsAt(added)).isEqualTo(100);
+        });
+    }
+
+    @Test
     void aVoterThatNeedsLongForTheStateIsReadyOnlyWhenItVotes() {
         run(StartHold.MEMBERS, cluster -> {
             cluster.form();
@@ -312,10 +330,14 @@ class StartHoldTest {
             assertThat(increment(member(0))).isEqualTo(1);
         }
 
-        void assertDataAt(Member member) {
+        int sessionsAt(Member member) {
             Future<Integer> sessions = member.call(
                     vertx -> vertx.sharedData().getAsyncMap(SESSIONS).compose(AsyncMap::size));
-            assertThat(simulation.await(sessions)).isEqualTo(1);
+            return simulation.await(sessions);
+        }
+
+        void assertDataAt(Member member) {
+            assertThat(sessionsAt(member)).isEqualTo(1);
             assertThat(increment(member)).isEqualTo(2);
         }
 

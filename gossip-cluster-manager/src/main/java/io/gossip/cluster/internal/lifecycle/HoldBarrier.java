@@ -127,7 +127,9 @@ final class HoldBarrier {
                 rollCall.succeeded(),
                 seeds.silence(access),
                 NodeInternals.of(node).members().self().announces(EventBusReservedKeys.CLOSING));
-        if (machine.step(facts, maps.replica().runningMillis()) instanceof Answer.Fail failure) {
+        Answer answer = machine.step(facts, maps.replica().runningMillis());
+        maps.replica().setAwaitsEntries(answer instanceof Answer.Wait && !facts.hasEntries());
+        if (answer instanceof Answer.Fail failure) {
             fail(failure.reason());
             return false;
         }
@@ -194,7 +196,10 @@ final class HoldBarrier {
             return peer == null || !peer.isLive();
         });
         copied.addAll(maps.replica().status().synchronizedPeers());
-        return serving.stream().allMatch(peer -> copied.contains(peer.identity()) || hasPublished(peer));
+        // Only with an open sync request does the fallback prove that the entries are complete.
+        maps.replica().setAwaitsEntries(true);
+        serving.stream().filter(this::hasPublished).forEach(peer -> copied.add(peer.identity()));
+        return serving.stream().allMatch(peer -> copied.contains(peer.identity()));
     }
 
     /** The entries of release 0.2 are its gossip keys. */
