@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -240,6 +241,29 @@ class FallbackSyncTest {
                 assertThat(size).isEqualTo(100);
             });
         }
+    }
+
+    @Test
+    void aMemberThatLosesItsConnectionLagsUntilTheFallbackHasDeliveredTheWrites() {
+        Simulation.run(1, simulation -> {
+            List<Host> hosts = hosts(simulation, 3);
+            List<Member> members = start(simulation, hosts, options(hosts));
+            Member writer = members.get(0);
+            Member reader = members.get(2);
+            hosts.forEach(host -> host.block(Port.PEER));
+            simulation.network().delay(reader.host(), ofMillis(100));
+            simulation.await(call(writer, map -> map.put("session", "alice")).otherwiseEmpty());
+            String readerId = Objects.requireNonNull(reader.node()).self().nodeId();
+            BooleanSupplier lags = () -> Health.managerSummary(Objects.requireNonNull(writer.node()))
+                    .orElseThrow()
+                    .laggingMembers()
+                    .contains(readerId);
+            simulation.await(lags);
+
+            simulation.await(() -> !lags.getAsBoolean());
+
+            assertThat(simulation.await(read(reader))).isEqualTo("alice");
+        });
     }
 
     @Test

@@ -66,7 +66,7 @@ record ClusterManagerStatusCollector(
         checks.forEach(check -> check.get().ifPresent(problems::add));
 
         Set<NodeIdentity> lagging = new HashSet<>(maps.replica().status().laggingPeers());
-        lagging.removeAll(maps.fallback().readers());
+        lagging.removeIf(maps::isBackfilled);
         lagging.addAll(fallbackWrites.unconfirmed());
         if (!lagging.isEmpty()) {
             problems.add(new Problem(

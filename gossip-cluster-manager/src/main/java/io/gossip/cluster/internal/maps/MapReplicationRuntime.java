@@ -65,6 +65,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private final MapReplicator replica;
     private final MapToGossipFallbackCoordinator fallback;
     private final FallbackAnnouncer announcer;
+    private final Backfills backfills;
     private final PeerPortReplicationConnector connections;
 
     private TimerHandle ticker = TimerHandle.NONE;
@@ -105,6 +106,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         fallback = new MapToGossipFallbackCoordinator(
                 peer(members.self()), others, store, replica, this, this::fallbackBudgetBytes);
         announcer = new FallbackAnnouncer(node, controlKeys, replica, fallback, store.limitBytes());
+        backfills = new Backfills(node, fallback);
         connections = new PeerPortReplicationConnector(
                 context, replica, this::member, keys, this::nowMillis, statusRecorder.log());
     }
@@ -173,6 +175,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
                 .filter(GossipedReplicationPeerInfo::isReady)
                 .forEach(member -> replica.peerIsReady(member.identity(), member.limitBytes()));
         fallback.review();
+        backfills.review(fallbackVersion);
     }
 
     /** Records an event whose consequences the next tick must review. */
@@ -238,6 +241,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
 
     private void review() {
         fallback.review();
+        backfills.review(fallbackVersion);
         reviewAbsentMembers();
         if (fallback.isActive()) { // max-state-bytes can change live
             fallbackBudgetBytes = MapByteBudgetCalculator.fallbackBytes(node.options(), environment.maxHeapBytes());
@@ -328,6 +332,11 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     /** {@return the version of the gossip state that the readers of the fallback must know to have all entries} */
     long fallbackVersion() {
         return fallbackVersion;
+    }
+
+    /** {@return whether a member reads through the fallback, and no longer waits for this member's older entries} */
+    public boolean isBackfilled(NodeIdentity member) {
+        return backfills.isConfirmedBy(member);
     }
 
     /** Ends the join. */

@@ -244,6 +244,10 @@ public final class MapToGossipFallbackCoordinator {
         return readers;
     }
 
+    public boolean isReadyReader(NodeIdentity member) {
+        return readyReaders.contains(member);
+    }
+
     /** {@return the readers that a write waits for} A joining one counts once it has been offered all entries. */
     public Set<NodeIdentity> awaitedReaders() {
         return readers.stream()
