@@ -180,6 +180,20 @@ class StartHoldTest {
     }
 
     @Test
+    void aMemberThatCannotReachAWorkingGroupEndsNoOtherHold() {
+        run(StartHold.MEMBERS, cluster -> {
+            cluster.form();
+            cluster.hosts.get(3).block(Port.PEER);
+            cluster.secondsUntilReady(cluster.start(3));
+            cluster.sleep(10);
+            cluster.stop(0);
+            cluster.cutOff(2);
+
+            assertThat(cluster.becomesReady(cluster.start(4), 20)).isFalse();
+        });
+    }
+
+    @Test
     void aMemberThatHasBeenReadyIsNeverHeld() {
         run(StartHold.STRICT, cluster -> {
             cluster.form();

@@ -21,7 +21,6 @@ import io.gossip.cluster.internal.vertx.EventBusOptionsAccessor;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.status.BusUsage;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
-import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.NodeIdentity;
@@ -128,13 +127,7 @@ public final class ClusterManagerRuntime {
         mapConflicts = new MapKindConflictDetector(NodeInternals.of(node).members());
         joinBarrier = new JoinSyncBarrier(context, node, members, maps, statusRecorder);
         hold = new HoldBarrier(context, node, maps, controlKeys, statusRecorder);
-        outage = new OutageReporter(maps, controlKeys, this::isGroupImpaired);
-    }
-
-    private boolean isGroupImpaired() {
-        return hold.lacksVoter()
-                || statusRecorder.summary().problems().stream()
-                        .anyMatch(problem -> problem.kind() == Kind.GROUP_UNAVAILABLE);
+        outage = new OutageReporter(NodeInternals.of(node).members(), maps, controlKeys, statusRecorder);
     }
 
     private StateVersionAckTracker tracker(Operation operation, Duration timeout, Supplier<Set<NodeIdentity>> readers) {

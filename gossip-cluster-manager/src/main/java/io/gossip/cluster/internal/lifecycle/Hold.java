@@ -24,7 +24,7 @@ final class Hold {
     /** The limit of a hold, and of the {@link Outage} for which members are held. */
     static final long LIMIT_MILLIS = 300_000;
 
-    /** The limit if the signs are as likely to mean a first start. */
+    /** The limit if the signs are as likely to mean a first start, and for the entries in an overdue outage. */
     private static final long SHORT_LIMIT_MILLIS = 30_000;
 
     /** The leader replaces a voter after 5 s of silence. */
@@ -77,6 +77,7 @@ final class Hold {
         this.level = level;
         this.startMillis = nowMillis;
         this.lastSignMillis = nowMillis;
+        this.lastSilenceMillis = nowMillis;
     }
 
     State state() {
@@ -122,7 +123,10 @@ final class Hold {
 
     private Answer besideOthers(Facts facts, long now) {
         lastSignMillis = now;
-        if (level != StartHold.STRICT && (facts.others == Others.OVERDUE || now - startMillis >= LIMIT_MILLIS)) {
+        // However long the group has been down, the entries get time to arrive.
+        boolean awaitsEntries = (isSettling(now) || !facts.hasEntries) && now - lastSilenceMillis < SHORT_LIMIT_MILLIS;
+        boolean isOverdue = facts.others == Others.OVERDUE && !awaitsEntries;
+        if (level != StartHold.STRICT && (isOverdue || now - startMillis >= LIMIT_MILLIS)) {
             return release(State.SERVING, now);
         }
         if (isSettling(now)) {

@@ -213,18 +213,13 @@ final class HoldBarrier {
         return hold != null && hold.isServing();
     }
 
-    /** {@return whether the group has lacked a voter since this member started} */
-    boolean lacksVoter() {
-        return !rollCall.isComplete();
-    }
-
     Optional<Problem> problem() {
         return hold == null ? Optional.empty() : hold.problem();
     }
 
     /** {@return the problem of a member that is ready although the voters are incomplete} */
     Optional<Problem> voterProblem() {
-        return isServing() && lacksVoter()
+        return isServing() && !rollCall.isComplete()
                 ? Optional.of(new Problem(
                         Kind.MISSING_VOTER,
                         "The Raft group lacks a voter that responds to this member, and has not replaced it in time."

@@ -5,7 +5,7 @@ package io.gossip.cluster.internal.lifecycle;
  * Measures for how long new members have had a reason to be held. They cannot do that themselves, because a platform may replace
  * each of them before its own limit. A pure state machine in running time.
  *
- * <p>An outage begins when the Raft group fails at this member, or when another member is held. It ends when the group works and
+ * <p>An outage begins when the Raft group has no leader, or when another member is held. It ends when the group works and
  * the held member, or a later one, serves.
  */
 final class Outage {

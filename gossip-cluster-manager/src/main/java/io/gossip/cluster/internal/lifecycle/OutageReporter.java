@@ -3,25 +3,36 @@ package io.gossip.cluster.internal.lifecycle;
 
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
+import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.status.ControlKeyWriter;
+import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.table.Member;
+import io.gossip.core.internal.table.MemberTable;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /** Runs {@link Outage} on a node, and announces an overdue one to new members. Confined to the context of the node. */
 final class OutageReporter {
     private static final String OVERDUE_KEY = "gossip:hold-expired";
     private static final long STEP_MILLIS = 1_000;
 
+    private final MemberTable members;
     private final MapReplicationRuntime maps;
     private final ControlKeyWriter keys;
-    private final BooleanSupplier isGroupImpaired;
+    private final ClusterManagerStatusRecorder status;
     private final Outage outage = new Outage();
     private long nextStepMillis;
 
-    OutageReporter(MapReplicationRuntime maps, ControlKeyWriter keys, BooleanSupplier isGroupImpaired) {
+    OutageReporter(
+            MemberTable members,
+            MapReplicationRuntime maps,
+            ControlKeyWriter keys,
+            ClusterManagerStatusRecorder status) {
+        this.members = members;
         this.maps = maps;
         this.keys = keys;
-        this.isGroupImpaired = isGroupImpaired;
+        this.status = status;
     }
 
     static boolean isOverdueAt(GossipedReplicationPeerInfo peer) {
@@ -41,6 +52,19 @@ final class OutageReporter {
         }
     }
 
+    /** A member that cannot reach a working group must not end the hold for everybody. */
+    private boolean isGroupImpaired() {
+        return status.summary().problems().stream().anyMatch(problem -> problem.kind() == Kind.GROUP_UNAVAILABLE)
+                && members.members().stream().filter(Member::isLive).noneMatch(OutageReporter::leads);
+    }
+
+    private static boolean leads(Member member) {
+        return Optional.ofNullable(member.announced(ReservedKeys.GROUP))
+                .flatMap(RaftGroupMembershipAnnouncement::read)
+                .filter(group -> group.text().endsWith(RaftGroupMembershipAnnouncement.LEADER))
+                .isPresent();
+    }
+
     private Outage.Facts facts() {
         long newestHeld = Outage.NOBODY;
         long newestServing = Outage.NOBODY;
@@ -53,6 +77,6 @@ final class OutageReporter {
                 newestHeld = Math.max(newestHeld, peer.member().listedAtNanos());
             }
         }
-        return new Outage.Facts(isGroupImpaired.getAsBoolean(), newestHeld, newestServing, isOverdue);
+        return new Outage.Facts(isGroupImpaired(), newestHeld, newestServing, isOverdue);
     }
 }

@@ -32,6 +32,8 @@ class HoldTest {
             MEMBERS | SERVING | true    | false  | UNLIKELY | 299  | HELD_FOR_VOTERS  | false
             MEMBERS | SERVING | true    | false  | UNLIKELY | 300  | SERVING          | false
             MEMBERS | OVERDUE | true    | false  | UNLIKELY | 10   | SERVING          | false
+            MEMBERS | OVERDUE | false   | true   | UNLIKELY | 29   | HELD_FOR_ENTRIES | false
+            MEMBERS | OVERDUE | false   | true   | UNLIKELY | 30   | SERVING          | false
             MEMBERS | NONE    | true    | false  | UNLIKELY | 10   | SERVING          | false
             MEMBERS | NONE    | true    | true   | LIKELY   | 0    | SERVING_IN_DOUBT | false
             SEEDS   | NONE    | true    | true   | UNLIKELY | 0    | SERVING          | false
