@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
@@ -221,7 +222,9 @@ final class ConfigDocumentsTest {
     private static List<?> violations(String yaml) throws IOException {
         Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
                 .getSchema(Files.readString(SCHEMA), InputFormat.JSON);
-        String json = new ObjectMapper().writeValueAsString(new YAMLMapper().readTree(yaml));
+        // As in YAML 1.2 and in the program, "off" is a string.
+        YAMLMapper mapper = new YAMLMapper().enable(YAMLParser.Feature.PARSE_BOOLEAN_LIKE_WORDS_AS_STRINGS);
+        String json = new ObjectMapper().writeValueAsString(mapper.readTree(yaml));
         return schema.validate(json, InputFormat.JSON);
     }
 }

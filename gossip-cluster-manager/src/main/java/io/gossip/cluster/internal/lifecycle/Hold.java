@@ -194,6 +194,7 @@ final class Hold {
                 Optional.of(new Problem(
                         Kind.START_HELD,
                         "This member is not ready, because " + reason + ". Stop no other member, and check the network."
+                                + (state == State.HELD_FOR_SEEDS ? " Start or remove seed nodes that do not run." : "")
                                 + " With start-hold=" + level.word() + ", it waits "
                                 + (level == StartHold.STRICT ? "without a limit" : "for at most five minutes")));
         };
