@@ -31,8 +31,8 @@ public final class ShutdownHook {
     private ShutdownHook() {}
 
     /**
-     * Installs a hook with a time limit of 70 s. That covers the default limits of a graceful leave: 5 s for the consumers, 10 s for
-     * the singletons, and 25 s each for the map entries and the Raft vote.
+     * Installs a hook with a time limit of 70 s. That covers a graceful leave beside silent members: 5 s for the consumers, 10 s for
+     * the singletons, 10 s for unsent messages, and 30 s for the Raft vote and the map entries.
      *
      * @param vertx the instance to close; not null
      * @throws IllegalStateException if the JVM is already shutting down
