@@ -23,7 +23,9 @@ final class UnreachableGroupBootstrapGuard {
     UnreachableGroupBootstrapGuard(RaftMemberEnvironment environment, long timeoutMillis) {
         this.timeoutMillis = timeoutMillis;
         this.environment = environment;
-        this.clock = new RunningClock(RaftMemberSettings.TICK_MILLIS, monotonicMillis());
+        // A tick counts for the interval that it begins, so the gate is open when the timeout ends.
+        this.clock =
+                new RunningClock(RaftMemberSettings.TICK_MILLIS, monotonicMillis() - RaftMemberSettings.TICK_MILLIS);
     }
 
     void tick() {
