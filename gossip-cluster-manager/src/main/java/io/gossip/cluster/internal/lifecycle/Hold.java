@@ -71,6 +71,7 @@ final class Hold {
     private long lastSignMillis;
 
     private long lastSilenceMillis;
+    private boolean isClusterLikely;
     private long releaseMillis;
 
     Hold(StartHold level, long nowMillis) {
@@ -147,7 +148,8 @@ final class Hold {
             return isSettling(now) ? await(state, reason) : release(State.SERVING, now);
         }
         lastSilenceMillis = now;
-        lastSignMillis = facts.seeds.cluster() == SeedSilence.Cluster.LIKELY ? now : lastSignMillis;
+        isClusterLikely = facts.seeds.cluster() == SeedSilence.Cluster.LIKELY;
+        lastSignMillis = isClusterLikely ? now : lastSignMillis;
         boolean waits = switch (level) {
             case OFF, MEMBERS -> false;
             case SEEDS ->
@@ -179,6 +181,13 @@ final class Hold {
         return Answer.PROCEED;
     }
 
+    private String limit() {
+        if (level == StartHold.STRICT) {
+            return "without a limit";
+        }
+        return state == State.HELD_FOR_SEEDS && !isClusterLikely ? "for at most 30 s" : "for at most five minutes";
+    }
+
     Optional<Problem> problem() {
         return switch (state) {
             case SERVING -> Optional.empty();
@@ -196,7 +205,7 @@ final class Hold {
                         "This member is not ready, because " + reason + ". Stop no other member, and check the network."
                                 + (state == State.HELD_FOR_SEEDS ? " Start or remove seed nodes that do not run." : "")
                                 + " With start-hold=" + level.word() + ", it waits "
-                                + (level == StartHold.STRICT ? "without a limit" : "for at most five minutes")));
+                                + limit()));
         };
     }
 }

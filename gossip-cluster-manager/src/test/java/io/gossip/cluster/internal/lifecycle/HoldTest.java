@@ -86,6 +86,9 @@ class HoldTest {
     void aFailingLookupEndsALongHoldOnlyAfterThirtySeconds() {
         Hold hold = new Hold(StartHold.SEEDS, 0);
         hold.step(facts(Others.NONE, true, true, Cluster.LIKELY), 100_000);
+        assertThat(hold.problem().orElseThrow().message()).endsWith("five minutes");
+        hold.step(facts(Others.NONE, true, true, Cluster.POSSIBLE), 101_000);
+        assertThat(hold.problem().orElseThrow().message()).endsWith("30 s");
 
         assertThat(hold.step(facts(Others.NONE, true, true, Cluster.POSSIBLE), 129_000))
                 .isInstanceOf(Answer.Wait.class);
