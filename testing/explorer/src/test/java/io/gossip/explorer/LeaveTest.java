@@ -86,7 +86,9 @@ class LeaveTest {
             simulation.await(members.get(0).stop());
 
             assertThat(simulation.await(increment(members.get(1)))).isEqualTo(2);
-            assertThat(simulation.timeline().toString()).doesNotContain("leaves although");
+            assertThat(simulation.timeline().toString())
+                    .containsOnlyOnce("delays its stop")
+                    .doesNotContain("leaves although");
         });
     }
 
@@ -182,6 +184,7 @@ class LeaveTest {
             simulation.await(members.get(0).stop());
 
             assertThat(simulation.await(sessions(members.get(1)))).isOne();
+            assertThat(simulation.timeline().toString()).containsOnlyOnce("delays its stop");
         });
     }
 

@@ -9,6 +9,9 @@ public final class Patience {
     /** How long a leave waits for silent members, in running time. It is below the 30 s that Kubernetes gives a pod by default. */
     public static final long TIMEOUT_MILLIS = 25_000;
 
+    /** A handover that takes longer says so in the log, once, so that an operator does not take the process for hung. */
+    public static final long NOTICE_MILLIS = 5_000;
+
     /** A machine that was lost long ago stays listed, and must not delay or fail the stop of a cluster. */
     private static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 

@@ -4,7 +4,9 @@ package io.gossip.cluster.internal.lifecycle;
 import io.gossip.cluster.internal.maps.Heirs;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
+import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
 import io.gossip.common.internal.lifecycle.Answer;
+import io.gossip.common.internal.lifecycle.Patience;
 import io.gossip.common.internal.seeds.SeedSearch;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
@@ -30,6 +32,7 @@ final class LeaveMapHandoverBarrier {
     private final SeedSearch seeds;
     private final Heirs heirs;
     private final Handover handover;
+    private long noticeMillis;
 
     private LeaveMapHandoverBarrier(
             Context context,
@@ -43,6 +46,7 @@ final class LeaveMapHandoverBarrier {
         this.statusRecorder = statusRecorder;
         this.heirs = Heirs.seek(node, maps);
         this.handover = new Handover(leaveStartMillis, maps.replica().runningMillis());
+        this.noticeMillis = maps.replica().runningMillis() + Patience.NOTICE_MILLIS;
         this.seeds = new SeedSearch(node);
     }
 
@@ -91,6 +95,14 @@ final class LeaveMapHandoverBarrier {
                     + " otherwise stop a member only while another one is ready");
         }
         if (answer instanceof Answer.Wait) {
+            if (now > noticeMillis && facts.hasCandidate()) {
+                noticeMillis = Long.MAX_VALUE;
+                ClusterManagerStatusRecorder.LOG.log(
+                        Level.INFO,
+                        "This member delays its stop for up to " + Patience.TIMEOUT_MILLIS / 1_000
+                                + " s, until one of these members has its map entries: "
+                                + MemberNamesAbbreviator.of(heirs.candidates()));
+            }
             TimerHandleFactory.setTimer(context, SeedSearch.POLL_MILLIS, this::poll);
         } else if (answer instanceof Answer.Fail failure) {
             fail(failure.reason());

@@ -70,6 +70,9 @@ public interface RaftMemberEnvironment extends TimerScheduler {
     /** Notes that the member no longer rests. The group was available until now. */
     default void restEnded() {}
 
+    /** Logs information for the operator. */
+    default void info(String message) {}
+
     /** Logs a warning for the operator. */
     default void warn(String message) {}
 

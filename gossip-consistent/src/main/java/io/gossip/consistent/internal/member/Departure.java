@@ -60,6 +60,7 @@ final class Departure {
     private final boolean awaitsLostHandlers;
     private State state = State.HANDING_OVER;
     private long closedSession;
+    private boolean hasGivenNotice;
 
     Departure(long startMillis, boolean awaitsLostHandlers) {
         this.startMillis = startMillis;
@@ -79,6 +80,13 @@ final class Departure {
         }
         closedSession = session;
         return true;
+    }
+
+    /** {@return whether the wait is to be logged now} This is true at most once. */
+    boolean givesNotice(long nowMillis) {
+        boolean isDue = !hasGivenNotice && nowMillis - startMillis > Patience.NOTICE_MILLIS;
+        hasGivenNotice |= isDue;
+        return isDue;
     }
 
     /** Must be called until the answer is no longer to wait. */

@@ -2,6 +2,7 @@
 package io.gossip.consistent.internal.member;
 
 import io.gossip.common.internal.lifecycle.Answer;
+import io.gossip.common.internal.lifecycle.Patience;
 import io.gossip.consistent.internal.client.ClientSessionLease;
 import io.gossip.consistent.internal.client.HeldLock;
 import io.gossip.consistent.internal.client.LockAcquireReleaseTracker;
@@ -326,7 +327,7 @@ public final class RaftGroupMember {
         if (gracefulLeave == null || isStopped) {
             return;
         }
-        if (!(gracefulLeave.step(departureFacts(), ticker.runningMillis()) instanceof Answer.Wait)) {
+        if (!(gracefulLeave.step(departureFacts(), ticker.runningMillis()) instanceof Answer.Wait wait)) {
             RaftReplicaServer voter = switcher.replica();
             boolean hasNoSuccessor = candidates().size() == 1 || !groups.hasLeader();
             if (hasNoSuccessor && !groups.rivals().isEmpty()) {
@@ -340,6 +341,9 @@ public final class RaftGroupMember {
                         + " taken its vote in time. Keep the other voters running, and check 'gossip group status'");
             }
             stop();
+        } else if (gracefulLeave.givesNotice(ticker.runningMillis())) {
+            environment.info("This member delays its stop for up to " + Patience.TIMEOUT_MILLIS / 1_000 + " s in all: "
+                    + wait.reason() + ". The Raft voters are " + view().voters());
         }
     }
 

@@ -232,6 +232,11 @@ public final class GossipRaftMemberEnvironment implements RaftMemberEnvironment 
     }
 
     @Override
+    public void info(String message) {
+        LOG.log(Level.INFO, message);
+    }
+
+    @Override
     public void warn(String message) {
         LOG.log(Level.WARNING, message);
     }
