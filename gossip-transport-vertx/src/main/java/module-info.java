@@ -20,6 +20,7 @@ module io.gossip.transport {
     exports io.gossip.transport.tls;
     exports io.gossip.transport.internal.environment to
             io.gossip.cluster,
+            io.gossip.common,
             io.gossip.consistent,
             io.gossip.eventbus,
             io.gossip.messaging,
