@@ -115,6 +115,22 @@ class StartHoldTest {
     }
 
     @Test
+    void aNewMemberIsHeldThroughAnOutageOfTheNameServer() {
+        run(StartHold.SEEDS, cluster -> {
+            cluster.form();
+            Fault outage = cluster.simulation.nameServer().fail("members.test");
+            Member added = cluster.start(3);
+            cluster.sleep(100);
+            assertThat(isReady(added)).isFalse();
+
+            outage.end();
+
+            assertThat(cluster.secondsUntilReady(added)).isLessThan(65);
+            cluster.assertDataAt(added);
+        });
+    }
+
+    @Test
     void byDefaultAMemberWithSilentSeedsIsReadyAndNamesTheSetting() {
         run(StartHold.MEMBERS, cluster -> {
             cluster.form();
@@ -241,7 +257,7 @@ class StartHoldTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"name, 3", "refusing, 3", "self, 0", "absent, 33", "unresolved, 33", "stale, 303"})
+    @CsvSource({"name, 3", "refusing, 3", "self, 0", "absent, 33", "unresolved, 303", "stale, 303"})
     void silentSeedsDelayTheFirstMemberByALimitedTime(String seeds, double seconds) {
         run(StartHold.SEEDS, cluster -> {
             cluster.seeds(seeds);

@@ -11,7 +11,9 @@ import java.util.List;
  */
 record SeedSilence(Cluster cluster, String text) {
     static final SeedSilence NONE = new SeedSilence(Cluster.UNLIKELY, "");
-    static final SeedSilence UNRESOLVED = new SeedSilence(Cluster.POSSIBLE, "no seed name resolves");
+
+    /** A name that works lists at least this member, so the name server is probably down. */
+    static final SeedSilence UNRESOLVED = new SeedSilence(Cluster.LIKELY, "no seed name resolves");
 
     private static final int MAX_LISTED = 5;
 
