@@ -272,6 +272,19 @@ class SessionScenarioTest {
     }
 
     @Test
+    void aJoiningMemberThatFallsSilentIsReportedAsLagging() {
+        passes(
+                cluster(3, Seeds.NAME)
+                        .sleep(5_000)
+                        .fill(1, 1_000)
+                        .throttle(4, 1_000_000, 1_000)
+                        .start(4)
+                        .sleep(300)
+                        .isolate(2, 9_500),
+                Checker.READ_YOUR_WRITES);
+    }
+
+    @Test
     void operationsFailInsteadOfWaitingForALongCatchUp() {
         Outcome outcome = passes(
                 cluster(2, Seeds.ALL)

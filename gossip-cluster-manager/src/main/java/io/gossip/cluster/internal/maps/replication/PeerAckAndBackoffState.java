@@ -132,7 +132,12 @@ final class PeerAckAndBackoffState {
 
     /** {@return whether gossip has declared the peer dead, and its connection does not show otherwise} */
     boolean isDead(long nowMillis) {
-        return !isLive && nowMillis - heardAtMillis >= SILENT_MILLIS;
+        return !isLive && isSilent(nowMillis);
+    }
+
+    /** {@return whether the peer's next heartbeat is overdue} */
+    boolean isSilent(long nowMillis) {
+        return nowMillis - heardAtMillis >= SILENT_MILLIS;
     }
 
     /** {@return whether writes wait for this peer} */

@@ -75,10 +75,12 @@ public final class PeerSyncStatusView {
     public List<NodeIdentity> laggingPeers() {
         long now = runningMillis.getAsLong();
         return select(peer -> {
+            // A peer whose connection has gone silent may have completed its join without this member.
+            boolean isSilent = linkIs(peer, ReplicationProtocolHandler::hasReceivedHello) && peer.isSilent(now);
             if (!peer.wasAwaited()) {
-                return peer.isReady() || peer.disconnectedForMillis(now) >= SILENT_PEER_MILLIS;
+                return peer.isReady() || isSilent || peer.disconnectedForMillis(now) >= SILENT_PEER_MILLIS;
             }
-            boolean isJoining = linkIs(peer, link -> link.hasReceivedHello() && !link.isPeerReady());
+            boolean isJoining = !isSilent && linkIs(peer, link -> link.hasReceivedHello() && !link.isPeerReady());
             return !peer.isAwaited() || (!isJoining && peer.confirmedSequence() < pending.completedSequence());
         });
     }
