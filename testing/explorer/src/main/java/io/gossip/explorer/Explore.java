@@ -54,7 +54,7 @@ public final class Explore {
         }
 
         // A few scenarios cannot give every checker something to check.
-        List<String> shortfalls = search.isCounted() || hasGivenUp() ? List.of() : summary.shortfalls();
+        List<String> shortfalls = search.isSmall() || hasGivenUp() ? List.of() : summary.shortfalls();
         shortfalls.forEach(shortfall -> out.println("FAILED: " + shortfall));
         out.println(summary);
         if (search.shrinks()) {
@@ -81,7 +81,7 @@ public final class Explore {
 
     private void driveWorkers() {
         Runnable drive = () -> {
-            try (Worker worker = new Worker()) {
+            try (Worker worker = new Worker(search.isSmall())) {
                 drive(worker::run);
             }
         };

@@ -23,6 +23,7 @@ record Search(Duration duration, long firstSeed, Map<String, String> options) {
             "Usage: .ci/explore MINUTES [FIRST_SEED] [--seeds=COUNT] [--skip=SEED,...] [--jobs=COUNT]"
                     + " [--fail-fast] [--no-shrink] [--verbose], with minutes such as 10 or 0.5, and seeds of at most 18 digits";
 
+    private static final int MIN_SEEDS_FOR_COVERAGE = 100;
     private static final String SEED = "-?[0-9]{1,18}";
     private static final String OPTION = "--(seeds=[1-9][0-9]{0,8}|jobs=[1-9][0-9]{0,2}|skip=(" + SEED + "(," + SEED
             + ")*+)?|fail-fast|no-shrink|verbose)";
@@ -51,16 +52,20 @@ record Search(Duration duration, long firstSeed, Map<String, String> options) {
         return Optional.of(new Search(duration, Long.parseLong(numbers.get(1)), options));
     }
 
-    /** {@return whether the seeds were chosen, so that they need not give every checker something to check} */
-    boolean isCounted() {
-        return duration.isZero() || options.containsKey("--seeds");
+    /** {@return whether the seeds are so few that they need not give every checker something to check} */
+    boolean isSmall() {
+        return count() < MIN_SEEDS_FOR_COVERAGE;
     }
 
     LongStream seeds() {
         List<String> skipped = List.of(options.getOrDefault("--skip", "").split(",", -1));
         return LongStream.iterate(firstSeed, seed -> seed + 1)
                 .filter(seed -> !skipped.contains(Long.toString(seed)))
-                .limit(number("--seeds", duration.isZero() ? 1 : Integer.MAX_VALUE));
+                .limit(count());
+    }
+
+    private int count() {
+        return number("--seeds", duration.isZero() ? 1 : Integer.MAX_VALUE);
     }
 
     int jobs() {

@@ -12,9 +12,16 @@ import java.util.concurrent.CompletableFuture;
 
 /** A JVM that runs one random scenario after the other. Simulations cannot overlap within a JVM, so each core needs one. */
 final class Worker implements AutoCloseable {
-    private Process process = start();
+    private final boolean isShortLived;
+    private Process process;
 
-    private static Process start() {
+    /** @param isShortLived whether to do without the optimizing compiler, which takes about two CPU minutes */
+    Worker(boolean isShortLived) {
+        this.isShortLived = isShortLived;
+        process = start();
+    }
+
+    private Process start() {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         try {
             return new ProcessBuilder(
@@ -23,6 +30,7 @@ final class Worker implements AutoCloseable {
                             "-Xmx1g",
                             "-Xmn256m",
                             "-XX:+UseSerialGC",
+                            "-XX:TieredStopAtLevel=" + (isShortLived ? 1 : 4),
                             "-XX:-OmitStackTraceInFastThrow", // else the text of an exception would depend on the JIT
                             // compiler
                             "-Dslf4j.internal.verbosity=ERROR",

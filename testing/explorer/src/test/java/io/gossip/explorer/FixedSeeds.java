@@ -3,6 +3,7 @@ package io.gossip.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.RandomScenario;
 import io.gossip.explorer.scenario.Trait;
 import java.io.IOException;
@@ -28,7 +29,7 @@ class FixedSeeds {
     private static final int FIRST_SEEDS = Integer.getInteger("gossip.seeds", 0);
 
     private static Map<Long, Report> run(Stream<Long> seeds) {
-        try (Worker worker = new Worker()) {
+        try (Worker worker = new Worker(FIRST_SEEDS == 0)) {
             return seeds.collect(Collectors.toMap(seed -> seed, worker::run));
         }
     }
@@ -57,6 +58,10 @@ class FixedSeeds {
         reports.values().forEach(summary::add);
         System.out.println(summary.totals() + ", violations: " + summary.failingSeeds());
         assertThat(summary.shortfalls()).isEmpty();
+        assertThat(Action.values())
+                .filteredOn(Action::isFault)
+                .allMatch(fault -> reports.values().stream()
+                        .anyMatch(report -> report.counts().containsKey(fault.name())));
         listed.forEach((seed, open) -> assertThat(
                         Objects.requireNonNull(reports.get(seed)).violations().keySet())
                 .as("the violations that '.ci/explore 0 %s' explains", seed)

@@ -2,6 +2,7 @@
 package io.gossip.junit.internal.simulation;
 
 import io.gossip.junit.internal.kernel.Flow;
+import java.util.List;
 
 /** An established TCP connection. The client is the end that opened it. */
 public final class Connection {
@@ -40,6 +41,13 @@ public final class Connection {
     /** {@return whether it leads to that kind of port} */
     public boolean leadsTo(Port port) {
         return flow.service() == port.service();
+    }
+
+    /** {@return the IP addresses of the client and the server} */
+    public List<String> addresses() {
+        return List.of(
+                flow.client().address().getHostAddress(),
+                flow.server().address().getHostAddress());
     }
 
     /** {@return the number of the server's port} */

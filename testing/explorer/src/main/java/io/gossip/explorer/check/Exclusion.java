@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,8 @@ final class Exclusion {
 
     /** Sums of times are rounded. */
     private static final double ROUNDING_MILLIS = 1e-6;
+
+    private static final double TOKENS_PER_MILLISECOND = 1_000;
 
     private Exclusion() {}
 
@@ -63,7 +66,10 @@ final class Exclusion {
     }
 
     private static @Nullable Reason forOverlap(History history, Exemptions exemptions, Hold first, Hold second) {
-        double to = commonEnd(history, first, second);
+        // After a freeze, the product can only call stop() in time. How long that takes is up to the application.
+        double to = DoubleStream.of(first.stopping, second.stopping)
+                .filter(time -> time > second.from)
+                .reduce(commonEnd(history, first, second), Math::min);
         double frozen = exemptions
                 .faults()
                 .frozenMillis(
@@ -91,18 +97,34 @@ final class Exclusion {
         if (one != null
                 && other != null
                 && exemptions.groups.forDisagreement(one, other) != null
-                && history.lives.stream()
-                        .anyMatch(life -> faults.clockErrorMillis(life, 1, 0, first.from)
-                                        + faults.clockErrorMillis(life, -1, one.born, second.from)
-                                > 0)) {
+                && clockErrorMillis(faults, one, 1) + clockErrorMillis(faults, other, -1)
+                        > Math.max(0, (first.token - second.token) / TOKENS_PER_MILLISECOND)) {
             return Reason.WRONG_CLOCK;
         }
         return forTwoGroups(history, exemptions, first, second);
     }
 
+    /** {@return by how much the clocks that set the first tokens of a group and its ancestors may have been ahead (sign 1) or behind (sign -1)} */
+    private static double clockErrorMillis(Faults faults, Group group, int sign) {
+        double elected = group.voters.entrySet().stream()
+                .filter(state -> state.getValue().leader() != null)
+                .mapToDouble(Map.Entry::getKey)
+                .min()
+                .orElse(group.born);
+        return group.votersAt(elected).all().stream()
+                .mapToDouble(voter ->
+                        faults.clockErrorMillis(voter, sign, group.born - History.SAMPLE_MILLIS, elected + THAW_MILLIS))
+                .reduce(group.parent == null ? 0 : clockErrorMillis(faults, group.parent, sign), Math::max);
+    }
+
     /** Only groups that have run side by side can disagree about a lock. */
     private static @Nullable Reason forTwoGroups(History history, Exemptions exemptions, Hold first, Hold second) {
-        Reason reason = exemptions.groups.forDisagreement(group(history, first), group(history, second));
+        Group one = group(history, first);
+        Group other = group(history, second);
+        if (one != null && other != null && one.equals(other.parent) && Groups.isLost(one, other.born)) {
+            return null;
+        }
+        Reason reason = exemptions.groups.forDisagreement(one, other);
         return reason == Reason.NO_COPY_SURVIVED ? null : reason;
     }
 

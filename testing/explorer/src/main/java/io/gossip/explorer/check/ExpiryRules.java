@@ -4,6 +4,7 @@ package io.gossip.explorer.check;
 import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.CacheCall;
 import io.gossip.explorer.history.CacheCall.Method;
+import io.gossip.explorer.history.Group;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import java.util.HashMap;
@@ -52,8 +53,10 @@ final class ExpiryRules {
             History history,
             Exemptions exemptions,
             Verdict verdict) {
-        boolean isCleared = clears.stream()
-                .anyMatch(clear -> put.returned() <= clear.invoked() && clear.returned() <= read.invoked());
+        List<CacheCall> between = clears.stream()
+                .filter(clear -> put.returned() <= clear.invoked() && clear.returned() <= read.invoked())
+                .toList();
+        boolean isCleared = !between.isEmpty();
         boolean isExpired = read.invoked() > put.returned() + put.ttlMillis() + LATE_MILLIS;
         boolean isValid = read.returned() < put.invoked() + put.ttlMillis() - EARLY_MILLIS
                 && clears.stream()
@@ -61,17 +64,26 @@ final class ExpiryRules {
         if (isCleared || isExpired || isValid) {
             // Only the time of an expiry depends on faults in a linearizable map.
             boolean isCertain = put.isConsistent() && (isCleared || isValid);
-            Reason reason = put.isConsistent()
-                    ? exemptions.groups.forDisagreement(
-                            put.life().groupAt(put.returned()),
-                            read.life().groupAt(read.returned() + History.SAMPLE_MILLIS))
-                    : null;
+            Reason reason = forGroups(put, read, exemptions);
+            if (reason == null
+                    && isCleared
+                    && between.stream().allMatch(clear -> forGroups(clear, read, exemptions) != null)) {
+                reason = forGroups(between.get(0), read, exemptions);
+            }
             verdict.judge(
                     read.isFound() == isValid,
-                    Harm.STALE_READ,
+                    reason == null ? Harm.STALE_READ : Harm.LOST_CONSISTENT_DATA,
                     isCertain || reason != null ? reason : forTransfer(put, read, history, exemptions),
                     () -> put + ". Then " + (isCleared ? "the map was cleared, and " : "") + read);
         }
+    }
+
+    private static @Nullable Reason forGroups(CacheCall write, CacheCall read, Exemptions exemptions) {
+        Group known = write.life().groupAt(write.returned());
+        Group group = known == null ? write.life().groupAt(write.returned() + History.SAMPLE_MILLIS) : known;
+        return write.isConsistent()
+                ? exemptions.groups.forDisagreement(group, read.life().groupAt(read.returned() + History.SAMPLE_MILLIS))
+                : null;
     }
 
     /** {@return why an entry or its removal may have reached the reader late, or never} Any member may have passed it on. */

@@ -62,6 +62,16 @@ final class Faults {
         return !isBroken(one, other, from, to, Faults::hitsData);
     }
 
+    /** {@return whether a link could carry a handover throughout an interval} One that is only a little slow or lossy can. */
+    boolean canTransfer(Life one, Life other, double from, double to) {
+        return !isBroken(
+                one,
+                other,
+                from,
+                to,
+                fault -> hitsData(fault) && (!SLOWING.contains(fault.step().action()) || hides(fault.step())));
+    }
+
     /** {@return whether one of some faults, or its aftermath, was on a link at some time in an interval} */
     boolean isBroken(Life one, Life other, double from, double to, Predicate<Disturbance> counts) {
         for (Disturbance fault : on(one, other)) {
@@ -82,6 +92,17 @@ final class Faults {
         return history.lives.stream()
                 .anyMatch(other ->
                         other.runsWithin(from - SETTLE_MILLIS, to) && isBroken(life, other, from, to, fault -> true));
+    }
+
+    /** {@return whether a process was the target of a fault at a time, or on one side of a split} The peers of a single victim are not. */
+    boolean isVictim(Life life, double time) {
+        return history.lives.stream()
+                .anyMatch(other -> isBroken(
+                        life,
+                        other,
+                        time,
+                        time,
+                        fault -> fault.hits(life) || fault.step().action() == Action.ISOLATE_PAIR));
     }
 
     /** {@return whether a process that the others may still count on has crashed by the end of an interval} */
@@ -147,12 +168,13 @@ final class Faults {
 
     /** {@return whether a fault affects gossip or the peer port} */
     static boolean hitsData(Disturbance fault) {
-        return !ONLY_ON_THE_BUS.contains(fault.step().action());
+        return !fault.isBusConnection && !ONLY_ON_THE_BUS.contains(fault.step().action());
     }
 
-    /** {@return whether a fault lets nothing pass on its links, in either direction} */
-    static boolean silences(Disturbance fault) {
-        return SILENCING.contains(fault.step().action());
+    /** {@return whether a fault can hold up a call on the peer port for seconds, while other packets still pass} */
+    static boolean impairsPeerPort(Disturbance fault) {
+        Action action = fault.step().action();
+        return hitsData(fault) && !SILENCING.contains(action) && action != Action.BLOCK_GOSSIP;
     }
 
     private static double repaired(Disturbance fault) {
@@ -176,7 +198,7 @@ final class Faults {
         if (action == Action.ISOLATE_PAIR) {
             return fault.hits(one) != fault.hits(other);
         }
-        if (action == Action.CUT) {
+        if (action == Action.CUT || action == Action.DROP_CONNECTION) {
             return fault.hits(one) && fault.hits(other);
         }
         boolean isHarmless = action == Action.JUMP_CLOCK

@@ -14,6 +14,7 @@ import io.gossip.transport.QuorumRecovery;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a Raft group had a connected majority, why it lost it, and why another group began. In an ordinary scenario, neither of the last two has an excuse. */
@@ -52,8 +53,14 @@ final class Groups {
         List<Life> near = voters.all().stream()
                 .filter(voter -> runs.test(voter) && faults.areConnected(member, voter, from, to))
                 .toList();
-        return voters.haveMajority(voter ->
-                near.contains(voter) && near.stream().allMatch(other -> faults.areConnected(voter, other, from, to)));
+        return IntStream.range(0, 1 << near.size())
+                .mapToObj(omitted -> near.stream()
+                        .filter(voter -> (omitted & (1 << near.indexOf(voter))) == 0)
+                        .toList())
+                .anyMatch(some -> voters.haveMajority(some::contains)
+                        && some.stream()
+                                .allMatch(one ->
+                                        some.stream().allMatch(other -> faults.areConnected(one, other, from, to))));
     }
 
     /** {@return why a member may be unable to use consistent data at some time in an interval} */
@@ -78,7 +85,7 @@ final class Groups {
 
     private boolean isLeaderImpaired(Life member, Group.Voters voters, double from, double to) {
         Life leader = voters.leader();
-        Predicate<Disturbance> isPartial = fault -> Faults.hitsData(fault) && !Faults.silences(fault);
+        Predicate<Disturbance> isPartial = Faults::impairsPeerPort;
         return leader != null
                 && (faults.isBroken(leader, member, from, to, isPartial)
                         || !voters.haveMajority(voter -> !faults.isBroken(leader, voter, from, to, isPartial)));
@@ -146,8 +153,8 @@ final class Groups {
                 .anyMatch(heir -> runs.test(heir)
                         && (leaver.meeting(heir) <= leaver.leaving
                                 || (joins.canFind(leaver, heir, leaver.ended)
-                                        && faults.areConnected(leaver, heir, leaver.leaving, leaver.ended)))
-                        && faults.areConnected(leaver, heir, from, to)
+                                        && faults.canTransfer(leaver, heir, leaver.leaving, leaver.ended)))
+                        && faults.canTransfer(leaver, heir, from, to)
                         && reaches(heir, voters, runs, from, to));
     }
 
@@ -245,7 +252,7 @@ final class Groups {
         double time = group.born;
         Life founder = group.founder;
         boolean isHidden = keepers.stream()
-                .allMatch(keeper -> !faults.areConnected(founder, keeper, time - Faults.RECONNECT_MILLIS, time)
+                .allMatch(keeper -> !faults.canTransfer(founder, keeper, time - Faults.RECONNECT_MILLIS, time)
                         || (founder.meeting(keeper) > time
                                 && !joins.canFind(founder, keeper, time)
                                 && !history.seedAddresses.contains(founder.address)));

@@ -56,6 +56,9 @@ final class HealthRules {
 
     static Verdict checkPasses(History history, Exemptions exemptions) {
         Verdict verdict = new Verdict();
+        if (history.hasStalled) {
+            verdict.check(false, () -> "A rollout did not go on after its fault");
+        }
         Faults faults = exemptions.faults();
         for (Probe probe : history.probes) {
             Life life = probe.life();
@@ -71,14 +74,19 @@ final class HealthRules {
                 verdict.check(
                         !hasBeenReady || !probe.problems().contains("start_held"),
                         () -> probe + ", although it had been ready");
+                verdict.check(
+                        !probe.problems().equals(List.of("group_unavailable")),
+                        () -> probe + ", although it could serve sessions");
                 double since = hasBeenReady ? time : time - Checker.SETTLE_MILLIS;
                 if (history.isOrdinary && life.ready <= since) {
                     verdict.judge(
                             false,
                             Harm.FAILURE,
-                            Exemptions.Reason.CUT_OFF.when(faults.isTouched(life, since, time)
-                                    || faults.hasLookupFault(time - Checker.SETTLE_MILLIS, time)),
-                            () -> probe + ", although it could reach all members");
+                            hasBeenReady
+                                    ? exemptions.progress.forUnreadiness(life, time)
+                                    : Exemptions.Reason.CUT_OFF.when(faults.isTouched(life, since, time)
+                                            || faults.hasLookupFault(time - Checker.SETTLE_MILLIS, time)),
+                            () -> probe + ", although no fault kept it from serving");
                 }
             }
         }

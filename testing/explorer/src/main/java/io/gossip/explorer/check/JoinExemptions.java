@@ -67,7 +67,18 @@ final class JoinExemptions {
         return !one.equals(other)
                 && one.meeting(other) + MEETING_MILLIS > time
                 && !isIntroduced(one, other)
-                && !isIntroduced(other, one);
+                && !isIntroduced(other, one)
+                && !mustHaveMet(one, other, time);
+    }
+
+    /** Two members that fail to meet are not excused if the seed nodes of the later one led to the other, over a working link. */
+    private boolean mustHaveMet(Life one, Life other, double time) {
+        Life later = one.started > other.started ? one : other;
+        return Math.max(one.ready, other.ready) + MEETING_MILLIS <= time
+                && Math.min(one.leaving, other.leaving) > time
+                && (history.isOrdinary || !history.seedAddresses.isEmpty())
+                && canFind(later, later.equals(one) ? other : one, time)
+                && faults.areConnected(one, other, later.started, time);
     }
 
     /** {@return whether the seed nodes of one member lead to another} */

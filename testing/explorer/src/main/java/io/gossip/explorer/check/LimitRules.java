@@ -16,6 +16,8 @@ final class LimitRules {
             verdict.check(
                     burst.applied() <= burst.accepted() + burst.unknown(),
                     () -> "A rejected write had an effect: " + burst);
+            verdict.check(burst.accepted() > 0, () -> "No write was accepted: " + burst);
+            verdict.check(burst.unknown() == 0, () -> "A write failed with another exception: " + burst);
             verdict.check(burst.hasRecovered(), () -> "Writes still failed below the limit: " + burst);
         }
         return verdict;

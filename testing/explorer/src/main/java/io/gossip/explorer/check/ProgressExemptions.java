@@ -78,12 +78,34 @@ final class ProgressExemptions {
         return Reason.CUT_OFF.when(!hasPeer && isCutOff(life, from, to));
     }
 
-    /** A sender may not know yet that a consumer has crashed, or has left behind a broken link. */
+    /** {@return why a member that has been ready may fail readiness} A fault at a peer counts only once that peer is back with writes that it missed. */
+    @Nullable
+    Reason forUnreadiness(Life life, double time) {
+        if (faults.hasResumed(life, time - CATCH_UP_MILLIS, time) && isCutOff(life, time, time)) {
+            return Reason.RESUMED;
+        }
+        return Reason.CUT_OFF.when(faults.isVictim(life, time)
+                || history.operations.stream()
+                        .anyMatch(write -> write.returned <= time
+                                && write.missedBy.contains(life)
+                                && faults.isBroken(
+                                        life,
+                                        write.life,
+                                        time,
+                                        time,
+                                        fault -> fault.overlaps(write.invoked, write.returned)
+                                                && (fault.to() <= time || Faults.impairsPeerPort(fault)))));
+    }
+
+    /** A sender may not know yet that a consumer has crashed, or has left behind a broken link to it or to the member that tells it of the consumer. */
     private boolean isOutOfReach(Life sender, Life owner, double from, double to) {
         return faults.isBroken(sender, owner, from, to, fault -> true)
                 || (owner.ended <= to
                         && owner.ended >= from - SETTLE_MILLIS
-                        && (owner.hasCrashed() || !faults.areConnected(sender, owner, owner.leaving, from)));
+                        && (owner.hasCrashed()
+                                || !faults.areConnected(sender, owner, owner.leaving, from)
+                                || (sender.meeting(owner) > owner.ended
+                                        && faults.isTouched(owner, owner.leaving, owner.ended))));
     }
 
     private boolean isCutOff(Life life, double from, double to) {

@@ -46,7 +46,8 @@ final class ProgressRules {
                 ? recovery.healed()
                 : History.NEVER; // reported once
         for (Operation operation : history.operations) {
-            if (operation.returned < Math.min(until, operation.life.leaving)) {
+            if (operation.returned
+                    < Math.min(until, isAwaitedByStop(operation) ? History.NEVER : operation.life.leaving)) {
                 verdict.judge(
                         operation,
                         operation.hasSucceeded(),
@@ -68,6 +69,11 @@ final class ProgressRules {
             }
         }
         return verdict;
+    }
+
+    /** Clients do not call a stopping member, so such an operation comes from the {@code stop()} of a verticle. */
+    private static boolean isAwaitedByStop(Operation operation) {
+        return operation.invoked > operation.life.leaving && !operation.life.closesNodeFirst;
     }
 
     static Verdict checkRecovery(History history, Exemptions exemptions) {

@@ -51,7 +51,11 @@ final class SessionExemptions {
         double from = time - SETTLE_MILLIS;
         Reason reason = null;
         for (Life other : history.lives) {
-            if (other.equals(life) || !other.runsWithin(Math.max(from, write.invoked), time)) {
+            // Another member that has missed the write matters only as a relay, if the writer cannot be asked.
+            boolean isNeedless = write.missedBy.contains(other)
+                    && write.life.leaving > time
+                    && faults.areConnected(life, write.life, time, time);
+            if (other.equals(life) || isNeedless || !other.runsWithin(Math.max(from, write.invoked), time)) {
                 continue;
             }
             if (!faults.areConnected(life, other, time, time)) {
@@ -103,9 +107,9 @@ final class SessionExemptions {
                 : Reason.HEIR_UNREACHABLE.when(heirs.stream().noneMatch(heir -> {
                     boolean isKnown = leaver.meeting(heir) <= leaver.leaving;
                     return ((isKnown || joins.canFind(leaver, heir, leaver.ended))
-                                    && faults.areConnected(leaver, heir, leaver.leaving, leaver.ended))
+                                    && faults.canTransfer(leaver, heir, leaver.leaving, leaver.ended))
                             || (isKnown
-                                    && faults.areConnected(
+                                    && faults.canTransfer(
                                             leaver,
                                             heir,
                                             limit - Faults.RECONNECT_MILLIS,
@@ -113,10 +117,10 @@ final class SessionExemptions {
                 }));
     }
 
-    /** {@return why an earlier one of the writes to a session may win against a later one} */
+    /** {@return why an earlier one of the writes to a session may have won against a later one by a time} */
     @Nullable
-    Reason forReordering(Operation earlier, Operation write, List<Operation> writes) {
-        if (write.argument == null && isForgotten(write)) {
+    Reason forReordering(Operation earlier, Operation write, List<Operation> writes, double time) {
+        if (write.argument == null && time >= write.invoked + TOMBSTONE_MILLIS && isForgotten(write)) {
             return Reason.UNKNOWN_WRITER;
         }
         double stamp = write.invoked - faults.clockErrorMillis(write.life, -1, write.invoked, write.returned);
@@ -141,9 +145,7 @@ final class SessionExemptions {
     /** {@return whether, when its tombstone ended, those who had a removal had met others, but never a member that had missed it} */
     private boolean isForgotten(Operation removal) {
         double end = removal.invoked + TOMBSTONE_MILLIS;
-        if (end > history.ended) {
-            return false;
-        }
+
         List<Life> running =
                 history.lives.stream().filter(life -> life.runsWithin(end, end)).toList();
         return running.stream()

@@ -57,7 +57,7 @@ final class SessionRules {
             // An earlier write that has won can be lost in turn.
             if (reason == null
                     && (isRight || isRead.test(earlier) || exemptions.forLoss(earlier, read.returned) != null)) {
-                reason = exemptions.forReordering(earlier, write, writes);
+                reason = exemptions.forReordering(earlier, write, writes, read.returned);
             }
         }
         if (read.result != null && writes.stream().noneMatch(isRead)) {
@@ -83,9 +83,7 @@ final class SessionRules {
                         Reason reason = exemptions.sessions.forMiss(write, life);
                         for (Operation earlier : writes.subList(0, writes.indexOf(write))) {
                             if (reason == null) {
-                                reason = Reason.WRONG_CLOCK.when(
-                                        exemptions.sessions.forReordering(earlier, write, writes)
-                                                == Reason.WRONG_CLOCK);
+                                reason = exemptions.sessions.forReordering(earlier, write, writes, write.invoked);
                             }
                         }
                         verdict.judge(

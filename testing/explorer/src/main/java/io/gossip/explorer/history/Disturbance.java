@@ -11,7 +11,10 @@ public final class Disturbance {
     private final double from;
     private double to;
 
-    /** @param addresses those of the hosts of the members that the step names */
+    /** For a dropped connection: whether it carried the event bus. */
+    public boolean isBusConnection;
+
+    /** @param addresses those of the hosts of the members that the step names, or of both ends of a connection */
     public Disturbance(Step step, Set<String> addresses, double from) {
         this.step = step;
         this.addresses = addresses;

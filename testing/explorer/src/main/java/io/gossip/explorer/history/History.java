@@ -95,6 +95,9 @@ public final class History {
     /** Whether the scenario is one that a well-run cluster must survive with its consistent data and a single group. */
     public boolean isOrdinary;
 
+    /** Whether the members of an ordinary scenario did not pass readiness after a fault, so that the later stops were skipped. */
+    public boolean hasStalled;
+
     public @Nullable Recovery recovery;
 
     /** When the run ended. */

@@ -13,6 +13,9 @@ public final class Hold {
     /** When it released the lock, was told of the loss, or had its singleton stopped. */
     public double released = History.NEVER;
 
+    /** When the {@code stop()} of its singleton began. */
+    public double stopping = History.NEVER;
+
     /** The Raft group that granted it; null if that is not certain. */
     public @Nullable String group;
 

@@ -40,6 +40,9 @@ public final class Life {
     /** Whether it logged, while it stopped, that entries may be lost. */
     public boolean hasReportedLoss;
 
+    /** Whether its application closed the node before its verticles stopped. */
+    public boolean closesNodeFirst;
+
     /** Whether it has taken or installed a Raft snapshot. */
     public boolean hasSnapshot;
 

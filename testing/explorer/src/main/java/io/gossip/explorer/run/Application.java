@@ -44,6 +44,9 @@ final class Application {
     /** Longer than the lease, so that a holder in a partition has to be told of its loss. */
     private static final long LONG_HOLD_MILLIS = 10_000;
 
+    /** Well within the stop margin of the shortest lease. */
+    private static final long STOP_MILLIS = 100;
+
     static final String LOCK = "lock";
     static final String SINGLETON = "singleton";
 
@@ -60,6 +63,7 @@ final class Application {
     private int pending;
     private boolean wasLeader;
     private boolean isNodeClosed;
+    private boolean stopsSlowly;
     private Supplier<Future<?>> lastWork = Future::succeededFuture;
 
     Application(Member member, Life life, History history, DoubleSupplier clock, SplittableRandom random) {
@@ -103,12 +107,14 @@ final class Application {
         passedReadiness.tryComplete();
     }
 
-    /** Sets the work that a verticle waits for when it stops. */
+    /** Sets the work that a verticle waits for when it stops, and makes the stop of the singleton take time too. */
     void onStop(Supplier<Future<?>> work) {
         lastWork = work;
+        stopsSlowly = true;
     }
 
     Future<Void> closeNode() {
+        life.closesNodeFirst = true;
         return member.call(vertx -> Objects.requireNonNull(member.node()).close())
                 .onComplete(closed -> isNodeClosed = true);
     }
@@ -170,8 +176,10 @@ final class Application {
 
         @Override
         public Future<?> stop() {
-            release(Objects.requireNonNull(hold));
-            return Future.succeededFuture();
+            Hold held = Objects.requireNonNull(hold);
+            held.stopping = clock.getAsDouble();
+            Future<Void> work = stopsSlowly ? vertx.timer(STOP_MILLIS) : Future.succeededFuture();
+            return work.onComplete(done -> release(held));
         }
     }
 

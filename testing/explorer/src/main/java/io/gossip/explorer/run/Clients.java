@@ -11,6 +11,7 @@ import io.gossip.explorer.scenario.Trait;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -32,6 +33,9 @@ final class Clients {
     private static final int OTHER_LOCKS = 2;
     private static final int RECENT_SESSIONS = 10;
     private static final int OPERATIONS_PER_KEY = 12;
+
+    /** This many sessions fit into {@linkplain Trait#SMALL_LIMITS small limits}. Further logins renew one of them. */
+    private static final int MAX_SMALL_SESSIONS = 2_100;
 
     /** A member that answers nothing gets no more requests than this. */
     private static final int MAX_PENDING = 32;
@@ -59,6 +63,7 @@ final class Clients {
     private final List<Session> sessions = new ArrayList<>();
     private final CopyTracker copies;
     private final boolean isFull;
+    private final boolean hasSmallLimits;
     private final Prober prober;
     private final BusClients bus;
     private final List<CacheClients> caches = new ArrayList<>();
@@ -83,6 +88,7 @@ final class Clients {
         this.history = history;
         this.random = simulation.random("clients");
         this.prober = prober;
+        this.hasSmallLimits = scenario.has(Trait.SMALL_LIMITS);
         this.hasConsistentData = scenario.hasConsistentData();
         this.isFull = scenario.has(Trait.FULL_WORKLOAD);
         this.bus = new BusClients(cluster, history, random);
@@ -232,6 +238,16 @@ final class Clients {
     }
 
     Future<Operation> logIn(Application application) {
+        if (hasSmallLimits
+                && sessions.stream().filter(session -> !session.isLoggedOut).count() >= MAX_SMALL_SESSIONS) {
+            return use(
+                    sessions.stream()
+                            .filter(session -> !session.isLoggedOut && !session.isWaiting)
+                            .min(Comparator.comparingInt(session -> session.writes.size()))
+                            .orElseThrow(),
+                    application,
+                    Kind.SESSION_PUT);
+        }
         Session session = new Session("session-" + sessions.size());
         sessions.add(session);
         return use(session, application, Kind.SESSION_PUT);

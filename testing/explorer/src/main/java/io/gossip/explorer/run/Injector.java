@@ -176,9 +176,9 @@ final class Injector {
         if (open.isEmpty()) {
             return false;
         }
-        open.get(Math.floorMod(step.amount(), open.size())).reset();
-        Step timed = new Step(Action.DROP_CONNECTION, step.target(), step.amount(), RECONNECT_MILLIS);
-        history.disturbances.add(new Disturbance(timed, cluster.addresses(step), cluster.now()));
+        Connection connection = open.get(Math.floorMod(step.amount(), open.size()));
+        record(step, connection, RECONNECT_MILLIS);
+        connection.reset();
         return true;
     }
 
@@ -209,10 +209,15 @@ final class Injector {
         Connection.Direction[] directions = Connection.Direction.values();
         Connection connection = open.get(Math.floorMod(step.amount() / directions.length, open.size()));
         connection.drop(directions[Math.floorMod(step.amount(), directions.length)]);
-        long millis = connection.leadsTo(Port.BUS) ? BUS_REPAIR_MILLIS : PEER_REPAIR_MILLIS;
-        Step timed = new Step(step.action(), step.target(), step.amount(), millis);
-        history.disturbances.add(new Disturbance(timed, cluster.addresses(step), cluster.now()));
+        record(step, connection, connection.leadsTo(Port.BUS) ? BUS_REPAIR_MILLIS : PEER_REPAIR_MILLIS);
         return true;
+    }
+
+    private void record(Step step, Connection lost, long repairMillis) {
+        Step timed = new Step(Action.DROP_CONNECTION, step.target(), step.amount(), repairMillis);
+        Disturbance fault = new Disturbance(timed, Set.copyOf(lost.addresses()), cluster.now());
+        fault.isBusConnection = lost.leadsTo(Port.BUS);
+        history.disturbances.add(fault);
     }
 
     private void await(Future<?> future) {

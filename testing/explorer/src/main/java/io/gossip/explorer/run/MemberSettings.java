@@ -47,7 +47,7 @@ final class MemberSettings {
         return options;
     }
 
-    /** {@return a member's limit for each kind of map, with {@link Trait#SMALL_LIMITS}} The sessions of the longest scenario fit. */
+    /** {@return a member's limit for each kind of map, with {@link Trait#SMALL_LIMITS}}  */
     static long smallLimit(int member) {
         return 3 * MIB + member % 3 * MIB / 2;
     }

@@ -32,8 +32,6 @@ final class Platform {
     /** The number of members before a crash whose replacement has not become ready yet; otherwise 0. */
     private int sizeBeforeCrash;
 
-    private boolean hasStalled;
-
     Platform(Simulation simulation, Cluster cluster, Prober prober, History history, int size) {
         this.simulation = simulation;
         this.cluster = cluster;
@@ -74,12 +72,12 @@ final class Platform {
     private boolean await(BooleanSupplier condition) {
         double deadline = cluster.now() + STALL_MILLIS;
         restartFailed();
-        while (!hasStalled && !condition.getAsBoolean()) {
+        while (!history.hasStalled && !condition.getAsBoolean()) {
             simulation.sleep(POLL);
             restartFailed();
-            hasStalled = cluster.now() > deadline;
+            history.hasStalled = cluster.now() > deadline;
         }
-        return !hasStalled;
+        return !history.hasStalled;
     }
 
     private void restartFailed() {

@@ -467,6 +467,14 @@ class CheckerTest {
     }
 
     @Test
+    void aSingletonRunsUntilItsStopHasEnded() {
+        hold(one, 1, 50, 60).stopping = 59_000;
+        hold(two, 2, 59.5, 70);
+
+        assertFails(Checker.EXCLUSION);
+    }
+
+    @Test
     void fencingTokensGrow() {
         hold(one, 2, 50, 51);
         hold(two, 2, 52, 53);
@@ -525,6 +533,36 @@ class CheckerTest {
     }
 
     @Test
+    void aCutBetweenTwoFollowersLeavesAMajority() {
+        fail(one, 51, MAP_GET, null);
+        disturb(Action.CUT, 2, 3, 45, 20);
+
+        assertFails(Checker.AVAILABILITY);
+    }
+
+    @Test
+    void aWriteInAStopSucceedsUnlessTheNodeWasClosedFirst() {
+        one.leaving = 50_000;
+        fail(one, 51, SESSION_PUT, "value");
+        succeed(two, 52, SESSION_GET, null, null);
+        assertFails(Checker.AVAILABILITY);
+
+        one.closesNodeFirst = true;
+        assertPasses(Checker.AVAILABILITY);
+    }
+
+    @Test
+    void aSlightLossOfPacketsHidesNoHeir() {
+        end(one, 60, Ending.STOPPED);
+        one.hasReportedLoss = true;
+        disturb(Action.LOSE, 1, 5, 45, 60);
+        assertFails(Checker.AVAILABILITY);
+
+        disturb(Action.LOSE, 1, 40, 45, 60);
+        assertExcused(Checker.AVAILABILITY, Reason.HEIR_UNREACHABLE);
+    }
+
+    @Test
     void aKeyChangesItsOwnerOnlyWithTheMembers() {
         request("a", 50, two);
         request("b", 60, three);
@@ -575,6 +613,7 @@ class CheckerTest {
     void aSilentLeaderMustBeReplacedButASlowOneNeedNot() {
         fail(two, 51, MAP_GET, null);
         disturb(Action.PAUSE, 1, 0, 45, 20);
+        disturb(Action.BLOCK_GOSSIP, 1, 0, 45, 20);
         assertFails(Checker.AVAILABILITY);
 
         disturb(Action.LOSE, 1, 30, 45, 20);

@@ -110,6 +110,25 @@ class WorkloadRulesTest {
         assertBreaks(Checker.HEALTH_UP, () -> probe(270, false, true, "start_held"));
     }
 
+    @Test
+    void thePeerOfAnIsolatedMemberStaysReady() {
+        disturb(Action.ISOLATE);
+        assertBreaks(
+                Checker.HEALTH_UP,
+                () -> history.probes.add(new Probe(two, 150_000, false, false, true, List.of("missing_data"))));
+    }
+
+    @Test
+    void aLostQuorumTakesNoMemberOutOfService() {
+        disturb(Action.ISOLATE);
+        assertBreaks(Checker.HEALTH_UP, () -> probe(150, false, true, "group_unavailable"));
+    }
+
+    @Test
+    void aRolloutGoesOnAfterItsFault() {
+        assertBreaks(Checker.HEALTH_UP, () -> history.hasStalled = true);
+    }
+
     private Subscription subscribe() {
         Subscription consumer = new Subscription(two, "news");
         consumer.registered = 50_000;
@@ -174,11 +193,19 @@ class WorkloadRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"11, 11, true", "10, 9, true", "9, 10, true", "10, 10, false"})
-    void exactlyTheAcceptedWritesFillALimit(int accepted, int applied, boolean hasRecovered) {
-        history.bursts.add(new Burst("full", 10, 9, 1, 10, true));
+    @CsvSource({
+        "11, 0, 11, true",
+        "10, 0, 9, true",
+        "9, 0, 10, true",
+        "10, 0, 10, false",
+        "0, 0, 0, true",
+        "9, 1, 9, true"
+    })
+    void exactlyTheAcceptedWritesFillALimit(int accepted, int unknown, int applied, boolean hasRecovered) {
+        history.bursts.add(new Burst("full", 10, 9, 0, 9, true));
         assertBreaks(
-                Checker.LIMITS, () -> history.bursts.add(new Burst("full", 10, accepted, 0, applied, hasRecovered)));
+                Checker.LIMITS,
+                () -> history.bursts.add(new Burst("full", 10, accepted, unknown, applied, hasRecovered)));
     }
 
     private Operation call(
