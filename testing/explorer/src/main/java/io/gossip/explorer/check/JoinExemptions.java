@@ -83,6 +83,9 @@ final class JoinExemptions {
 
     /** {@return whether the seed nodes of one member lead to another} */
     boolean canFind(Life seeker, Life other, double time) {
+        if (history.plainSeed != null) {
+            return !faults.areSeparated(seeker, history.plainSeed, time, time);
+        }
         return history.seedAddresses.isEmpty()
                 ? !faults.hasLookupFault(Math.min(seeker.started, other.started), time)
                 : history.seedAddresses.contains(other.address);

@@ -7,6 +7,7 @@ import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Operation;
+import io.gossip.explorer.scenario.Action;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -43,7 +44,24 @@ final class SessionExemptions {
     /** {@return why a read may be stale} Its member must have missed that very write. */
     @Nullable
     Reason forStaleRead(Operation write, Operation read) {
-        return write.missedBy.contains(read.life) ? forLag(write, read.life, read.invoked) : null;
+        return write.missedBy.contains(read.life) && !mustCatchUpFirst(write, read)
+                ? forLag(write, read.life, read.invoked)
+                : null;
+    }
+
+    /** A member that resumes delays its reads until it has what the members that it knew and reaches wrote during its pause. */
+    private boolean mustCatchUpFirst(Operation write, Operation read) {
+        return faults.frozenMillis(List.of(read.life), Action::freezes, write.invoked, write.returned, 0) > 0
+                && read.life.meeting(write.life) <= write.invoked
+                && !joins.areStrangers(read.life, write.life, write.invoked)
+                && write.life.serves(write.invoked, read.returned)
+                && !faults.isBroken(
+                        read.life,
+                        write.life,
+                        write.invoked,
+                        read.returned,
+                        fault -> Faults.hitsData(fault)
+                                && !(fault.step().action().freezes() && fault.hits(read.life)));
     }
 
     /** {@return why a member that has missed a write need not have caught up by a time} */

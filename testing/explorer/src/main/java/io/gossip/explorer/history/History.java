@@ -90,6 +90,9 @@ public final class History {
     /** The members' addresses that are literal seed nodes. */
     public final List<String> seedAddresses = new ArrayList<>();
 
+    /** The plain node that is the only seed node; null if there is none. It is not among the {@link #lives}. */
+    public @Nullable Life plainSeed;
+
     public final List<Bug> bugs = new ArrayList<>();
 
     /** Whether the scenario is one that a well-run cluster must survive with its consistent data and a single group. */

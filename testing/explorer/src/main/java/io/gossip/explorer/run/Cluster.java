@@ -69,6 +69,7 @@ final class Cluster {
         }
         if (scenario.seeds() == Seeds.PLAIN_NODE) {
             options.addSeedNode(host(0).gossipAddress());
+            history.plainSeed = new Life(0, "m0", host(0).address(), now());
             simulation.await(host(0).startNode(MemberSettings.apply(scenario, 0, 1, options))
                     .ready());
         }

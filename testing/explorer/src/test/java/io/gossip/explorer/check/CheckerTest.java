@@ -475,6 +475,15 @@ class CheckerTest {
     }
 
     @Test
+    void aMembersOwnPauseExcusesNoStaleRead() {
+        succeed(one, 50, SESSION_PUT, "value", null).missedBy.add(two);
+        disturb(Action.PAUSE, 2, 0, 45, 10);
+        succeed(two, 55.1, SESSION_GET, null, null);
+
+        assertFails(Checker.DURABILITY);
+    }
+
+    @Test
     void fencingTokensGrow() {
         hold(one, 2, 50, 51);
         hold(two, 2, 52, 53);
