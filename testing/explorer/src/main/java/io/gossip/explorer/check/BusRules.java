@@ -68,7 +68,8 @@ final class BusRules {
     /** {@return why a message may be lost if the sender chooses a consumer} */
     private static @Nullable Reason forChoice(BusMessage message, Subscription consumer, Exemptions exemptions) {
         Life life = consumer.life;
-        if (!life.runsWithin(message.sent - Checker.SETTLE_MILLIS, message.sent + TRANSIT_MILLIS)) {
+        if (message.knownCrashes.contains(life)
+                || !life.runsWithin(message.sent - Checker.SETTLE_MILLIS, message.sent + TRANSIT_MILLIS)) {
             return null;
         }
         boolean isKnownToBeGone = consumer.unregistered <= message.sent

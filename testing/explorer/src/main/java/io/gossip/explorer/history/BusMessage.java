@@ -19,6 +19,9 @@ public final class BusMessage {
     public final double sent;
     public final List<Subscription> receivers = new ArrayList<>();
 
+    /** The crashed processes that the sender's cluster manager no longer listed. */
+    public final List<Life> knownCrashes = new ArrayList<>();
+
     /** Whether a request got the reply that belongs to it. */
     public boolean isAnswered;
 

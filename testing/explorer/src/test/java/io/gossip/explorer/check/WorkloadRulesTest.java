@@ -153,6 +153,17 @@ class WorkloadRulesTest {
         assertBreaks(Checker.EVENT_BUS, () -> send(mode, 50));
     }
 
+    @Test
+    void aCrashExcusesALostMessageOnlyUntilTheSenderKnowsOfIt() {
+        subscribe();
+        Life crashed = start(3);
+        history.subscriptions.add(new Subscription(crashed, "news"));
+        crashed.end(59_000, Life.Ending.CRASHED);
+        send(Mode.SEND, 60);
+        assertBreaks(
+                Checker.EVENT_BUS, () -> history.messages.get(0).knownCrashes.add(crashed));
+    }
+
     @ParameterizedTest
     @EnumSource
     void noFaultExcusesADuplicate(Mode mode) {
