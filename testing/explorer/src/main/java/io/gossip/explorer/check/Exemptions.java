@@ -48,6 +48,8 @@ public final class Exemptions {
         NO_COPY_SURVIVED,
         /** The founders of a group could not reach the earlier one, and had waited as long as their settings ask. */
         FORCED_BOOTSTRAP,
+        /** The configured seed addresses led to no member of the earlier group, whose members could not reach the founder either. */
+        SEEDS_MISLED,
         /** The founder had {@code quorum-recovery=available}, and no working group. */
         FORCED_RECOVERY,
         /** An operator restarted the group. {@link Checker#RECOVERY} judges whether that should have been needed. */

@@ -256,8 +256,16 @@ final class Groups {
                         || (founder.meeting(keeper) > time
                                 && !joins.canFind(founder, keeper, time)
                                 && !history.seedAddresses.contains(founder.address)));
-        return Reason.FORCED_BOOTSTRAP.when(
-                isHidden && group.votersAt(time).all().stream().anyMatch(voter -> mayForceBootstrap(voter, time)));
+        if (!isHidden) {
+            return null;
+        }
+        if (group.votersAt(time).all().stream().anyMatch(voter -> mayForceBootstrap(voter, time))) {
+            return Reason.FORCED_BOOTSTRAP;
+        }
+        return Reason.SEEDS_MISLED.when(!history.seedAddresses.isEmpty()
+                && keepers.stream()
+                        .noneMatch(keeper ->
+                                history.seedAddresses.contains(keeper.address) || founder.meeting(keeper) < time));
     }
 
     private boolean mayForceBootstrap(Life life, double time) {

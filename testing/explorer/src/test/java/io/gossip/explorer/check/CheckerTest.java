@@ -445,7 +445,7 @@ class CheckerTest {
         checkers.forEach(this::assertFails);
 
         history.seedAddresses.add(founder.address);
-        checkers.forEach(this::assertFails);
+        checkers.forEach(checker -> assertExcused(checker, Reason.SEEDS_MISLED));
 
         history.seedAddresses.add(one.address);
         checkers.forEach(this::assertFails);
