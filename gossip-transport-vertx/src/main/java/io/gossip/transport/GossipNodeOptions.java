@@ -1115,6 +1115,23 @@ public class GossipNodeOptions {
         return set(MAX_CONSISTENT_BYTES, value);
     }
 
+    /** {@return the directory of this member's consistent data, or null if that data is kept in memory} */
+    public @Nullable String getConsistentDataDir() {
+        return values.find(CONSISTENT_DATA_DIR);
+    }
+
+    /**
+     * Sets the directory in which this member stores locks, counters and consistent maps. If every member that can vote has
+     * one, an acknowledged operation is on the disks of a majority of the voters. It needs {@code gossip-persistence}.
+     * The start fails without {@linkplain #setExpectedMembers expected members}, and with {@link QuorumRecovery#AVAILABLE}.
+     *
+     * @param value a directory that no other member uses, which is created if it is missing; null (the default) for none
+     * @return these options
+     */
+    public GossipNodeOptions setConsistentDataDir(@Nullable String value) {
+        return set(CONSISTENT_DATA_DIR, value);
+    }
+
     /** {@return whether SYN-ACK and ACK messages are accepted only from recently contacted addresses} */
     public boolean isSolicitedAnswersOnly() {
         return values.get(SOLICITED_ANSWERS_ONLY);
@@ -1151,6 +1168,21 @@ public class GossipNodeOptions {
                 getSecretFile() != null || !values.isSet(PLAIN),
                 "plain",
                 "needs a secretFile, because without one no traffic is encrypted; set secret-file, or remove plain");
+    }
+
+    /** Rejects a directory that would not make the consistent data durable. */
+    void checkDurability() {
+        if (getConsistentDataDir() != null) {
+            OptionException.unless(
+                    getExpectedMembers() != null,
+                    "consistentDataDir",
+                    "needs expectedMembers, because without it there is no consistent data; set expected-members");
+            OptionException.unless(
+                    getQuorumRecovery() != QuorumRecovery.AVAILABLE,
+                    "consistentDataDir",
+                    "cannot be combined with quorum-recovery=available, because the first members to start could"
+                            + " replace the stored data with an empty group; remove quorum-recovery");
+        }
     }
 
     /** {@return all options that have a value, in the form that the JSON constructor reads} */

@@ -550,6 +550,17 @@ public final class NodeOptionTable {
                             + "limit needs more heap on every member that can become a voter, and makes snapshot transfers longer.")
             .fixed();
 
+    static final Option<String> CONSISTENT_DATA_DIR = OPTIONS.define(
+                    CONSISTENT_DATA, "consistentDataDir", PathType.DIRECTORY)
+            .scopes(VERTICLE, CLUSTER_MANAGER)
+            .defaultText("none; they are kept in memory")
+            .description("The directory in which this member stores locks, counters and consistent maps,"
+                    + " so that they survive a restart of all members.")
+            .guidance("Set it on every member that can vote, each with a directory of its own. It needs"
+                    + " `expected-members` and the dependency `gossip-persistence`, and cannot be combined with"
+                    + " `quorum-recovery=available`.")
+            .fixed();
+
     static final Option<Boolean> SOLICITED_ANSWERS_ONLY = OPTIONS.define(SECURITY, "solicitedAnswersOnly", Form.truth())
             .defaultValue(DEFAULT_SOLICITED_ANSWERS_ONLY)
             .description(

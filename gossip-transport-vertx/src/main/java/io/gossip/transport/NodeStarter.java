@@ -124,6 +124,7 @@ final class NodeStarter {
         ZstdAvailability.requireAvailable();
         NodeAddressSelector.check(options);
         options.checkPlaintextPolicy();
+        options.checkDurability();
         return SetupCheck.warnings(context, options, transport, addressHints.isClusterManager())
                 .compose(warnings -> {
                     Logger setup = VertxAwareLoggerFactory.of(SetupCheck.class); // can be turned off alone

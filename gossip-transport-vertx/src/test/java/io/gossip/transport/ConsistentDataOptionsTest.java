@@ -56,6 +56,20 @@ class ConsistentDataOptionsTest {
     }
 
     @Test
+    void aDirectoryNeedsExpectedMembersAndSafeRecovery() {
+        GossipNodeOptions options = ofVariable("GOSSIP_CONSISTENT_DATA_DIR", "data");
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(options::checkDurability)
+                .withMessageContaining("expected-members");
+        options.setExpectedMembers(3).checkDurability();
+        options.setQuorumRecovery(QuorumRecovery.AVAILABLE);
+        assertThatIllegalArgumentException()
+                .isThrownBy(options::checkDurability)
+                .withMessageContaining("quorum-recovery");
+    }
+
+    @Test
     void anEmptyZoneIsUnset() {
         assertThat(ofVariable("GOSSIP_ZONE", "").getZone()).isNull();
         assertThat(new GossipNodeOptions().setZone("a").setZone("").getZone()).isNull();

@@ -84,6 +84,7 @@ class GossipNodeOptionsTest {
             .put("quorumRecovery", "available")
             .put("quorumRecoveryTimeoutMillis", 23_000L)
             .put("maxConsistentBytes", 4_000_000L)
+            .put("consistentDataDir", "data")
             .put("solicitedAnswersOnly", true)
             .put("randomSeed", -3L)
             .put("seedRefreshMillis", 19L);

@@ -38,6 +38,7 @@ class ReconfigureTest {
              "peerPort":9,"silenceTimeoutMillis":9000,"busPort":9,"maxBusQueueBytes":5000000,"localDiscovery":false,
              "adminAddress":"10.7.0.1:9","adminReadTokenFile":"read","adminWriteTokenFile":"write","startHold":"off",
              "zone":"a","lockLeaseMillis":9000,"bootstrapTimeoutMillis":"never","quorumRecovery":"available",
+             "consistentDataDir":"data",
              "quorumRecoveryTimeoutMillis":9000,"singletonMaxBlockedTimeMillis":9000,"maxConsistentBytes":3000000,
              "trustedSigners":["bc44cbbd6d2e5db0db5d7b7852e7deb8338c208e345489cb88394ac4bb7a91d5"]}
             """;
