@@ -24,6 +24,7 @@ module io.gossip.transport {
             io.gossip.consistent,
             io.gossip.eventbus,
             io.gossip.messaging,
+            io.gossip.persistence,
             io.gossip.web;
     exports io.gossip.transport.internal.logging to
             io.gossip.cluster,

@@ -3,6 +3,7 @@ package io.gossip.junit.internal.vertx;
 
 import io.gossip.junit.internal.kernel.Machine;
 import io.gossip.junit.internal.kernel.UdpSocket;
+import io.gossip.transport.internal.environment.Disk;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.HostRoutingTable;
 import io.gossip.transport.internal.environment.PortProbeDatagram;
@@ -68,6 +69,11 @@ final class VirtualEnvironment implements Environment, HostRoutingTable {
     @Override
     public ProcessSettings settings() {
         return settings;
+    }
+
+    @Override
+    public Disk disk() {
+        throw new UnsupportedOperationException("A simulated host has no disk");
     }
 
     @Override

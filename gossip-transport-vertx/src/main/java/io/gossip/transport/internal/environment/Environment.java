@@ -52,6 +52,9 @@ public interface Environment {
     /** {@return the environment variables and system properties; the same object on every call} */
     ProcessSettings settings();
 
+    /** {@return the files of the machine} What it creates is for the owner only. */
+    Disk disk();
+
     /**
      * Creates a pool of daemon threads, which are named {@code NAME-n} and end when they are idle.
      *

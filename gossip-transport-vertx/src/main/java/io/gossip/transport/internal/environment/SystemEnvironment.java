@@ -47,6 +47,11 @@ final class SystemEnvironment implements Environment {
     }
 
     @Override
+    public Disk disk() {
+        return SystemDisk.OWNER_ONLY;
+    }
+
+    @Override
     public Pool newPool(String name, int threads, int maxQueued) {
         return new SystemPool(name, threads, maxQueued);
     }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.persistence;
+package io.gossip.persistence.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,7 @@ import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
+import io.gossip.persistence.FileMemberStore;
 import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;

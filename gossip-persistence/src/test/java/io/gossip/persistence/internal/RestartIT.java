@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.persistence;
+package io.gossip.persistence.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.persistence;
+package io.gossip.persistence.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.persistence.FileMemberStore;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberRecord;
 import java.io.IOException;
@@ -67,8 +68,8 @@ class FileMemberStoreTest {
         store.close();
 
         assertThat(maxSize)
-                .isLessThan(FileMemberStore.COMPACTION_SLACK_BYTES + 2L * RecordLineCodec.write(batch).length)
-                .isGreaterThan(FileMemberStore.COMPACTION_SLACK_BYTES);
+                .isLessThan(MemberLog.COMPACTION_SLACK_BYTES + 2L * RecordLineCodec.write(batch).length)
+                .isGreaterThan(MemberLog.COMPACTION_SLACK_BYTES);
         assertThat(store().open().keys()).extracting(MemberMemory.Key::key).containsExactly("k", "last");
     }
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Tests of crash recovery, damaged logs and restarts. */
+/** The files of a data directory, on any disk. */
 @NullMarked
-package io.gossip.persistence;
+package io.gossip.persistence.internal;
 
 import org.jspecify.annotations.NullMarked;

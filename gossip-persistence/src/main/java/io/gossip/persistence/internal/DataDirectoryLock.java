@@ -1,67 +1,53 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.persistence;
+package io.gossip.persistence.internal;
 
+import io.gossip.transport.internal.environment.Disk;
+import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** An exclusive lock on a data directory, which keeps out other members in this process and in others. */
 final class DataDirectoryLock {
-    // On POSIX systems, a file lock belongs to the whole process, and closing any channel of the file releases it.
-    // Conflicts within the process must therefore be detected without opening the file.
-    private static final Set<Path> LOCKED_IN_THIS_PROCESS = ConcurrentHashMap.newKeySet();
-
+    private final Disk disk;
     private final Path directory;
-    private final Path realPath;
-    private FileChannel channel;
+    private Closeable held;
     private @Nullable Object lockKey;
     private @Nullable Object directoryKey;
 
-    private DataDirectoryLock(Path directory, Path realPath) throws IOException {
+    private DataDirectoryLock(Disk disk, Path directory) throws IOException {
+        this.disk = disk;
         this.directory = directory;
-        this.realPath = realPath;
-        this.channel = lock(directory);
+        this.held = lock();
         recordFileKeys();
     }
 
-    static DataDirectoryLock acquire(Path directory) throws IOException {
-        Path realPath = directory.toRealPath();
-        if (!LOCKED_IN_THIS_PROCESS.add(realPath)) {
-            throw inUse(directory, "in this process");
-        }
-        try {
-            return new DataDirectoryLock(directory, realPath);
-        } catch (IOException | RuntimeException | Error e) {
-            LOCKED_IN_THIS_PROCESS.remove(realPath);
-            throw e;
-        }
+    static DataDirectoryLock acquire(Disk disk, Path directory) throws IOException {
+        return new DataDirectoryLock(disk, directory);
     }
 
     /** Returns whether a member has used the directory before. The lock file is never deleted. */
-    static boolean wasUsedBefore(Path directory) {
-        return Files.exists(file(directory));
+    static boolean wasUsedBefore(Disk disk, Path directory) {
+        try {
+            return disk.exists(file(directory));
+        } catch (IOException e) {
+            return false; // locking fails too, and reports the cause
+        }
     }
 
-    private static FileChannel lock(Path directory) throws IOException {
-        FileChannel channel = FileChannel.open(file(directory), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    private Closeable lock() throws IOException {
         try {
-            if (channel.tryLock() != null) {
-                return channel;
+            Closeable lock = disk.tryLock(file(directory));
+            if (lock == null) {
+                throw inUse(directory, "in another process");
             }
-        } catch (IOException | RuntimeException | Error e) {
-            channel.close();
-            throw e;
+            return lock;
+        } catch (OverlappingFileLockException e) {
+            throw inUse(directory, "in this process");
         }
-        channel.close();
-        throw inUse(directory, "in another process");
     }
 
     private static Path file(Path directory) {
@@ -77,9 +63,10 @@ final class DataDirectoryLock {
      * Returns the key that distinguishes a file from others that had its name, or {@code null} if the file is missing
      * or the platform has no file keys (Windows).
      */
-    private static @Nullable Object key(Path path) {
+    private @Nullable Object key(Path path) {
         try {
-            return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+            Disk.Attributes found = disk.attributes(path);
+            return found == null ? null : found.key();
         } catch (IOException e) {
             return null;
         }
@@ -97,14 +84,14 @@ final class DataDirectoryLock {
             return;
         }
         if (verifyOrRecreateDirectory() && isLogUnchangedOrMissing.getAsBoolean()) {
-            FileChannel newChannel = lock(directory);
+            Closeable renewed = lock();
             if (isLogUnchangedOrMissing.getAsBoolean()) {
-                channel.close();
-                channel = newChannel;
+                held.close();
+                held = renewed;
                 recordFileKeys();
                 return;
             }
-            newChannel.close();
+            renewed.close();
         }
         throw new IOException("data directory " + directory
                 + " was replaced, or was used by another member, since this member opened it."
@@ -112,13 +99,13 @@ final class DataDirectoryLock {
     }
 
     private boolean verifyOrRecreateDirectory() {
-        if (Files.notExists(directory)) {
-            try {
-                DurableFileOperations.createDirectory(directory);
+        try {
+            if (!disk.exists(directory)) {
+                DurableFileOperations.createDirectory(disk, directory);
                 return true;
-            } catch (IOException e) {
-                return false; // its parent is missing too, or another process created it first
             }
+        } catch (IOException e) {
+            return false; // its parent is missing too, or another process created it first
         }
         return Objects.equals(directoryKey, key(directory));
     }
@@ -129,10 +116,6 @@ final class DataDirectoryLock {
     }
 
     void release() throws IOException {
-        try {
-            channel.close();
-        } finally {
-            LOCKED_IN_THIS_PROCESS.remove(realPath);
-        }
+        held.close();
     }
 }

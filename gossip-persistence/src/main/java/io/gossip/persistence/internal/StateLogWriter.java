@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.persistence;
+package io.gossip.persistence.internal;
 
+import io.gossip.transport.internal.environment.Disk;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * each write that the path still refers to the file as it was last written.
  */
 final class StateLogWriter {
+    private final Disk disk;
     private final Path path;
-    private @Nullable FileChannel channel;
+    private Disk.@Nullable File file;
     private @Nullable FileStamp lastWritten;
     private long compactedBytes;
 
@@ -27,38 +26,28 @@ final class StateLogWriter {
      * The attributes that identify a version of a file. Windows has no file keys and updates modification times late,
      * so only the size is used there.
      */
-    private record FileStamp(
-            @Nullable Object key, long bytes, @Nullable FileTime changed) {
-        static @Nullable FileStamp of(Path file) {
-            try {
-                BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
-                Object key = found.fileKey();
-                return new FileStamp(key, found.size(), key == null ? null : found.lastModifiedTime());
-            } catch (IOException e) {
-                return null; // missing or inaccessible
-            }
-        }
-    }
+    private record FileStamp(@Nullable Object key, long bytes, long modifiedNanos) {}
 
-    StateLogWriter(Path path) {
+    StateLogWriter(Disk disk, Path path) {
+        this.disk = disk;
         this.path = path;
     }
 
     /** Rewrites the log, replacing any file at its path. */
     void replace(DurableFileOperations.Content content) throws IOException {
         close();
-        channel = DurableFileOperations.replace(path, content);
-        compactedBytes = channel.size();
-        lastWritten = FileStamp.of(path);
+        file = DurableFileOperations.replace(disk, path, content);
+        compactedBytes = file.size();
+        lastWritten = stamp();
     }
 
     boolean isOpen() {
-        return channel != null;
+        return file != null;
     }
 
     /** Appends and flushes lines. Returns {@code false} if the file was changed externally and must be rewritten. */
     boolean append(byte[] lines) throws IOException {
-        FileChannel open = channel;
+        Disk.File open = file;
         FileStamp before = lastWritten;
         if (open == null || before == null || !isUnchanged()) {
             return false;
@@ -66,14 +55,26 @@ final class StateLogWriter {
         if (lines.length == 0) {
             return true;
         }
-        DurableFileOperations.append(open, lines);
-        FileStamp after = FileStamp.of(path);
+        open.write(ByteBuffer.wrap(lines), before.bytes);
+        open.force();
+        FileStamp after = stamp();
         lastWritten = after;
         return after != null && Objects.equals(after.key, before.key) && after.bytes == before.bytes + lines.length;
     }
 
+    private @Nullable FileStamp stamp() {
+        try {
+            Disk.Attributes found = disk.attributes(path);
+            return found == null
+                    ? null
+                    : new FileStamp(found.key(), found.size(), found.key() == null ? 0 : found.modifiedNanos());
+        } catch (IOException e) {
+            return null; // inaccessible
+        }
+    }
+
     private boolean isUnchanged() {
-        return lastWritten != null && lastWritten.equals(FileStamp.of(path));
+        return lastWritten != null && lastWritten.equals(stamp());
     }
 
     /**
@@ -81,7 +82,11 @@ final class StateLogWriter {
      * data.
      */
     boolean isUnchangedOrMissing() {
-        return Files.notExists(path) || isUnchanged();
+        try {
+            return !disk.exists(path) || isUnchanged();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Returns whether the file exceeds {@code factor} times its last compacted size, plus {@code slackBytes}. */
@@ -91,8 +96,8 @@ final class StateLogWriter {
 
     /** Closes the file, so that the next write rewrites it instead of appending to unknown content. */
     void close() throws IOException {
-        FileChannel open = channel;
-        channel = null;
+        Disk.File open = file;
+        file = null;
         if (open != null) {
             open.close();
         }

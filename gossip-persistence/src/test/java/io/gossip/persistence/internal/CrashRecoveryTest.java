@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.persistence;
+package io.gossip.persistence.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.persistence.FileMemberStore;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberRecord;
 import io.gossip.transport.store.MemoryImage;
