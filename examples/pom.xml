@@ -136,6 +136,7 @@
                     <include>io.gossip:gossip-eventbus</include>
                     <include>io.gossip:gossip-web</include>
                     <include>io.gossip:gossip-messaging</include>
+                    <include>io.gossip:gossip-persistence</include>
                     <include>io.gossip:gossip-consistent</include>
                     <include>io.gossip:gossip-cli</include>
                   </includes>

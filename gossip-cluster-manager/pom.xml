@@ -206,6 +206,7 @@
                     <include>io.gossip:gossip-config</include>
                     <include>io.gossip:gossip-transport-vertx</include>
                     <include>io.gossip:gossip-cluster-common</include>
+                    <include>io.gossip:gossip-persistence</include>
                     <include>io.gossip:gossip-consistent</include>
                   </includes>
                 </bannedDependencies>

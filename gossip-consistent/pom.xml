@@ -31,6 +31,12 @@
       <groupId>io.gossip</groupId>
       <artifactId>gossip-cluster-common</artifactId>
     </dependency>
+    <!-- The node finds it as a service, and locks consistent-data-dir with it. -->
+    <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-persistence</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
@@ -127,6 +133,7 @@
                     <include>io.gossip:gossip-core</include>
                     <include>io.gossip:gossip-config</include>
                     <include>io.gossip:gossip-transport-vertx</include>
+                    <include>io.gossip:gossip-persistence</include>
                     <include>io.gossip:gossip-cluster-common</include>
                   </includes>
                 </bannedDependencies>

@@ -5,4 +5,7 @@ module io.gossip.persistence {
     requires com.fasterxml.jackson.core;
 
     exports io.gossip.persistence;
+
+    provides io.gossip.transport.internal.persistence.MemberLogProvider with
+            io.gossip.persistence.internal.MemberLogs;
 }

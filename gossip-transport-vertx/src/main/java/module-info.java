@@ -42,6 +42,9 @@ module io.gossip.transport {
     exports io.gossip.transport.internal.peer to
             io.gossip.cluster,
             io.gossip.consistent;
+    exports io.gossip.transport.internal.persistence to
+            io.gossip.consistent,
+            io.gossip.persistence;
     exports io.gossip.transport.internal.security to
             io.gossip.cluster,
             io.gossip.messaging,
@@ -61,4 +64,6 @@ module io.gossip.transport {
             io.gossip.eventbus,
             io.gossip.messaging,
             io.gossip.web;
+
+    uses io.gossip.transport.internal.persistence.MemberLogProvider;
 }

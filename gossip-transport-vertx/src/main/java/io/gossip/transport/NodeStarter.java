@@ -18,6 +18,7 @@ import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.PeerPortConnectionManager;
+import io.gossip.transport.internal.persistence.DirectoryStore;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
 import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.persistence.RejoinPeerTracker;
@@ -37,6 +38,7 @@ import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.Duration;
@@ -62,6 +64,7 @@ final class NodeStarter {
     private final Function<NodeIdentity, Map<String, String>> initialKeyValues;
     private Transport transport;
     private final @Nullable GroupCommitStoreWriter writer;
+    private final @Nullable DirectoryStore directory;
     private final InstantSource clock;
     private final HostResolver resolver;
     private final ClusterManagerAddressHints addressHints;
@@ -88,6 +91,7 @@ final class NodeStarter {
         this.options = options;
         this.initialKeyValues = initialKeyValues;
         this.writer = store == null ? null : new GroupCommitStoreWriter(context, store, logger, storeLimits);
+        this.directory = store instanceof DirectoryStore locked ? locked : null;
         this.clock = clock;
         this.resolver = network.resolver();
         this.addressHints = addressHints;
@@ -105,6 +109,13 @@ final class NodeStarter {
             Transport transport,
             @Nullable MemberStore store,
             ClusterManagerAddressHints addressHints) {
+        String directory = options.getConsistentDataDir();
+        MemberStore used;
+        try {
+            used = directory == null ? store : new DirectoryStore(Path.of(directory), Environment.of(vertx), store);
+        } catch (IllegalStateException | InvalidPathException unusable) {
+            return Future.failedFuture(unusable);
+        }
         NodeEventLoopContext context = NodeEventLoopContext.create(vertx, Environment.of(vertx)::nanoTime);
         Environment environment = Environment.of(vertx);
         NodeStarter start = new NodeStarter(
@@ -112,7 +123,7 @@ final class NodeStarter {
                 options,
                 initialKeyValues,
                 transport,
-                store,
+                used,
                 () -> Instant.ofEpochMilli(environment.currentTimeMillis()),
                 new NodeAddressSelector.Network(HostResolver.of(context), environment.routes()),
                 addressHints,
@@ -224,7 +235,7 @@ final class NodeStarter {
         RejoinPeerTracker peers = new RejoinPeerTracker(
                 members, options.getFanout(), EngineDriver.gracePeriodRounds(options), persisted.peers());
         NodeStateRecorder memory = new NodeStateRecorder(
-                engine.config(), clock, writer, peers, persisted.configured(), configured, rejected);
+                engine.config(), clock, writer, directory, peers, persisted.configured(), configured, rejected);
         writer.keys(() -> memory.keys(engine, environment.nanoTime()));
         // The generation must be durable before it is announced, or a later run could use it again.
         return writer.begin().compose(stored -> begin(socket, engine, members, random, memory));
@@ -353,6 +364,9 @@ final class NodeStarter {
         }
         NodeStartupInfo startup = startupInfo(engine.config().self(), socket.address(), port);
         NodeInternals.of(node).attach(NodeStartupInfo.class, startup);
+        if (directory != null) {
+            NodeInternals.of(node).attach(DirectoryStore.class, directory);
+        }
         ZstdAvailability.nativeFailure()
                 .ifPresent(reason -> logger.log(
                         Level.INFO,
@@ -438,8 +452,10 @@ final class NodeStarter {
         persisted.owner().filter(owner -> !owner.equals(self)).ifPresent(owner -> {
             throw new IllegalArgumentException("the store belongs to node '" + owner.nodeId() + "' of cluster '"
                     + owner.clusterId() + "', but this is node '" + self.nodeId() + "' of cluster '"
-                    + self.clusterId() + "'. To keep the stored keys, set node-id and cluster-id to the stored values."
-                    + " Otherwise, use another data directory, or empty this one");
+                    + self.clusterId() + "'. To keep the stored " + (directory == null ? "keys" : "data")
+                    + ", set node-id and cluster-id to the stored values."
+                    + " Otherwise, use another "
+                    + (directory == null ? "data directory, or empty this one" : "consistent-data-dir"));
         });
     }
 

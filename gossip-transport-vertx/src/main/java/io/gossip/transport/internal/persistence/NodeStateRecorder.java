@@ -38,6 +38,7 @@ public final class NodeStateRecorder {
     private final SignatureForm form;
     private final InstantSource clock;
     private final GroupCommitStoreWriter writer;
+    private final @Nullable DirectoryStore directory;
     private final RejoinPeerTracker peers;
     private final Map<String, String> formerlyConfigured; // never changes
     private final Map<String, String> configured;
@@ -50,6 +51,7 @@ public final class NodeStateRecorder {
             GossipConfig config,
             InstantSource clock,
             GroupCommitStoreWriter writer,
+            @Nullable DirectoryStore directory,
             RejoinPeerTracker peers,
             Map<String, String> formerlyConfigured,
             Map<String, String> configured,
@@ -58,6 +60,7 @@ public final class NodeStateRecorder {
         this.form = config.signatures().form();
         this.clock = clock;
         this.writer = writer;
+        this.directory = directory;
         this.peers = peers;
         this.formerlyConfigured = formerlyConfigured;
         this.configured = new LinkedHashMap<>(configured);
@@ -83,10 +86,17 @@ public final class NodeStateRecorder {
      * @param changes the changed configuration, with null for a key that is no longer configured
      */
     public Future<Void> stored(boolean wroteKeys, Map<String, @Nullable String> changes) {
+        if (!storesKeys()) {
+            return Future.succeededFuture();
+        }
         if (!changes.isEmpty()) {
             configured(changes);
         }
         return wroteKeys || !changes.isEmpty() ? writer.durable() : Future.succeededFuture();
+    }
+
+    private boolean storesKeys() {
+        return directory == null || directory.storesKeys();
     }
 
     private void configured(Map<String, @Nullable String> changes) {
@@ -124,7 +134,7 @@ public final class NodeStateRecorder {
     // Versions are not stored, because the next generation numbers its keys again. Continuing the same generation would
     // require every write to be on disk, or a lost version would be used twice.
     private void record(KeyChange change) {
-        if (isPersisted(change.key(), form)) {
+        if (storesKeys() && isPersisted(change.key(), form)) {
             rejected.remove(change.key());
             writer.add(
                     switch (change.kind()) {
@@ -160,7 +170,7 @@ public final class NodeStateRecorder {
 
     public Future<Void> close() {
         storePeers(clock.instant());
-        return writer.close();
+        return directory == null ? writer.close() : directory.closeFiles().transform(closed -> writer.close());
     }
 
     private void storePeers(Instant now) {

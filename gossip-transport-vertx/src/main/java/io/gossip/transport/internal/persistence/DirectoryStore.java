@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.persistence;
+
+import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.store.MemberMemory;
+import io.gossip.transport.store.MemberRecord;
+import io.gossip.transport.store.MemberStore;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The store of a node that has a {@code consistent-data-dir}. It locks that directory, and keeps the cluster id, the node
+ * id, the generation and the peers there. Keys are stored only if the application has given the node a store of its own.
+ *
+ * <p>The generation orders the processes that claim one Raft log, and the node id reveals a copy of the directory. So the
+ * directory has both, even if the application's store has them too.
+ */
+public final class DirectoryStore implements MemberStore {
+    private final Path directory;
+    private final MemberStore main;
+    private final boolean storesKeys;
+
+    /** The log of the directory, if the application's store is elsewhere. */
+    private final @Nullable MemberStore identity;
+
+    private Supplier<Future<Void>> closeFiles = Future::succeededFuture;
+
+    /**
+     * Creates a store. {@code own} is the application's.
+     *
+     * @throws IllegalStateException if {@code gossip-persistence} is missing
+     */
+    public DirectoryStore(Path directory, Environment environment, @Nullable MemberStore own) {
+        MemberLogProvider logs = ServiceLoader.load(MemberLogProvider.class, MemberLogProvider.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(
+                        "consistent-data-dir is set, but gossip-persistence is not on the class path. Add the dependency"
+                                + " io.gossip:gossip-persistence, and keep its META-INF/services in a shaded jar"));
+        this.directory = directory;
+        this.storesKeys = own != null;
+        this.main = own == null ? logs.in(directory, environment) : own;
+        this.identity = own == null || logs.isIn(directory, own) ? null : logs.in(directory, environment);
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    public boolean storesKeys() {
+        return storesKeys;
+    }
+
+    /** Sets the action that closes the other files before the directory is unlocked. Confined to the node's context. */
+    public void beforeUnlock(Supplier<Future<Void>> action) {
+        closeFiles = action;
+    }
+
+    Future<Void> closeFiles() {
+        return closeFiles.get();
+    }
+
+    @Override
+    public MemberMemory open() throws IOException {
+        MemberMemory memory = main.open();
+        if (!storesKeys) {
+            return new MemberMemory(memory.owner(), memory.highestGeneration(), List.of(), Map.of(), memory.peers());
+        }
+        try {
+            return identity == null ? memory : merge(memory, identity.open());
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private MemberMemory merge(MemberMemory own, MemberMemory here) throws IOException {
+        if (own.owner().isPresent() && here.owner().isPresent() && !own.owner().equals(here.owner())) {
+            throw new IOException("consistent-data-dir " + directory + " belongs to "
+                    + describe(here.owner().get())
+                    + ", but " + main + " belongs to " + describe(own.owner().get())
+                    + ". Give the member the two directories that it used together");
+        }
+        return new MemberMemory(
+                own.owner().or(here::owner),
+                Stream.concat(own.highestGeneration().stream(), here.highestGeneration().stream())
+                        .max(Comparator.comparing(MemberMemory.Generation::value, Long::compareUnsigned)),
+                own.keys(),
+                own.configured(),
+                own.peers());
+    }
+
+    private static String describe(MemberMemory.Owner owner) {
+        return "node '" + owner.nodeId() + "' of cluster '" + owner.clusterId() + "'";
+    }
+
+    @Override
+    public void append(List<MemberRecord> records) throws IOException {
+        main.append(records.stream()
+                .filter(record -> storesKeys || isIdentity(record) || record instanceof MemberRecord.PeersKnown)
+                .toList());
+        if (identity != null && records.stream().anyMatch(DirectoryStore::isIdentity)) {
+            identity.append(records.stream().filter(DirectoryStore::isIdentity).toList());
+        }
+    }
+
+    private static boolean isIdentity(MemberRecord record) {
+        return record instanceof MemberRecord.OwnedBy || record instanceof MemberRecord.GenerationUsed;
+    }
+
+    @Override
+    public void close() {
+        if (identity != null) {
+            identity.close();
+        }
+        main.close();
+    }
+
+    @Override
+    public String toString() {
+        return identity == null ? main.toString() : main + " or " + identity;
+    }
+}
