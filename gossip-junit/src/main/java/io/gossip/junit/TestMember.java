@@ -23,6 +23,14 @@ public interface TestMember {
     boolean isRunning();
 
     /**
+     * {@return whether a load balancer would send requests to the member} It {@linkplain #isRunning is running}, is not paused, and has no
+     * problem that fails its readiness check.
+     */
+    default boolean isReady() {
+        throw new UnsupportedOperationException("Only the members of a TestCluster know their readiness");
+    }
+
+    /**
      * {@return the clustered Vert.x instance of the current process} When the process ends, its pending futures never complete.
      *
      * @throws IllegalStateException if the process has ended, or has not joined the cluster yet

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -192,6 +193,26 @@ class TestClusterTest {
         assertThat(cluster.timeline())
                 .contains("from the application", "on request")
                 .doesNotContain(" FINE ");
+    }
+
+    @ClusterTest(members = 2)
+    void aMemberIsReadyUnlessItIsPausedEndedOrUnhealthy(TestCluster cluster) {
+        TestMember member = start(cluster).get(0);
+        cluster.await(member::isReady);
+
+        Fault pause = member.pause();
+        assertThat(member.isReady()).isFalse();
+        pause.endAfter(ofSeconds(10));
+        cluster.await(member::isReady);
+
+        member.kill();
+        assertThat(member.isReady()).isFalse();
+        member.restart();
+        cluster.await(member::isReady);
+
+        cluster.await(Objects.requireNonNull(member.manager().node()).close());
+        assertThat(member.isRunning()).isTrue();
+        assertThat(member.isReady()).isFalse();
     }
 
     @ClusterTest(members = 1)

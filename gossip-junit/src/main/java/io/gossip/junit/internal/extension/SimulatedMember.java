@@ -2,6 +2,7 @@
 package io.gossip.junit.internal.extension;
 
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.common.internal.status.Health;
 import io.gossip.junit.Fault;
 import io.gossip.junit.TestMember;
 import io.gossip.junit.internal.extension.SimulatedCluster.Deployment;
@@ -91,6 +92,12 @@ final class SimulatedMember implements TestMember {
     @Override
     public boolean isRunning() {
         return started.succeeded() && hasProcess() && !process.isStopping();
+    }
+
+    @Override
+    public boolean isReady() {
+        GossipNode node = current().node();
+        return isRunning() && !process.isPaused() && node != null && Health.isReady(Health.problems(node));
     }
 
     @Override

@@ -108,6 +108,11 @@ public final class Member {
         return process.hasEnded();
     }
 
+    /** {@return whether a {@link #pause} lasts} */
+    public boolean isPaused() {
+        return process.isPaused();
+    }
+
     /** {@return whether {@link #stop} has been called} */
     public boolean isStopping() {
         return isStopping;

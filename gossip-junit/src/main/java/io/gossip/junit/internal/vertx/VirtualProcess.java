@@ -94,6 +94,10 @@ public final class VirtualProcess {
         };
     }
 
+    public boolean isPaused() {
+        return frozen.containsAll(List.of(Role.values()));
+    }
+
     boolean runs(Role role) {
         return !hasEnded && !frozen.contains(role);
     }
