@@ -609,7 +609,6 @@
                 </signaturesFiles>
                 <failOnMissingClasses>false</failOnMissingClasses>
                 <excludes>
-                  <exclude>io/gossip/cluster/internal/vertx/Preloader.class</exclude>
                   <exclude>io/gossip/transport/ShutdownHook.class</exclude>
                   <exclude>io/gossip/transport/internal/environment/CacheBypassingHostResolver.class</exclude>
                   <exclude>io/gossip/transport/internal/environment/SystemEnvironment.class</exclude>

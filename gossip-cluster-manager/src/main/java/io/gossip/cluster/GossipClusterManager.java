@@ -15,7 +15,6 @@ import io.gossip.cluster.internal.maps.KindConflictCheckingMap;
 import io.gossip.cluster.internal.maps.MapKindConflictDetector;
 import io.gossip.cluster.internal.vertx.BusConnections;
 import io.gossip.cluster.internal.vertx.EventBusSharedSecretTls;
-import io.gossip.cluster.internal.vertx.Preloader;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.core.identity.Utf8;
@@ -105,7 +104,6 @@ public class GossipClusterManager implements ClusterManager {
      */
     public GossipClusterManager() {
         MinimumVertxVersionCheck.require(); // Vert.x 4 calls no other method before it fails
-        Preloader.MEMBER.startUnlessDiscovered();
         listeners = new ManagerListenerDispatcher();
         admin = new AdminHook();
         options = () -> withManagerDefaults(GossipNodeOptions.ofProcess());
@@ -124,7 +122,6 @@ public class GossipClusterManager implements ClusterManager {
      */
     public GossipClusterManager(GossipNodeOptions options) {
         MinimumVertxVersionCheck.require();
-        Preloader.MEMBER.start();
         listeners = new ManagerListenerDispatcher();
         admin = new AdminHook();
         GossipNodeOptions own = withManagerDefaults(options);
@@ -185,7 +182,6 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void init(Vertx vertx) {
-        Preloader.MEMBER.start();
         ClusteredVertxMarker.mark(vertx, () -> Optional.ofNullable(node()));
         this.vertx = vertx;
         listeners.init(vertx);
@@ -208,9 +204,6 @@ public class GossipClusterManager implements ClusterManager {
                     runtime = joined;
                     tls = EventBusSharedSecretTls.of(owner, joined.node());
                     BusConnections.of(joined.node()).install(tls);
-                    if (joined.node().options().getExpectedMembers() != null) {
-                        Preloader.CONSISTENT.start(); // the join mostly waits for the other members
-                    }
                     return joined.listEventualMaps(eventualMaps)
                             .compose(listed -> joined.join())
                             .compose(ready -> joinGroup(joined))
