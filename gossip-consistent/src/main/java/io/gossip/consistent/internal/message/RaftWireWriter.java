@@ -54,6 +54,10 @@ final class RaftWireWriter {
         elements.forEach(writer);
     }
 
+    int length() {
+        return length;
+    }
+
     byte[] bytes() {
         return Arrays.copyOf(bytes, length);
     }

@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * A monotonic clock that runs faster than real time.
+ * A monotonic clock that runs faster than real time. With a slow disk it slows down, which extends the silence that leaders and
+ * followers tolerate.
  *
  * <p><b>Upstream behaviour:</b> heartbeat periods and timeouts are whole seconds, which is too coarse for a quick failover.
  */
@@ -20,17 +21,26 @@ final class AcceleratedRaftClock extends Clock {
     /** The epoch must lie further back than any of MicroRaft's timeouts. */
     private static final long BEGIN_MILLIS = TimeUnit.DAYS.toMillis(365);
 
-    private final LongSupplier nanoTime;
-    private final long originNanos;
+    private static final long TIMEOUT_MILLIS = 1_000;
 
-    AcceleratedRaftClock(LongSupplier nanoTime) {
+    private final LongSupplier nanoTime;
+    private final LongSupplier diskDelayMillis;
+    private long lastNanos;
+    private long elapsedNanos;
+
+    AcceleratedRaftClock(LongSupplier nanoTime, LongSupplier diskDelayMillis) {
         this.nanoTime = nanoTime;
-        this.originNanos = nanoTime.getAsLong();
+        this.diskDelayMillis = diskDelayMillis;
+        this.lastNanos = nanoTime.getAsLong();
     }
 
     @Override
     public long millis() {
-        return BEGIN_MILLIS + SPEED_FACTOR * (nanoTime.getAsLong() - originNanos) / 1_000_000;
+        long now = nanoTime.getAsLong();
+        double slowdown = Math.max(1, (double) diskDelayMillis.getAsLong() / TIMEOUT_MILLIS);
+        elapsedNanos += (long) ((now - lastNanos) / slowdown);
+        lastNanos = now;
+        return BEGIN_MILLIS + SPEED_FACTOR * elapsedNanos / 1_000_000;
     }
 
     @Override

@@ -15,7 +15,6 @@ import io.microraft.model.log.SnapshotEntry;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.RaftMessage;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +55,7 @@ final class CatchUpAwareLogCompactor {
     private final RaftState raft;
     private final AcceleratedRaftClock clock;
     private final PatchedMicroRaftNode.Host host;
+    private final ReplicaStore store;
     private final int snapshotEntries;
 
     /** The members that were sent a chunk of the current snapshot. */
@@ -66,10 +66,15 @@ final class CatchUpAwareLogCompactor {
     private long creditBytes;
 
     CatchUpAwareLogCompactor(
-            RaftState raft, AcceleratedRaftClock clock, PatchedMicroRaftNode.Host host, int snapshotEntries) {
+            RaftState raft,
+            AcceleratedRaftClock clock,
+            PatchedMicroRaftNode.Host host,
+            ReplicaStore store,
+            int snapshotEntries) {
         this.raft = raft;
         this.clock = clock;
         this.host = host;
+        this.store = store;
         this.snapshotEntries = snapshotEntries;
     }
 
@@ -159,25 +164,15 @@ final class CatchUpAwareLogCompactor {
         int term = log.getLogEntry(index).getTerm();
         RaftGroupMembersView members =
                 raft.committedGroupMembers().populate(FACTORY.createRaftGroupMembersViewBuilder());
-        List<?> operations = host.snapshot();
-        List<SnapshotChunk> chunks = new ArrayList<>();
-        for (Object operation : operations) {
-            chunks.add(FACTORY.createSnapshotChunkBuilder()
-                    .setTerm(term)
-                    .setIndex(index)
-                    .setOperation(operation)
-                    .setSnapshotChunkIndex(chunks.size())
-                    .setSnapshotChunkCount(operations.size())
-                    .setGroupMembersView(members)
-                    .build());
-        }
-        SnapshotEntry snapshot = FACTORY.createSnapshotEntryBuilder()
-                .setTerm(term)
-                .setIndex(index)
-                .setSnapshotChunks(chunks)
-                .setGroupMembersView(members)
-                .build();
-        log.setSnapshot(snapshot, truncationIndex(index, snapshotEntries));
+        SnapshotEntry snapshot = PatchedMicroRaftNode.snapshot(term, index, members, host.snapshot());
+        long discarded = truncationIndex(index, snapshotEntries);
+        log.setSnapshot(snapshot, discarded);
+        long last = log.lastLogOrSnapshotIndex();
+        store.compacted(
+                discarded,
+                snapshot,
+                last > index ? log.getLogEntriesBetween(index + 1, last) : List.of(),
+                host.stateBytes());
         snapshotReplaced();
     }
 

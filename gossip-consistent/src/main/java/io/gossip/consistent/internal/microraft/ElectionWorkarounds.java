@@ -18,13 +18,15 @@ final class ElectionWorkarounds {
 
     /**
      * {@return the delay of a scheduled task} A candidate's timeout gets longer and more random with each term that had no leader.
+     * It also allows for the flushes of the votes.
      *
      * <p><b>Upstream behaviour:</b> the timeout varies by a tenth. On a slow network, candidates split the vote again and again.
      */
-    static long delayMillis(Runnable task, long millis, RaftState state, Random random) {
+    static long delayMillis(Runnable task, long requestedMillis, long diskDelayMillis, RaftState state, Random random) {
         if (!(task instanceof LeaderElectionTimeoutTask)) {
-            return millis;
+            return requestedMillis;
         }
+        long millis = requestedMillis + AcceleratedRaftClock.SPEED_FACTOR * diskDelayMillis;
         int failedTerms = state.term() - state.log().lastLogOrSnapshotTerm() - 1;
         return millis + (long) (random.nextDouble() * millis * Math.min(failedTerms, MAX_EXTRA_TIMEOUTS));
     }

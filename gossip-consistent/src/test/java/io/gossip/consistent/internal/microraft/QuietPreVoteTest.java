@@ -42,7 +42,8 @@ class QuietPreVoteTest {
                 },
                 leads -> {},
                 bugs::add);
-        new PatchedMicroRaftNode("group", voters.get(0), voters, 100, new EmptyHost(), wiring).start();
+        new PatchedMicroRaftNode("group", voters.get(0), voters, 100, new EmptyHost(), wiring, ReplicaStore.NONE)
+                .start();
 
         while (nowMillis < 20_000) {
             Timer next = timers.remove();

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.storage;
+
+import io.gossip.consistent.internal.message.StoredGroup;
+import io.gossip.consistent.internal.message.StoredRecord;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** What the records of a log add up to. Not thread-safe. */
+final class LogContent implements Consumer<StoredRecord> {
+    @Nullable
+    StoredGroup group;
+
+    @Nullable
+    StoredReplica replica;
+
+    boolean isRetired;
+
+    @Override
+    public void accept(StoredRecord record) {
+        if (record instanceof StoredGroup stored) {
+            group = stored;
+        } else if (replica == null && record instanceof StoredRecord.Replica identity) {
+            replica = new StoredReplica(identity);
+        } else if (replica == null) {
+            throw new IllegalArgumentException("it has a record that belongs to no replica");
+        } else if (record instanceof StoredRecord.Retired) {
+            isRetired = true;
+        } else {
+            replica.add(record);
+        }
+    }
+}

@@ -1,0 +1,293 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.storage;
+
+import io.gossip.consistent.internal.message.StoredGroup;
+import io.gossip.consistent.internal.message.StoredRecord;
+import io.gossip.transport.internal.environment.Disk;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Raft log and the former logs in a directory. A crash between any two file operations leaves the old log or the new one.
+ *
+ * <p><b>Threads:</b> blocking, and used by one thread at a time. Another one may call {@link #prepareCheckpoint}.
+ */
+final class LogDirectory implements Closeable {
+    private static final String LOG = "raft.log";
+    private static final String CHECKPOINT = LOG + ".new";
+    private static final String NEXT = LOG + ".next";
+    private static final String DAMAGED = LOG + ".damaged-";
+    private static final String RETIRED = LOG + ".retired-";
+    private static final int MAX_RETIRED = 2;
+    private static final int MAX_GROUP_LENGTH = 64;
+    private static final Comparator<StoredReplica> PROGRESS =
+            Comparator.comparingInt(StoredReplica::lastTerm).thenComparingLong(StoredReplica::lastIndex);
+
+    /** What a directory holds at the start. {@code flushNanos} is a first measurement of the disk. */
+    record Found(
+            LogContent content,
+            @Nullable StoredReplica retired,
+            @Nullable String damage,
+            long flushNanos) {}
+
+    private final Disk disk;
+    private final Path directory;
+    private final Path path;
+    private @Nullable BatchFile log;
+    private @Nullable Object key;
+
+    LogDirectory(Disk disk, Path directory) {
+        this.disk = disk;
+        this.directory = directory;
+        this.path = directory.resolve(LOG);
+    }
+
+    Path path() {
+        return path;
+    }
+
+    /** Reads the log, and makes what it has read durable: a killed process leaves unflushed pages and names. */
+    Found load(LongSupplier nanoTime) throws IOException {
+        finishReplacement();
+        LogContent content = new LogContent();
+        if (disk.exists(path)) {
+            try {
+                BatchFile file = new BatchFile(disk, path, Disk.Mode.WRITE);
+                use(file);
+                file.read(BatchFile.Kind.LOG, content);
+                file.recover();
+            } catch (DamagedFileException e) {
+                close();
+                content = new LogContent();
+                disk.forceDirectory(directory); // or a deleted draft could return, and take the place of the log
+                setAside(DAMAGED);
+            }
+        }
+        long begin = nanoTime.getAsLong();
+        disk.forceDirectory(directory);
+        long flushNanos = nanoTime.getAsLong() - begin;
+        String damage = log == null ? examineDamaged(content) : null;
+        return new Found(
+                content, content.group == null ? null : bestRetired(content.group.name(), content), damage, flushNanos);
+    }
+
+    private void finishReplacement() throws IOException {
+        Path next = directory.resolve(NEXT);
+        // It was complete before the log was retired. If it is not now, it is set aside like any damaged log.
+        if (disk.exists(next) && !disk.exists(path) && (hasRetired() || damageOf(next, record -> {}) == null)) {
+            try (Disk.File file = disk.open(next, Disk.Mode.WRITE)) {
+                file.force();
+            }
+            disk.rename(next, path);
+        }
+        disk.delete(next);
+        disk.delete(directory.resolve(CHECKPOINT));
+    }
+
+    /** Salvages the group from the log that was set aside last, and returns what is wrong with it; null if there is none. */
+    private @Nullable String examineDamaged(LogContent content) throws IOException {
+        int last = lastNumber(DAMAGED);
+        if (last == 0) {
+            return hasRetired() ? path + " is missing, although retired logs show that it existed" : null;
+        }
+        Path damaged = directory.resolve(DAMAGED + last);
+        String damage = damageOf(damaged, record -> {
+            if (record instanceof StoredGroup) {
+                content.accept(record);
+            }
+        });
+        return damage == null ? damaged + " was damaged when it was set aside" : damage;
+    }
+
+    /** {@return the most advanced retired replica of a group} {@code current} is the content of the log. */
+    private @Nullable StoredReplica bestRetired(String group, LogContent current) throws IOException {
+        StoredReplica best = current.isRetired ? withDataOf(group, current) : null;
+        for (int number : numbers(retired(group))) {
+            StoredReplica other = withDataOf(group, contentOf(retired(group) + number));
+            if (other != null && (best == null || PROGRESS.compare(other, best) > 0)) {
+                best = other;
+            }
+        }
+        return best;
+    }
+
+    @Nullable
+    StoredReplica readRetired(String group) throws IOException {
+        return bestRetired(group, log == null ? new LogContent() : contentOf(LOG));
+    }
+
+    /** Deletes the retired logs that a more advanced one makes redundant, since that has all their committed entries. */
+    private void pruneRetired(String group) throws IOException {
+        StoredReplica best = null;
+        int bestNumber = 0;
+        for (int number : numbers(retired(group))) {
+            StoredReplica other = withDataOf(group, contentOf(retired(group) + number));
+            if (other == null) {
+                continue;
+            }
+            boolean isBetter = best == null || PROGRESS.compare(other, best) > 0;
+            if (best != null) {
+                disk.delete(directory.resolve(retired(group) + (isBetter ? bestNumber : number)));
+            }
+            if (isBetter) {
+                best = other;
+                bestNumber = number;
+            }
+        }
+    }
+
+    private static @Nullable StoredReplica withDataOf(String group, LogContent content) {
+        StoredReplica replica = content.replica;
+        return replica != null
+                        && replica.lastIndex() > 0
+                        && replica.initial().group().equals(group)
+                ? replica
+                : null;
+    }
+
+    /** {@return the content of a file, which is empty if it is damaged} */
+    private LogContent contentOf(String name) throws IOException {
+        LogContent content = new LogContent();
+        return damageOf(directory.resolve(name), content) == null ? content : new LogContent();
+    }
+
+    private boolean hasRetired() throws IOException {
+        return disk.list(directory).stream().anyMatch(name -> name.startsWith(RETIRED));
+    }
+
+    private @Nullable String damageOf(Path other, Consumer<StoredRecord> reader) throws IOException {
+        try (BatchFile file = new BatchFile(disk, other, Disk.Mode.READ)) {
+            file.read(BatchFile.Kind.LOG, reader);
+            return null;
+        } catch (DamagedFileException e) {
+            return e.getMessage();
+        }
+    }
+
+    /** Adds records durably. {@code salt} is for the case that there is no log yet. */
+    void append(List<StoredRecord> records, long salt) throws IOException {
+        if (log == null) {
+            replace(records, salt, null);
+            return;
+        }
+        log.append(records);
+        log.commit();
+        // Writes to a deleted file succeed, but nobody will read them.
+        Disk.Attributes found = disk.attributes(path);
+        if (found == null || !Objects.equals(found.key(), key)) {
+            throw new IOException("the file was deleted or replaced while the member was running");
+        }
+    }
+
+    /** Replaces the log. The former one is kept as a retired log of {@code formerGroup}, unless that is null. */
+    void replace(List<StoredRecord> records, long salt, @Nullable String formerGroup) throws IOException {
+        try (Draft draft = new Draft(disk, directory.resolve(NEXT))) {
+            draft.file.begin(BatchFile.Kind.LOG, salt, records);
+            draft.file.seal();
+            close();
+            if (formerGroup != null) {
+                draft.keep();
+                setAside(retired(formerGroup));
+                disk.forceDirectory(directory);
+            }
+            use(draft.renameTo(path));
+        }
+        if (formerGroup != null && numbers(retired(formerGroup)).size() > MAX_RETIRED) {
+            pruneRetired(formerGroup);
+        }
+    }
+
+    /** Writes the bulk of a checkpoint, while the log is still in use. */
+    Draft prepareCheckpoint(List<StoredRecord> records, long salt) throws IOException {
+        Draft draft = new Draft(disk, directory.resolve(CHECKPOINT));
+        try {
+            draft.file.begin(BatchFile.Kind.LOG, salt, records);
+            draft.file.force();
+            return draft;
+        } catch (IOException | RuntimeException | Error e) {
+            try (draft) {
+                throw e;
+            }
+        }
+    }
+
+    /** Completes a checkpoint, and makes it the log. The former file goes to {@code closer}, because freeing it takes long. */
+    void switchTo(Draft checkpoint, List<StoredRecord> tail, Consumer<Closeable> closer) throws IOException {
+        checkpoint.file.append(tail);
+        checkpoint.file.seal();
+        if (path.getFileSystem().getSeparator().equals("\\")) {
+            close(); // Windows cannot replace an open file
+        }
+        BatchFile next = checkpoint.renameTo(path);
+        if (log != null) {
+            closer.accept(log);
+        }
+        use(next);
+    }
+
+    void deleteRetired(String group) throws IOException {
+        for (int number : numbers(retired(group))) {
+            disk.delete(directory.resolve(retired(group) + number));
+        }
+    }
+
+    /** Flushes the last mark, so that any later damage is detected. */
+    void flushMark() throws IOException {
+        if (log != null) {
+            log.force();
+        }
+    }
+
+    long length() {
+        return log == null ? 0 : log.length();
+    }
+
+    long appendedBytes() {
+        return log == null ? 0 : log.appendedBytes();
+    }
+
+    @Override
+    public void close() throws IOException {
+        BatchFile open = log;
+        log = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    private void use(BatchFile file) throws IOException {
+        log = file;
+        Disk.Attributes found = disk.attributes(path);
+        key = found == null ? null : found.key();
+    }
+
+    /** The name of a group comes from the network. */
+    private static String retired(String group) {
+        return RETIRED
+                + group.substring(0, Math.min(group.length(), MAX_GROUP_LENGTH)).replaceAll("[^0-9a-z-]", "_") + "-";
+    }
+
+    private void setAside(String prefix) throws IOException {
+        disk.rename(path, directory.resolve(prefix + (lastNumber(prefix) + 1)));
+    }
+
+    private int lastNumber(String prefix) throws IOException {
+        return numbers(prefix).stream().reduce(0, Math::max);
+    }
+
+    private List<Integer> numbers(String prefix) throws IOException {
+        return disk.list(directory).stream()
+                .filter(name -> name.startsWith(prefix))
+                .map(name -> name.substring(prefix.length()))
+                .filter(number -> number.matches("[1-9][0-9]{0,8}"))
+                .map(Integer::valueOf)
+                .toList();
+    }
+}
