@@ -55,8 +55,18 @@ public interface TestMember {
     /** Ends the process at once, as SIGKILL does. No {@code stop()} of a verticle runs, and the host closes the connections. */
     void kill();
 
-    /** Ends the process like {@link #kill}, but the host is silent until the restart, so the others need longer to notice. */
+    /** Ends the process like {@link #kill}, but the host is silent until the restart, so the others need longer to notice. Unlike a kill, it drops or tears the writes that were not flushed. */
     void powerOff();
+
+    /** {@return the disk, which keeps its files when the member restarts} */
+    default TestDisk disk() {
+        throw new UnsupportedOperationException();
+    }
+
+    /** Powers the host off, and moves the disk to a new host. At its next {@link #restart}, the member has the same name and another address. */
+    default void moveToNewHost() {
+        throw new UnsupportedOperationException();
+    }
 
     /**
      * Starts a new process, which deploys the verticles again. If the previous one has not ended, it is first

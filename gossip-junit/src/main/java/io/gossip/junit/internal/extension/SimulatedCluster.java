@@ -140,9 +140,9 @@ final class SimulatedCluster implements TestCluster {
     }
 
     /** Starts a process with the current settings. */
-    Member launch(Host host) {
+    Member launch(String name, Host host) {
         GossipNodeOptions own =
-                new GossipNodeOptions(options).setNodeId(host.toString()).setSeedNodes(List.of(SEED_NAME + ":7280"));
+                new GossipNodeOptions(options).setNodeId(name).setSeedNodes(List.of(SEED_NAME + ":7280"));
         boolean isFirst = members.stream().noneMatch(SimulatedMember::hasProcess);
         if (isFirst && Objects.equals(own.getExpectedMembers(), 1)) {
             // Only a member without seed nodes bootstraps a group alone.

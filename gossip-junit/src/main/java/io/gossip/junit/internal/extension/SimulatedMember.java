@@ -4,6 +4,7 @@ package io.gossip.junit.internal.extension;
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.common.internal.status.Health;
 import io.gossip.junit.Fault;
+import io.gossip.junit.TestDisk;
 import io.gossip.junit.TestMember;
 import io.gossip.junit.internal.extension.SimulatedCluster.Deployment;
 import io.gossip.junit.internal.simulation.Host;
@@ -22,7 +23,9 @@ import org.jspecify.annotations.Nullable;
 /** A host, and the latest of the processes that have run on it. */
 final class SimulatedMember implements TestMember {
     private final SimulatedCluster cluster;
-    private final Host host;
+    private final String name;
+    private Host host;
+    private int moves;
     private Member process;
 
     /** The start of the current process with its deployments, or of the next one if a restart waits for a stop. */
@@ -34,7 +37,8 @@ final class SimulatedMember implements TestMember {
     SimulatedMember(SimulatedCluster cluster, Host host) {
         this.cluster = cluster;
         this.host = host;
-        this.process = cluster.launch(host);
+        this.name = host.toString();
+        this.process = cluster.launch(name, host);
         this.started = deployWhenReady();
     }
 
@@ -81,7 +85,7 @@ final class SimulatedMember implements TestMember {
 
     @Override
     public String name() {
-        return host.toString();
+        return name;
     }
 
     @Override
@@ -132,6 +136,18 @@ final class SimulatedMember implements TestMember {
     }
 
     @Override
+    public TestDisk disk() {
+        return new MemberDisk(cluster, this);
+    }
+
+    @Override
+    public void moveToNewHost() {
+        Host next = cluster.simulation().addHost(name + "." + ++moves);
+        host.disk().moveTo(next);
+        host = next;
+    }
+
+    @Override
     public Future<Void> restart() {
         if (!current().equals(replaced)) {
             replaced = process;
@@ -139,7 +155,7 @@ final class SimulatedMember implements TestMember {
             started = next.future();
             // As an event of its own, so that no process starts when the end of the simulation kills this one.
             stop().onComplete(ended -> cluster.simulation().after(Duration.ZERO, () -> {
-                process = cluster.launch(host);
+                process = cluster.launch(name, host);
                 deployWhenReady().onComplete(next);
             }));
         }

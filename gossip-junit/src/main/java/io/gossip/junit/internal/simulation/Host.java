@@ -21,6 +21,7 @@ public final class Host {
     private final Simulation simulation;
     private final String name;
     private final Machine machine;
+    private final HostDisk disk;
     private final List<Member> members = new ArrayList<>();
     private final Map<String, String> variables = new TreeMap<>();
     private int starts;
@@ -29,6 +30,12 @@ public final class Host {
         this.simulation = simulation;
         this.name = name;
         this.machine = machine;
+        this.disk = new HostDisk(simulation, this);
+    }
+
+    /** {@return the disk, which keeps its files when processes end} */
+    public HostDisk disk() {
+        return disk;
     }
 
     /** {@return the IP address} */
@@ -78,7 +85,7 @@ public final class Host {
         return member;
     }
 
-    /** Cuts the power. The processes end, their peers get no FIN or reset, and the address is silent until the next start. */
+    /** Cuts the power. The processes end, unflushed writes are dropped or torn, the peers get no FIN or reset, and the address is silent until the next start. */
     public void powerOff() {
         simulation.timeline().note("power off " + name);
         discard();
@@ -87,6 +94,7 @@ public final class Host {
     void discard() {
         machine.powerOff();
         List.copyOf(members).forEach(Member::exit);
+        disk.volume().losePower();
     }
 
     /** Suspends the machine, as a laptop or a virtual machine is. It sends and receives nothing, and its monotonic clock stands still. The fault outlasts a power failure. */

@@ -42,6 +42,7 @@ public final class Member {
         this.process = new VirtualProcess(
                 name,
                 host.machine(),
+                host.disk().volume(),
                 simulation.thread(),
                 failure -> simulation.timeline().add(name, Level.SEVERE, "Unhandled exception", failure));
         this.launcher = new VertxLauncher(process, simulation.nameServer()::resolve, host.variables());

@@ -67,6 +67,15 @@ public final class SimulationThread extends VertxThread {
         }
     }
 
+    @Nullable
+    VirtualLoop loop() {
+        return loop;
+    }
+
+    long leadNanos() {
+        return loop == null ? 0 : loop.leadNanos();
+    }
+
     boolean isIn(VirtualLoop candidate) {
         return candidate.equals(loop);
     }

@@ -18,6 +18,9 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +51,7 @@ final class VirtualEnvironment implements Environment, HostRoutingTable {
 
     @Override
     public long nanoTime() {
-        return machine.nanoTime();
+        return machine.nanoTime() + process.leadNanos();
     }
 
     @Override
@@ -73,15 +76,20 @@ final class VirtualEnvironment implements Environment, HostRoutingTable {
 
     @Override
     public Disk disk() {
-        throw new UnsupportedOperationException("A simulated host has no disk");
+        return process.disk();
     }
 
     @Override
     public Pool newPool(String name, int threads, int maxQueued) {
-        VirtualLoop loop = process.newLoop(VirtualLoop.Role.WORKER);
+        List<VirtualLoop> loops = new ArrayList<>(List.of(process.newLoop(VirtualLoop.Role.WORKER)));
         return new Pool() {
             @Override
             public void execute(Runnable task) {
+                // Only the disk keeps a thread busy.
+                if (loops.size() < threads && loops.stream().allMatch(busy -> busy.leadNanos() > 0)) {
+                    loops.add(process.newLoop(VirtualLoop.Role.WORKER));
+                }
+                VirtualLoop loop = Collections.min(loops, Comparator.comparingLong(VirtualLoop::leadNanos));
                 if (loop.queuedTasks() >= maxQueued) {
                     throw new RejectedExecutionException("The queue of " + name + " is full");
                 }

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Tasks take no virtual time, but waking a loop takes a random few microseconds. The loops of one process therefore interleave
  * differently for each random seed.
+ *
+ * <p>A worker that waits for the disk runs ahead of the clock. The tasks that it submits, and its own next task, wait until the clock
+ * has caught up.
  */
 final class VirtualLoop extends AbstractScheduledEventExecutor implements EventLoop {
     private static final long MAX_WAKE_NANOS = 100_000;
@@ -62,6 +65,7 @@ final class VirtualLoop extends AbstractScheduledEventExecutor implements EventL
     private boolean isAwake;
     private boolean hasMissedTurn;
     private long timerNanos = Long.MAX_VALUE;
+    private long blockedUntilNanos;
     private boolean isShuttingDown;
     private boolean isShutdown;
 
@@ -121,8 +125,29 @@ final class VirtualLoop extends AbstractScheduledEventExecutor implements EventL
         if (isShutdown) {
             throw new RejectedExecutionException("event executor terminated");
         }
+        VirtualLoop caller = thread.loop();
+        if (caller == null || caller.leadNanos() == 0) {
+            enqueue(task);
+        } else {
+            caller.machine.at(caller.blockedUntilNanos, () -> {
+                if (!caller.process.hasEnded()) {
+                    enqueue(task);
+                }
+            });
+        }
+    }
+
+    private void enqueue(Runnable task) {
         tasks.add(task);
         wake();
+    }
+
+    void blockUntil(long nanos) {
+        blockedUntilNanos = nanos;
+    }
+
+    long leadNanos() {
+        return Math.max(0, blockedUntilNanos - machine.nanoTime());
     }
 
     /** Has the channel polled in the next turn. */
@@ -138,7 +163,12 @@ final class VirtualLoop extends AbstractScheduledEventExecutor implements EventL
     private void wakeAfter(long delayNanos) {
         if (!isAwake) {
             isAwake = true;
-            machine.at(machine.nanoTime() + delayNanos + process.random().nextLong(1, MAX_WAKE_NANOS), this::turn);
+            machine.at(
+                    machine.nanoTime()
+                            + leadNanos()
+                            + delayNanos
+                            + process.random().nextLong(1, MAX_WAKE_NANOS),
+                    this::turn);
         }
     }
 
@@ -151,7 +181,7 @@ final class VirtualLoop extends AbstractScheduledEventExecutor implements EventL
         thread.runAs(this, this::work);
         isAwake = false;
         if (!tasks.isEmpty()) {
-            wakeAfter(TimeUnit.MILLISECONDS.toNanos(1));
+            wakeAfter(leadNanos() > 0 ? 0 : TimeUnit.MILLISECONDS.toNanos(1));
         } else if (!readyChannels.isEmpty()) {
             wake();
         } else {
@@ -180,7 +210,7 @@ final class VirtualLoop extends AbstractScheduledEventExecutor implements EventL
     }
 
     private void runTasks() {
-        for (int i = 0; i < MAX_TASKS_PER_TURN && !tasks.isEmpty() && !process.hasEnded(); i++) {
+        for (int i = 0; i < MAX_TASKS_PER_TURN && !tasks.isEmpty() && !process.hasEnded() && leadNanos() == 0; i++) {
             run(tasks.remove());
         }
     }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.junit.internal.vertx;
 
+import io.gossip.junit.internal.disk.Mount;
+import io.gossip.junit.internal.disk.Volume;
 import io.gossip.junit.internal.kernel.Machine;
 import io.gossip.junit.internal.vertx.VirtualLoop.Role;
 import java.util.ArrayList;
@@ -14,6 +16,7 @@ import java.util.function.Consumer;
 public final class VirtualProcess {
     private final String name;
     private final Machine machine;
+    private final Mount disk;
     private final SimulationThread thread;
     private final SplittableRandom random;
     private final List<VirtualLoop> loops = new ArrayList<>();
@@ -29,11 +32,13 @@ public final class VirtualProcess {
     private volatile boolean hasEnded;
 
     /** Creates a process whose name is unique in its simulation. {@code unhandled} receives what its tasks and handlers throw. */
-    public VirtualProcess(String name, Machine machine, SimulationThread thread, Consumer<Throwable> unhandled) {
+    public VirtualProcess(
+            String name, Machine machine, Volume volume, SimulationThread thread, Consumer<Throwable> unhandled) {
         this.unhandled = unhandled;
         this.name = name;
         this.machine = machine;
         this.thread = thread;
+        this.disk = new Mount(volume, new DiskTime());
         this.random = machine.fabric().scheduler().random("process " + name);
         this.otherThreads = newLoop(Role.WORKER);
     }
@@ -44,6 +49,15 @@ public final class VirtualProcess {
 
     Machine machine() {
         return machine;
+    }
+
+    Mount disk() {
+        return disk;
+    }
+
+    /** {@return how far the calling thread has run ahead of the machine, because it has waited for the disk} */
+    long leadNanos() {
+        return thread.leadNanos();
     }
 
     SplittableRandom random() {
@@ -110,6 +124,7 @@ public final class VirtualProcess {
     /** Ends the process at once. The kernel closes its sockets. */
     public void exit() {
         hasEnded = true;
+        disk.end();
         List.copyOf(channels).forEach(VirtualChannel::closeSocket);
         loops.forEach(VirtualLoop::discard);
         files.close();
@@ -125,5 +140,30 @@ public final class VirtualProcess {
 
     void closed(VirtualChannel channel) {
         channels.remove(channel);
+    }
+
+    private final class DiskTime implements Mount.Time {
+        @Override
+        public long nowNanos() {
+            return machine.nanoTime();
+        }
+
+        @Override
+        public long threadNanos() {
+            return nowNanos() + worker().leadNanos();
+        }
+
+        @Override
+        public void blockUntil(long nanos) {
+            worker().blockUntil(nanos);
+        }
+
+        private VirtualLoop worker() {
+            VirtualLoop loop = thread.loop();
+            if (loop == null || loop.role() != Role.WORKER) {
+                throw new AssertionError("The disk blocks, so only a worker thread may use it");
+            }
+            return loop;
+        }
     }
 }
