@@ -10,13 +10,10 @@ import io.gossip.cluster.internal.eventbus.ManagerListenerDispatcher;
 import io.gossip.cluster.internal.keyed.SharedKeyedBusState;
 import io.gossip.cluster.internal.lifecycle.AdminHook;
 import io.gossip.cluster.internal.lifecycle.ClusterManagerRuntime;
-import io.gossip.cluster.internal.maps.EventuallyConsistentMap;
 import io.gossip.cluster.internal.maps.KindConflictCheckingMap;
 import io.gossip.cluster.internal.maps.MapKindConflictDetector;
 import io.gossip.cluster.internal.vertx.BusConnections;
 import io.gossip.cluster.internal.vertx.EventBusSharedSecretTls;
-import io.gossip.common.internal.keys.EventBusReservedKeys;
-import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
@@ -69,6 +66,9 @@ import org.jspecify.annotations.Nullable;
  * the module {@code gossip-consistent} and set {@link GossipNodeOptions#setExpectedMembers}. All maps except those in
  * {@link #setEventualMaps} are then linearizable. Otherwise these operations fail with
  * {@link UnsupportedOperationException}. Vert.x high availability ({@code setHAEnabled}) is not supported.
+ *
+ * <p>A {@linkplain GossipNodeOptions#setLiteMember lite member} holds no data. There, {@link #getAsyncMap} fails with
+ * {@link UnsupportedOperationException} for an eventually consistent map.
  *
  * <p><b>Threads:</b> thread-safe, as {@link ClusterManager} requires. The node has a dedicated event loop, so a blocked
  * verticle neither stops its heartbeats nor makes it lose its locks. Futures complete on the caller's context, or on a
@@ -293,7 +293,7 @@ public class GossipClusterManager implements ClusterManager {
                             AdvertisedEventBusAddress.format(own), getNodes().size()));
         }
         info = own;
-        return running.announce(EventBusReservedKeys.NODE, EventBusReservedKeys.write(own));
+        return running.announce(own);
     }
 
     @Override
@@ -347,10 +347,8 @@ public class GossipClusterManager implements ClusterManager {
 
     // A conflict fails the operations and not this call: it can end, and an application may need the map to start.
     private <K, V> Future<AsyncMap<K, V>> map(ClusterManagerRuntime running, String name) {
-        AsyncMap<K, V> eventual =
-                new EventuallyConsistentMap<>(name, running.mapOperations(), UnreadableSessions.of(running.node()));
         if (eventualMaps.contains(name)) {
-            return Future.succeededFuture(eventual);
+            return running.eventualMap(name);
         }
         MapKindConflictDetector conflicts = running.mapConflicts();
         CallerContextDispatcher callbacks = NodeInternals.of(running.node()).callbacks();
@@ -360,8 +358,9 @@ public class GossipClusterManager implements ClusterManager {
                     data.map(name), () -> conflicts.conflictOfConsistentMap(name), callbacks));
         }
         if (running.node().options().getExpectedMembers() == null) {
-            return Future.succeededFuture(
-                    new KindConflictCheckingMap<>(eventual, () -> conflicts.conflictOfUnlistedMap(name), callbacks));
+            return running.<K, V>eventualMap(name)
+                    .map(eventual -> new KindConflictCheckingMap<>(
+                            eventual, () -> conflicts.conflictOfUnlistedMap(name), callbacks));
         }
         return Future.failedFuture(
                 lacksConsistentModule

@@ -91,7 +91,7 @@ public record BusPicture(
             KeyMutation entry,
             List<Member> members,
             Map<String, Map<NodeIdentity, Integer>> consumers) {
-        if (entry.key().equals(EventBusReservedKeys.NODE)) {
+        if (EventBusReservedKeys.isNodeKey(entry.key())) {
             EventBusReservedKeys.readNode(entry.value())
                     .ifPresent(address -> members.add(new Member(member, address.host(), address.port())));
         } else if (entry.key().startsWith(EventBusReservedKeys.CONSUMERS)) {

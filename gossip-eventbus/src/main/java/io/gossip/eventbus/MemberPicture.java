@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
@@ -181,6 +182,11 @@ public final class MemberPicture {
     /** {@return the zone that the member announces; empty if it announces none, or an invalid name} */
     public Optional<String> zone() {
         return value(Zones.KEY).filter(Zones::isValid);
+    }
+
+    /** {@return whether the member is a lite member, which holds no map replica and never votes} */
+    public boolean isLite() {
+        return value(ReservedKeys.LITE).isPresent();
     }
 
     /** {@return the member's service, or empty if its key {@code service} is absent or does not describe a service} */

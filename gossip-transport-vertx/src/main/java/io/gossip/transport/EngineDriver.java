@@ -165,6 +165,9 @@ final class EngineDriver {
     void begin(boolean isClusterManager) {
         log.started(options.getClusterId());
         health.address().check();
+        if (options.isLiteMember()) {
+            announce(ReservedKeys.LITE, "");
+        }
         String abilities = engine.config().abilities();
         announce(ReservedKeys.CAN, abilities.isEmpty() ? Member.RESUME : abilities + "," + Member.RESUME);
         announce(ReservedKeys.PROTOCOL, ProtocolVersion.codes());
@@ -458,7 +461,7 @@ final class EngineDriver {
 
     private void changed(List<ClusterEvent> changes) {
         List<MemberEvent> events = members.apply(changes, environment.nanoTime());
-        seeds.alone(members.isAlone());
+        seeds.alone(members.isAloneButForLite());
         if (persistence != null) {
             persistence.changed(events);
         }

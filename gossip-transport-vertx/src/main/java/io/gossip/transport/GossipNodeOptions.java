@@ -1051,6 +1051,23 @@ public class GossipNodeOptions {
         return setMillis(BOOTSTRAP_TIMEOUT, value);
     }
 
+    /** {@return whether this member holds no map replica and never votes} */
+    public boolean isLiteMember() {
+        return values.get(LITE_MEMBER);
+    }
+
+    /**
+     * Sets whether this member holds no map replica and never votes, so that it can stop at any time without a risk to the data.
+     * It keeps the event bus, routing by key, singletons, locks, counters and consistent maps, but cannot use eventually
+     * consistent maps, such as web sessions. It does not count toward {@link #setExpectedMembers}. A change needs a restart.
+     *
+     * @param value false by default
+     * @return these options
+     */
+    public GossipNodeOptions setLiteMember(boolean value) {
+        return set(LITE_MEMBER, value);
+    }
+
     /** {@return the conditions under which a new cluster manager is not ready} */
     public StartHold getStartHold() {
         return values.get(START_HOLD);

@@ -434,6 +434,14 @@ public final class NodeOptionTable {
                     + "false, such a member uses port 10000 and contacts nobody.")
             .fixed();
 
+    static final Option<Boolean> LITE_MEMBER = OPTIONS.define(NETWORK, "liteMember", Form.truth())
+            .scopes(CLUSTER_MANAGER)
+            .defaultValue(false)
+            .description("Whether this member holds no map replica and never votes in the Raft group.")
+            .guidance("Set it on workers that scale up and down. They cannot use web sessions or other eventually "
+                    + "consistent maps, and do not count toward `expected-members`.")
+            .fixed();
+
     static final Option<StartHold> START_HOLD = OPTIONS.define(
                     NETWORK, "startHold", Form.word(StartHold.values(), StartHold::word))
             .scopes(CLUSTER_MANAGER)

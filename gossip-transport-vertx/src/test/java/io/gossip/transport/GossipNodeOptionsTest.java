@@ -81,6 +81,7 @@ class GossipNodeOptionsTest {
             .put("singletonMaxBlockedTimeMillis", 24_000L)
             .put("bootstrapTimeoutMillis", "never")
             .put("startHold", "seeds")
+            .put("liteMember", true)
             .put("quorumRecovery", "available")
             .put("quorumRecoveryTimeoutMillis", 23_000L)
             .put("maxConsistentBytes", 4_000_000L)

@@ -14,7 +14,7 @@ import java.util.Map;
  * @param problems the current problems; empty if there are none
  * @param maps the size of each map
  * @param bytes the size of all maps together, as it counts towards the limit
- * @param limitBytes the limit in force, which is the smallest {@code maxMapBytes} among the members
+ * @param limitBytes the limit in force, which is the smallest {@code maxMapBytes} among the data members; 0 at a lite member
  * @param laggingMembers the node ids of the members that writes do not wait for until they have resynchronized
  * @param fallbackMembers the node ids of the members that receive entries through gossip keys instead of the peer port
  * @param rejectedWrites the number of writes that this member has rejected at a limit since it started
@@ -135,7 +135,11 @@ public record ClusterManagerStatus(
         /** This member has never been ready, and stopping another one now could lose data. See {@link io.gossip.transport.StartHold}. */
         START_HELD(Severity.DOWN),
         /** This member became ready in the last five minutes, although a cluster may be running at its silent seed nodes. */
-        SEEDS_SILENT(Severity.DEGRADED);
+        SEEDS_SILENT(Severity.DEGRADED),
+        /** This lite member reaches no member that holds data. Its event bus still works. */
+        NO_DATA_MEMBERS(Severity.DEGRADED),
+        /** A cluster manager that does not support lite members has appeared, and exchanges no messages with this lite member. */
+        LITE_UNSUPPORTED(Severity.DEGRADED);
 
         private enum Severity {
             DEGRADED,

@@ -58,8 +58,17 @@ public final class ReservedKeys {
     /** A member's address on the clustered event bus, and the prefix of the keys that hold its subscriptions. */
     public static final String BUS = PREFIX + "bus";
 
+    /** Present, with an empty value, at a lite member. It is written at the start, and never changes. */
+    public static final String LITE = PREFIX + "lite";
+
+    /** Replaces {@link #BUS} at a lite member, so that releases up to 0.4.0 do not take it for a replica of the maps. */
+    public static final String BUS_LITE = BUS + "-lite";
+
     /** The TCP port of a member's Raft traffic, followed by a space, its Raft group and its role in that group. */
     public static final String GROUP = PREFIX + "group";
+
+    /** Replaces {@link #GROUP} at a lite member, so that releases up to 0.4.0 do not ask it to vote. */
+    public static final String GROUP_CLIENT = GROUP + "-client";
 
     /** The prefix of a member's state for each cluster singleton that it has deployed. The name of the singleton follows. */
     public static final String SINGLETONS = PREFIX + "singleton/";

@@ -11,6 +11,7 @@ import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -139,6 +141,15 @@ class HealthTest {
                 cluster.start(2, patient).member(1).pause();
                 cluster.simulation.sleep(ofSeconds(2));
                 yield cluster.join(cluster.simulation.addHost("new"), patient);
+            }
+            case NO_DATA_MEMBERS ->
+                cluster.start(2, options -> options.setLiteMember(true)).member(0);
+            case LITE_UNSUPPORTED -> {
+                GossipNode old =
+                        Objects.requireNonNull(cluster.start(1).member(0).node());
+                Member lite = cluster.join(cluster.simulation.addHost("lite"), options -> options.setLiteMember(true));
+                old.withState(access -> access.setReserved(ReservedKeys.CAN, Optional.of("push,receipts")));
+                yield lite;
             }
             case MAP_FULL -> cluster.start(1, small).and(member -> write(member, 1_100));
             case LAGGING_MEMBERS ->

@@ -3,6 +3,7 @@ package io.gossip.common.internal.keys;
 
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Member;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.spi.cluster.NodeInfo;
@@ -15,11 +16,15 @@ public final class EventBusReservedKeys {
     /** The event bus address of a member, as JSON. The value is {@code {}} from the join until the address is known. */
     public static final String NODE = ReservedKeys.BUS;
 
+    /** Replaces {@link #NODE} at a lite member. */
+    public static final String LITE_NODE = ReservedKeys.BUS_LITE;
+
     /** The prefix of one key per event bus address. The value lists the sequence numbers of the member's consumers. */
     public static final String CONSUMERS = NODE + "/";
 
     /**
-     * The acknowledgement of joining members: the number of members on the bus, then a hash for each joining member.
+     * The acknowledgement of joining members: the number of data members on the bus, a hash for each joining member, and
+     * the number of lite members if there are any.
      */
     public static final String JOIN_ACKNOWLEDGEMENT = NODE + "-welcome";
 
@@ -35,6 +40,15 @@ public final class EventBusReservedKeys {
     private static final int MAX_CONSUMERS = 1_000_000;
 
     private EventBusReservedKeys() {}
+
+    /** {@return the key in which a member announces its event bus address} */
+    public static String nodeKey(Member member) {
+        return member.isLite() ? LITE_NODE : NODE;
+    }
+
+    public static boolean isNodeKey(String key) {
+        return key.equals(NODE) || key.equals(LITE_NODE);
+    }
 
     /**
      * Returns the Vert.x node id of a member. It includes the generation, so a restarted member never inherits stale

@@ -28,9 +28,9 @@ public final class Presence {
         return new Presence(NodeInternals.of(node).members());
     }
 
-    /** {@return whether no other member is live} */
+    /** {@return whether no other member is live} Lite members do not count, because they have no data. */
     public boolean isAlone() {
-        return members.isAlone();
+        return members.isAloneButForLite();
     }
 
     /** {@return whether no other known member is likely to be running, not even behind a partition} */
@@ -41,6 +41,10 @@ public final class Presence {
     /** {@return the live members with this gossip address} */
     public Stream<NodeIdentity> liveAt(GossipAddress address) {
         return members.liveAt(address).map(Member::identity);
+    }
+
+    public boolean isLiteAt(GossipAddress address) {
+        return members.liveAt(address).anyMatch(Member::isLite);
     }
 
     public boolean isLiveAt(GossipAddress address) {

@@ -3,6 +3,7 @@ package io.gossip.cluster.internal.eventbus;
 
 import io.gossip.cluster.internal.keyed.KeyedBusRoutingRegistry;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,7 @@ public final class EventBusMemberAndConsumerRegistry {
     }
 
     private final MemberTable members;
+    private final Roles roles;
     private final String ownNodeId;
     private final LongSupplier nanoClock;
     private final TimerScheduler timers;
@@ -97,6 +100,7 @@ public final class EventBusMemberAndConsumerRegistry {
 
     public EventBusMemberAndConsumerRegistry(MemberTable members, LongSupplier nanoClock, TimerScheduler timers) {
         this.members = members;
+        this.roles = new Roles(members);
         this.nanoClock = nanoClock;
         this.timers = timers;
         this.ownNodeId = nodeId(members.self());
@@ -106,8 +110,12 @@ public final class EventBusMemberAndConsumerRegistry {
         return EventBusReservedKeys.nodeId(member.identity());
     }
 
-    private static boolean isPresent(Member member) {
-        return member.isLive() && member.announces(EventBusReservedKeys.NODE);
+    public Roles roles() {
+        return roles;
+    }
+
+    private boolean isPresent(Member member) {
+        return member.isLive() && roles.isOnBus(member);
     }
 
     private boolean isOther(Member member) {
@@ -140,7 +148,8 @@ public final class EventBusMemberAndConsumerRegistry {
         boolean hasPresenceChanged = false;
         for (MemberEvent event : events) {
             apply(event, event.member());
-            hasPresenceChanged |= event.concerns(EventBusReservedKeys.NODE) && updatePresence(event.member());
+            hasPresenceChanged |= event.concerns(EventBusReservedKeys.nodeKey(event.member()), ReservedKeys.CAN)
+                    && updatePresence(event.member());
         }
         if (hasPresenceChanged) {
             present = List.copyOf(notified.values());
@@ -164,11 +173,28 @@ public final class EventBusMemberAndConsumerRegistry {
                 .toList();
     }
 
-    /** {@return the largest number of members that another member reported in its join acknowledgement} */
+    /** {@return the size of the bus according to the join acknowledgements} A new lite member does not make up for a missing data member. */
     public int largestReportedSize() {
-        return others().mapToInt(member -> member.announced(ACKNOWLEDGEMENT).members())
-                .max()
-                .orElse(0);
+        int lite = presentLite();
+        return largestReported(JoinAcknowledgement::members, present.size() - lite)
+                + largestReported(JoinAcknowledgement::liteMembers, lite);
+    }
+
+    private int largestReported(ToIntFunction<JoinAcknowledgement> count, int own) {
+        return others().map(member -> member.announced(ACKNOWLEDGEMENT))
+                .mapToInt(count)
+                .reduce(own, Math::max);
+    }
+
+    private int presentLite() {
+        return (int) members.members().stream()
+                .filter(member -> member.isLite() && isPresent(member))
+                .count();
+    }
+
+    /** {@return whether another data member is present, and has completed its join} */
+    public boolean hasReadyDataPeer() {
+        return others().anyMatch(member -> !member.isLite() && infos.containsKey(nodeId(member)));
     }
 
     /** {@return those of the given members that are live and on the bus} */
@@ -199,7 +225,10 @@ public final class EventBusMemberAndConsumerRegistry {
         List<String> joining = others().map(EventBusMemberAndConsumerRegistry::nodeId)
                 .filter(nodeId -> !infos.containsKey(nodeId))
                 .toList();
-        return joining.isEmpty() ? Optional.empty() : Optional.of(JoinAcknowledgement.of(present.size(), joining));
+        int lite = presentLite();
+        return joining.isEmpty()
+                ? Optional.empty()
+                : Optional.of(JoinAcknowledgement.of(present.size() - lite, lite, joining));
     }
 
     /**
@@ -209,8 +238,7 @@ public final class EventBusMemberAndConsumerRegistry {
     public Set<NodeIdentity> readers() {
         long nowNanos = nanoClock.getAsLong();
         return members.members().stream()
-                .filter(member -> member.announces(EventBusReservedKeys.NODE)
-                        || nowNanos - member.listedAtNanos() < NEW_MEMBER_NANOS)
+                .filter(member -> roles.isOnBus(member) || nowNanos - member.listedAtNanos() < NEW_MEMBER_NANOS)
                 .map(Member::identity)
                 .collect(Collectors.toSet());
     }
@@ -224,7 +252,7 @@ public final class EventBusMemberAndConsumerRegistry {
             if (keys.concerns(EventBusReservedKeys.CLOSING)) {
                 allAddressesChanged(member);
             }
-            hasProgress |= member.announces(EventBusReservedKeys.NODE)
+            hasProgress |= roles.isOnBus(member)
                     && isOther(member)
                     && !member.announced(ACKNOWLEDGEMENT).includes(ownNodeId);
         } else if (event instanceof MemberEvent.SignerRevoked) {
@@ -247,7 +275,7 @@ public final class EventBusMemberAndConsumerRegistry {
     private void keyChanged(Member member, String key, @Nullable String value) {
         if (key.startsWith(EventBusReservedKeys.CONSUMERS)) {
             setConsumers(member, key.substring(EventBusReservedKeys.CONSUMERS.length()), value);
-        } else if (key.equals(EventBusReservedKeys.NODE) && value != null) {
+        } else if (EventBusReservedKeys.isNodeKey(key) && value != null) {
             // The address is kept when the key is deleted, so a member that leaves still gets the replies in flight.
             infos.compute(
                     nodeId(member),

@@ -2,6 +2,8 @@
 package io.gossip.cluster.internal.eventbus;
 
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The value that a member publishes when it sees other members join.
@@ -10,15 +12,22 @@ import java.util.List;
  * and entries that the writer had published, however many there are. It also knows that the writer's later writes wait
  * for it.
  *
- * @param members the number of members that the writer sees on the bus, including itself and the joining members
+ * @param members the number of data members that the writer sees on the bus, including itself and the joining members
+ * @param liteMembers the same for lite members. Releases up to 0.4.0 do not see those, and take this field for a hash
  * @param joiningHashes hashes of the joining members' node ids, which keep the value short when hundreds start together
  */
-public record JoinAcknowledgement(int members, List<String> joiningHashes) {
-    static final JoinAcknowledgement NONE = new JoinAcknowledgement(0, List.of());
+public record JoinAcknowledgement(int members, int liteMembers, List<String> joiningHashes) {
+    private static final String LITE = "lite=";
+    private static final Pattern COUNT = Pattern.compile("([0-9]{1,9})");
+    private static final Pattern LITE_COUNT = Pattern.compile(LITE + COUNT.pattern());
 
-    public static JoinAcknowledgement of(int members, List<String> nodeIds) {
+    static final JoinAcknowledgement NONE = new JoinAcknowledgement(0, 0, List.of());
+
+    public static JoinAcknowledgement of(int members, int liteMembers, List<String> nodeIds) {
         return new JoinAcknowledgement(
-                members, nodeIds.stream().map(JoinAcknowledgement::hash).toList());
+                members,
+                liteMembers,
+                nodeIds.stream().map(JoinAcknowledgement::hash).toList());
     }
 
     private static String hash(String nodeId) {
@@ -30,14 +39,20 @@ public record JoinAcknowledgement(int members, List<String> joiningHashes) {
     }
 
     public String write() {
-        return members + " " + String.join(" ", joiningHashes);
+        return members + " " + String.join(" ", joiningHashes) + (liteMembers == 0 ? "" : " " + LITE + liteMembers);
     }
 
     /** {@return the parsed value; {@link #NONE} if the text is malformed} */
     static JoinAcknowledgement read(String text) {
         List<String> fields = List.of(text.split(" ", -1));
-        return fields.get(0).matches("[0-9]{1,9}")
-                ? new JoinAcknowledgement(Integer.parseInt(fields.get(0)), fields.subList(1, fields.size()))
-                : NONE;
+        if (!COUNT.matcher(fields.get(0)).matches()) {
+            return NONE;
+        }
+        Matcher lite = LITE_COUNT.matcher(fields.get(fields.size() - 1));
+        boolean hasLite = lite.matches();
+        return new JoinAcknowledgement(
+                Integer.parseInt(fields.get(0)),
+                hasLite ? Integer.parseInt(lite.group(1)) : 0,
+                fields.subList(1, fields.size() - (hasLite ? 1 : 0)));
     }
 }

@@ -4,6 +4,8 @@ package io.gossip.cluster.internal.lifecycle;
 import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.EventBusReconnectTrigger;
 import io.gossip.cluster.internal.eventbus.LocalConsumerIdTable;
+import io.gossip.cluster.internal.eventbus.Roles;
+import io.gossip.cluster.internal.maps.EventuallyConsistentMap;
 import io.gossip.cluster.internal.maps.LocalReplicaMapAccess;
 import io.gossip.cluster.internal.maps.MapByteBudgetCalculator;
 import io.gossip.cluster.internal.maps.MapKindConflictDetector;
@@ -19,10 +21,12 @@ import io.gossip.cluster.internal.vertx.BusConnections;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.gossip.cluster.internal.vertx.EventBusOptionsAccessor;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.common.internal.status.BusUsage;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.internal.table.MemberEvent;
@@ -38,6 +42,7 @@ import io.vertx.core.Closeable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.time.Duration;
@@ -195,8 +200,15 @@ public final class ClusterManagerRuntime {
         return node;
     }
 
-    public LocalReplicaMapAccess mapOperations() {
-        return mapOperations;
+    /** {@return an eventually consistent map; fails at a lite member} */
+    public <K, V> Future<AsyncMap<K, V>> eventualMap(String name) {
+        if (!maps.hasReplica()) {
+            return Future.failedFuture(new UnsupportedOperationException("Cannot use the map '" + name
+                    + "': it is eventually consistent, and a lite member has no copy of such maps. Unset lite-member,"
+                    + " ask a data member over the event bus, or use a consistent map (set expected-members, and do not"
+                    + " list the name in setEventualMaps)"));
+        }
+        return Future.succeededFuture(new EventuallyConsistentMap<>(name, mapOperations, UnreadableSessions.of(node)));
     }
 
     public MapKindConflictDetector mapConflicts() {
@@ -246,7 +258,13 @@ public final class ClusterManagerRuntime {
     public Future<Void> join() {
         return runOnNode(access -> {
             hold.begin(access);
-            return announce(access, EventBusReservedKeys.NODE, "{}", announcements)
+            access.setReserved(
+                    ReservedKeys.CAN,
+                    Optional.of(access.get(ReservedKeys.CAN)
+                                    .map(others -> others + ",")
+                                    .orElse("")
+                            + Roles.CAPABILITY));
+            return announce(access, nodeKey(), "{}", announcements)
                     .compose(announced -> joinBarrier.await())
                     .map(passed -> {
                         maps.markReady();
@@ -264,6 +282,7 @@ public final class ClusterManagerRuntime {
                     statusRecorder,
                     List.of(
                             joinBarrier::problem,
+                            members.roles()::problem,
                             controlKeys::problem,
                             hold::problem,
                             hold::voterProblem,
@@ -313,6 +332,15 @@ public final class ClusterManagerRuntime {
                                     + ": it has left the cluster, or has not finished joining."
                                     + " Retry if getNodes() still lists it"));
         });
+    }
+
+    /** Announces this member's event bus address; completes when the other members have acknowledged it. */
+    public Future<Void> announce(NodeInfo address) {
+        return runOnNode(access -> announce(access, nodeKey(), EventBusReservedKeys.write(address), announcements));
+    }
+
+    private String nodeKey() {
+        return EventBusReservedKeys.nodeKey(NodeInternals.of(node).members().self());
     }
 
     /** Writes one of this member's control keys; completes when the other members have acknowledged it. */

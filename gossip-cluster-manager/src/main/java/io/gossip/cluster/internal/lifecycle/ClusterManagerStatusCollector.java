@@ -62,7 +62,10 @@ record ClusterManagerStatusCollector(
 
     @Override
     public ClusterManagerStatus summary() {
-        List<Problem> problems = new ArrayList<>(MapHealthCheck.findProblems(maps, statusRecorder.rejectedGrowth()));
+        List<Problem> problems = new ArrayList<>();
+        if (maps.hasReplica()) {
+            problems.addAll(MapHealthCheck.findProblems(maps, statusRecorder.rejectedGrowth()));
+        }
         checks.forEach(check -> check.get().ifPresent(problems::add));
 
         Set<NodeIdentity> lagging = new HashSet<>(maps.replica().status().laggingPeers());
@@ -89,7 +92,7 @@ record ClusterManagerStatusCollector(
                 problems,
                 List.of(),
                 maps.store().bytes(),
-                maps.replica().limitBytes(),
+                maps.hasReplica() ? maps.replica().limitBytes() : 0,
                 nodeIds(lagging),
                 nodeIds(maps.fallback().readers()),
                 statusRecorder.rejectedWrites(),

@@ -65,7 +65,7 @@ final class HoldBarrier {
         this.maps = maps;
         this.keys = keys;
         this.statusRecorder = statusRecorder;
-        level = node.options().getStartHold();
+        level = node.options().isLiteMember() ? StartHold.OFF : node.options().getStartHold();
         seeds = new SeedWatch(node, Environment.of(context.owner()), level == StartHold.STRICT);
     }
 

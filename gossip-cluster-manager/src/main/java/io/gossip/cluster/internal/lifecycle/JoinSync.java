@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  *
  * <p>It has a member's registrations when that member has acknowledged the join. It has the entries when it has synchronized over
  * TCP, or when the member has published them through the gossip fallback. A member that knows that it lacks either fails to join.
- * A member that finds no other member, or fewer than the others see, joins and reports that.
+ * A member that finds no other data member, or fewer than the others see, joins and reports that.
  *
  * <p>A seed name that is still being looked up may lead to the members that have the entries. Unless a ready member is
  * known, the join therefore waits for the first lookup, and then for a response from the addresses that it has found.
@@ -75,6 +75,8 @@ final class JoinSync {
      * The members that have been found. The numbers include this member.
      *
      * @param present the live members with a cluster manager
+     * @param hasDataPeer whether another one of those holds data
+     * @param incompatible the live cluster managers that do not announce support for this lite member
      * @param seenByOthers the most cluster managers that another one has reported
      * @param unacknowledged the present members that have not acknowledged the join
      * @param requireSignature whether all of those sign their state, and this member does not
@@ -83,6 +85,8 @@ final class JoinSync {
     record Members(
             int live,
             int present,
+            boolean hasDataPeer,
+            List<NodeIdentity> incompatible,
             int seenByOthers,
             boolean isAnyReady,
             List<NodeIdentity> unacknowledged,
@@ -127,6 +131,7 @@ final class JoinSync {
     private long lastArrivalMillis;
     private long discoveryStartMillis;
     private long lastLookupMillis;
+    private long lastCompatibleMillis;
     private int maxPresent;
     private int expectedMembers;
 
@@ -137,6 +142,7 @@ final class JoinSync {
         lastProgressMillis = nowMillis;
         discoveryStartMillis = nowMillis;
         lastLookupMillis = nowMillis;
+        lastCompatibleMillis = nowMillis;
     }
 
     State state() {
@@ -148,6 +154,10 @@ final class JoinSync {
         recordProgress(members, entries, now);
         boolean isLookingUp = now - startMillis < LOOKUP_TIMEOUT_MILLIS && !seeds.areLookedUp && !members.isAnyReady;
         lastLookupMillis = isLookingUp ? now : lastLookupMillis;
+        if (!members.incompatible.isEmpty()) {
+            return awaitSupport(members.incompatible, now);
+        }
+        lastCompatibleMillis = now;
         if (members.present == 1) {
             return startAlone(seeds, entries, now);
         }
@@ -167,6 +177,9 @@ final class JoinSync {
         }
         if (!members.unacknowledged.isEmpty()) {
             return awaitRegistrations(members.unacknowledged, stalledMillis);
+        }
+        if (!members.hasDataPeer) {
+            return mayHearFromMore(members, now) ? awaitMembers(members, now) : startAlone(seeds, entries, now);
         }
         return awaitEntries(entries, stalledMillis)
                 .orElseGet(() ->
@@ -209,6 +222,15 @@ final class JoinSync {
         }
         // A local port may belong to any program.
         return proceed(seeds.areConfigured ? State.JOINED_ALONE : State.JOINED);
+    }
+
+    /** The capabilities of a member that is starting can arrive after the key with which it joins the bus. */
+    private Answer awaitSupport(List<NodeIdentity> incompatible, long now) {
+        return now - lastCompatibleMillis <= DISCOVERY_TIMEOUT_MILLIS
+                ? discover()
+                : fail(
+                        "lite-member is set, but the release of " + MemberNamesAbbreviator.of(incompatible)
+                                + " does not support lite members. Upgrade all members first, or start this one without lite-member");
     }
 
     private Answer awaitRegistrations(List<NodeIdentity> missing, long stalledMillis) {
@@ -261,11 +283,15 @@ final class JoinSync {
                 + " it starts with empty maps. In a rolling update, stop a member only after its replacement is ready");
     }
 
+    private boolean mayHearFromMore(Members members, long now) {
+        return members.seenByOthers > members.present && now - lastArrivalMillis <= DISCOVERY_TIMEOUT_MILLIS;
+    }
+
     private Answer awaitMembers(Members members, long now) {
         if (members.seenByOthers <= members.present) {
             return proceed(State.JOINED);
         }
-        if (now - lastArrivalMillis <= DISCOVERY_TIMEOUT_MILLIS) {
+        if (mayHearFromMore(members, now)) {
             return await(State.AWAITING_MEMBERS, "members that only others have seen");
         }
         expectedMembers = members.seenByOthers;
@@ -295,13 +321,19 @@ final class JoinSync {
     }
 
     /** {@return the problem of a member that joined without some of the others, until they are present} */
-    Optional<Problem> problem(int present, long now) {
+    Optional<Problem> problem(int present, boolean isCutOffFromData, long now) {
         if (state == State.JOINED_ALONE && present == 1) {
             return Optional.of(new Problem(
                     Kind.ALONE,
                     "No other cluster manager has responded. This is normal for the first member; otherwise check the"
                             + " seed nodes, the cluster id, the secret and the UDP port, because this member has none of"
                             + " the cluster's data"));
+        }
+        if (state == State.JOINED_ALONE && isCutOffFromData) {
+            return Optional.of(new Problem(
+                    Kind.ALONE,
+                    "Only lite members have responded, so this member has none of the cluster's data."
+                            + " Check that the other data members are running, and the UDP port between them"));
         }
         if (state == State.JOINED_INCOMPLETE
                 && present < expectedMembers

@@ -2,6 +2,7 @@
 package io.gossip.cluster.internal.lifecycle;
 
 import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
+import io.gossip.cluster.internal.eventbus.Roles;
 import io.gossip.cluster.internal.maps.MapHealthCheck;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
@@ -114,8 +115,10 @@ final class JoinSyncBarrier {
         return new JoinSync.Members(
                 access.liveNodes().size(),
                 members.present().size(),
+                members.roles().hasDataPeer(),
+                members.roles().incompatible(),
                 members.largestReportedSize(),
-                maps.others().stream().anyMatch(member -> member.isPresent() && member.isReady()),
+                members.hasReadyDataPeer(),
                 missing,
                 missing.stream().allMatch(member -> signs(access, member))
                         && node.options().getIdentityKey() == null,
@@ -170,6 +173,10 @@ final class JoinSyncBarrier {
                     "Members that sign their state ignore this member, so they cannot reach its consumers and it lacks their"
                             + " map entries. Give it an identity-key that they list as a trusted-signer"));
         }
-        return sync == null ? Optional.empty() : sync.problem(members.present().size(), now());
+        if (sync == null || sync.state() == JoinSync.State.JOINED) {
+            return Optional.empty();
+        }
+        Roles roles = members.roles();
+        return sync.problem(members.present().size(), !roles.isLite() && roles.isCutOffFromData(), now());
     }
 }

@@ -41,7 +41,7 @@ final class OutageReporter {
 
     void tick() {
         long now = maps.replica().runningMillis();
-        if (now < nextStepMillis) {
+        if (now < nextStepMillis || members.self().isLite()) {
             return;
         }
         nextStepMillis = now + STEP_MILLIS;

@@ -30,6 +30,7 @@ import java.util.Set;
  *
  * <p>Under the third rule, a member that has only fallen silent still counts, because it may be serving the map on the other
  * side of a network partition. Under the second rule it does not, because a crash must not stop the consistent maps.
+ * A lite member serves none of the names that it lists, so its list matters only under the third rule.
  *
  * <p><b>Threads:</b> confined to the context of the node, except for the methods that return conflicts.
  */
@@ -88,8 +89,11 @@ public final class MapKindConflictDetector {
     public void changed(List<MemberEvent> events) {
         boolean isRelevant = false;
         for (MemberEvent event : events) {
-            isRelevant |=
-                    event.concerns(EventBusReservedKeys.NODE, CONSISTENT_KEY, ReservedKeys.GROUP, ReservedKeys.GONE);
+            isRelevant |= event.concerns(
+                    EventBusReservedKeys.nodeKey(event.member()),
+                    CONSISTENT_KEY,
+                    ReservedKeys.GROUP,
+                    ReservedKeys.GONE);
             if (event instanceof MemberEvent.Removed) {
                 eventualMaps.remove(event.member());
             } else if (event instanceof MemberEvent.KeysChanged keys) {
@@ -111,14 +115,15 @@ public final class MapKindConflictDetector {
         Map<String, String> listed = new HashMap<>();
         List<ConsistentMember> consistent = new ArrayList<>();
         for (Member member : members.members()) {
-            boolean mayServe =
-                    member.announces(EventBusReservedKeys.NODE) && member.wasEverLive() && !member.isProbablyGone();
+            boolean mayServe = member.announces(EventBusReservedKeys.nodeKey(member))
+                    && member.wasEverLive()
+                    && !member.isProbablyGone();
             if (!mayServe || member.equals(members.self())) {
                 continue;
             }
             String nodeId = member.identity().nodeId();
             Set<String> eventual = eventualMaps.getOrDefault(member, Set.of());
-            if (member.isLive()) {
+            if (member.isLive() && !member.isLite()) {
                 eventual.forEach(name -> listed.putIfAbsent(name, nodeId));
             }
             if (member.announces(CONSISTENT_KEY) || member.announces(ReservedKeys.GROUP)) {

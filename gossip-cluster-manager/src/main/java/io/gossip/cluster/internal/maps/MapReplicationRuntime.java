@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>While nothing happens, the maps rest: the ticks are rare, and review neither the members nor the status. Every event
  * {@linkplain #wake ends the rest}.
+ *
+ * <p>Lite members are nobody's peers. At a lite member, the store stays empty and has no peers, and only the clock and the ticks are used.
  *
  * <p><b>Threads:</b> confined to the context of the node, except for {@link #nowMillis}, {@link #recordRead}, {@link #isUpToDate} and the accessors.
  */
@@ -58,6 +61,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private final ClusterManagerStatusRecorder statusRecorder;
     private final Runnable onTick;
     private final long startNanos;
+    private final boolean hasReplica;
     private final MemberTable members;
     private final Collection<GossipedReplicationPeerInfo> others = new Others();
     private final AbsentMembers absent;
@@ -96,6 +100,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         this.onTick = onTick;
         this.startNanos = environment.nanoTime();
         GossipNodeOptions options = node.options();
+        hasReplica = !options.isLiteMember();
         absent = new AbsentMembers(others, options.getDeadNodeGraceMillis());
         boolean usesSignatures =
                 options.getIdentityKey() != null || !options.getTrustedSigners().isEmpty();
@@ -114,6 +119,9 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     /** Accepts connections and announces them. This must precede the key with which the member joins the bus. */
     public Future<Void> start() {
         ticker = TimerHandleFactory.setTimer(context, MapReplicator.TICK_MILLIS, this::tick);
+        if (!hasReplica) {
+            return Future.succeededFuture();
+        }
         return NodeInternals.of(node)
                 .openStreams(connections)
                 .compose(port -> node.withState(access -> {
@@ -136,7 +144,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         wake();
         boolean havePeersChanged = false;
         for (MemberEvent event : events) {
-            if (!event.member().equals(members.self())) {
+            if (isPeer(event.member())) {
                 forward(event, peer(event.member()));
                 havePeersChanged |= GossipedReplicationPeerInfo.isChangedBy(event);
             }
@@ -258,7 +266,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
 
     private void reviewAbsentMembers() {
         absent.update(replica.status().unsynchronizedPeers(), fallback.readers(), nowMillis());
-        store.setMemberAbsent(absent.mayExist(nowMillis()), nowMillis());
+        store.setMemberAbsent(hasReplica && absent.mayExist(nowMillis()), nowMillis());
     }
 
     /** {@return the members that may be running and have not exchanged all writes with this one} */
@@ -418,23 +426,41 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     @Nullable
     public GossipedReplicationPeerInfo member(NodeIdentity identity) {
         Member member = members.find(identity);
-        return member == null || member.equals(members.self()) ? null : peer(member);
+        return member == null || !isPeer(member) ? null : peer(member);
+    }
+
+    /** {@return false at a lite member} */
+    public boolean hasReplica() {
+        return hasReplica;
+    }
+
+    private boolean isPeer(Member member) {
+        return hasReplica && !member.isLite() && !member.equals(members.self());
+    }
+
+    private Stream<Member> peers() {
+        return hasReplica ? members.others(true).filter(this::isPeer) : Stream.empty();
     }
 
     private GossipedReplicationPeerInfo peer(Member member) {
         return new GossipedReplicationPeerInfo(member, startNanos);
     }
 
-    /** A view of the other listed members. */
+    /** A view of the other listed members, except lite ones. */
     private final class Others extends AbstractCollection<GossipedReplicationPeerInfo> {
         @Override
         public Iterator<GossipedReplicationPeerInfo> iterator() {
-            return members.others(true).map(MapReplicationRuntime.this::peer).iterator();
+            return peers().map(MapReplicationRuntime.this::peer).iterator();
+        }
+
+        @Override
+        public Stream<GossipedReplicationPeerInfo> stream() {
+            return peers().map(MapReplicationRuntime.this::peer);
         }
 
         @Override
         public int size() {
-            return members.members().size() - 1;
+            return (int) peers().count();
         }
     }
 

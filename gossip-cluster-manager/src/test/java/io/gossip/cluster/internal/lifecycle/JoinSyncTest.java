@@ -41,6 +41,8 @@ class JoinSyncTest {
                 new JoinSync.Members(
                         facts.contains("plain") ? present + 1 : present,
                         present,
+                        present > 1 && !facts.contains("lite"),
+                        facts.contains("released") ? List.of(PEER) : List.of(),
                         facts.contains("hidden") ? present + 1 : present,
                         facts.contains("ready"),
                         facts.contains("unacked") ? List.of(PEER) : List.of(),
@@ -83,6 +85,11 @@ class JoinSyncTest {
             ready maps-full                      |                        | 0      | FAILED            | 0
             ready state-full                     |                        | 0      | FAILED            | 0
             ready hidden                         | AWAITING_MEMBERS       | 3100   | JOINED_INCOMPLETE | 1
+            joining lite                         | DISCOVERING            | 3100   | JOINED_ALONE      | 0
+            joining lite hidden                  | AWAITING_MEMBERS       | 3100   | JOINED_ALONE      | 0
+            joining lite unacked                 | AWAITING_REGISTRATIONS | 30100  | FAILED            | 0
+            joining lite partial                 | DISCOVERING            | 3100   | FAILED            | 0
+            ready released                       | DISCOVERING            | 3100   | FAILED            | 0
             """)
     void waitsAndEndsAsTheFactsRequire(String facts, State waiting, long endMillis, State end, int warned) {
         for (long now = 0; now < endMillis; now += 100) {
@@ -100,9 +107,9 @@ class JoinSyncTest {
         step("silent", 0);
         step("silent", 3_100);
 
-        assertThat(sync.problem(1, 4_000).map(Problem::kind)).contains(Kind.ALONE);
-        assertThat(sync.problem(2, 5_000)).isEmpty();
-        assertThat(sync.problem(1, 6_000)).isEmpty();
+        assertThat(sync.problem(1, false, 4_000).map(Problem::kind)).contains(Kind.ALONE);
+        assertThat(sync.problem(2, false, 5_000)).isEmpty();
+        assertThat(sync.problem(1, false, 6_000)).isEmpty();
     }
 
     @Test
@@ -110,7 +117,7 @@ class JoinSyncTest {
         step("ready hidden", 0);
         step("ready hidden", 3_100);
 
-        assertThat(sync.problem(2, 60_000).map(Problem::kind)).contains(Kind.INCOMPLETE_MEMBERSHIP);
-        assertThat(sync.problem(2, 60_001)).isEmpty();
+        assertThat(sync.problem(2, false, 60_000).map(Problem::kind)).contains(Kind.INCOMPLETE_MEMBERSHIP);
+        assertThat(sync.problem(2, false, 60_001)).isEmpty();
     }
 }

@@ -83,7 +83,7 @@ public final class GroupSuccession {
 
     /** {@return a group with what is known about it} The member that starts a group fixes the list, and the others copy it. */
     public Group named(String name) {
-        Stream<Group> announced = peers.live().keySet().stream()
+        Stream<Group> announced = Stream.concat(peers.live().keySet().stream(), peers.clients().keySet().stream())
                 .map(member -> environment.describe(member).superseding());
         return Stream.concat(Stream.of(own), announced)
                 .filter(group -> group != null
@@ -208,12 +208,12 @@ public final class GroupSuccession {
     }
 
     /**
-     * {@return whether another member has confirmed that no rival has taken over from this member's group} A member that
+     * {@return whether another data member has confirmed that no rival has taken over from this member's group} A member that
      * returns from a pause sees that others are live before it sees their groups. A member of 0.2.0 or 0.3.0 that finds
      * its group at once announces none until it votes, so its presence has to do.
      */
     public boolean isUndisputed() {
-        boolean isConfirmed = !peers.groups().isEmpty()
+        boolean isConfirmed = peers.live().values().stream().anyMatch(text -> !text.isEmpty())
                 || peers.live().keySet().stream()
                         .anyMatch(member -> !environment.describe(member).knowsLineage());
         return isConfirmed && !hasLedRival() && outlived.containsAll(rivals) && !wouldReplaceRivalVoter();

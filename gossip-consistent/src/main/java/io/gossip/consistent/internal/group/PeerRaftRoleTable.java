@@ -5,15 +5,22 @@ import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The groups and roles that the other members announce through gossip.
  *
- * @param live the live members that use consistent data, each with its announcement
+ * @param live the live data members that use consistent data, each with its announcement
+ * @param clients the same for lite members. They only bear witness that their group exists, so that data members that have all
+ *     restarted do not bootstrap another, which would grant the clients' locks again
  * @param gone the members that are known to be gone, rather than just unreachable
  */
-public record PeerRaftRoleTable(Map<String, String> live, Set<String> gone) {
+public record PeerRaftRoleTable(Map<String, String> live, Map<String, String> clients, Set<String> gone) {
+    public PeerRaftRoleTable(Map<String, String> live, Set<String> gone) {
+        this(live, Map.of(), gone);
+    }
+
     /** {@return the members that were voters of a group when last heard, are not live, and may still be running} */
     public static List<String> unreachableVoters(RaftMemberEnvironment environment, @Nullable String group) {
         return new PeerRaftRoleTable(environment.unreachableMembers(), Set.of()).voters(group);
@@ -21,7 +28,7 @@ public record PeerRaftRoleTable(Map<String, String> live, Set<String> gone) {
 
     /** {@return the groups that the live members belong to} */
     List<String> groups() {
-        return live.values().stream()
+        return Stream.concat(live.values().stream(), clients.values().stream())
                 .map(RaftGroupMembershipAnnouncement::groupOf)
                 .filter(name -> !name.isEmpty())
                 .distinct()

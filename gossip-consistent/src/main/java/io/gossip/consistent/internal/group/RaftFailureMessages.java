@@ -8,6 +8,9 @@ import java.util.List;
  */
 public final class RaftFailureMessages {
     public static final String LEFT = "this member has left the Raft group. Use the consistent data of a running node";
+    public static final String LITE = "This is a lite member, which never holds the data of the Raft group."
+            + " Send the command to a member without lite-member, with that member's URL and node id";
+
     public static final String SESSION_ENDED =
             "this member's session ended, because it could not reach the Raft group for too long or the"
                     + " group was restarted. The operation may or may not have been applied, so retry it only"
@@ -20,6 +23,7 @@ public final class RaftFailureMessages {
                     + " restarted or have stopped for good, and are not merely partitioned, run"
                     + " 'gossip group restart --url URL --node ID'"
                     + " (ConsistentData.restart) at a surviving voter, which may lose the latest writes."
+                    + " If no voter has kept its data, add --allow-empty and run it at any member that is not lite."
                     + " quorum-recovery=available automates that while more than half of expected-members are live";
     public static final String NO_QUORUM = QUORUM_LOST + REMEDY;
     public static final String NO_QUORUM_UNKNOWN_OUTCOME =
@@ -40,7 +44,8 @@ public final class RaftFailureMessages {
         return NOT_BOOTSTRAPPED + live + " of " + expected + " expected members are live, and " + required
                 + " are required. "
                 + (live < required
-                        ? "Start more members, or check expected-members (expectedMembers) and the seed nodes"
+                        ? "Start more members, or check expected-members (expectedMembers) and the seed nodes."
+                                + " Lite members do not count"
                         : "If this lasts, check that the members can reach each other's peer port");
     }
 

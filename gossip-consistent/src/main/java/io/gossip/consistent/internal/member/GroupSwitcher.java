@@ -250,6 +250,7 @@ final class GroupSwitcher {
         joinGroup(initialVoters.group());
         if (admission <= lastAdmissions.getOrDefault(initialVoters.group(), -1L)
                 || !initialVoters.group().equals(group())
+                || environment.isLite()
                 || member.hasLeft.getAsBoolean()) {
             return; // starting the same voter twice would lose its votes and its log
         }

@@ -53,10 +53,13 @@ final class InitialVotersPaxosDriver {
         this.gate = new UnreachableGroupBootstrapGuard(environment, settings.bootstrapTimeoutMillis());
     }
 
-    /** Must be called every {@link RaftMemberSettings#TICK_MILLIS} while this member has no group. {@code members} includes it. */
+    /** Must be called every {@link RaftMemberSettings#TICK_MILLIS} while this member has no group. {@code members} are those that can vote. */
     void tick(SortedSet<String> members) {
         gate.tick();
         liveMembers = members.size();
+        if (environment.isLite()) {
+            return;
+        }
         boolean isAttemptDue = ticks++ % TICKS_BETWEEN_ATTEMPTS == 0 || paxos.isInFirstRounds();
         boolean isProposer = settings.expectedMembers() == 1
                 || members.first().equals(self)

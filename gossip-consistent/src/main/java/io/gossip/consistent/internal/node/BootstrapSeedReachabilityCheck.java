@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class BootstrapSeedReachabilityCheck {
     private static final int STEPS_BETWEEN_PROBES = 5;
+    private static final int STEPS_BETWEEN_LOOKUPS = 2;
+    private static final int CONTACTS_PER_STEP = 2;
 
     /** Longer than a round at the default interval, which is what reaches a seed node whose restart nobody has noticed. */
     private static final long FOUND_MILLIS = 1_200;
@@ -60,6 +62,7 @@ final class BootstrapSeedReachabilityCheck {
     private long runningMillis;
     private long steps;
     private long missingSteps;
+    private int contacts;
 
     BootstrapSeedReachabilityCheck(GossipNode node, Context context) {
         this.node = node;
@@ -125,6 +128,23 @@ final class BootstrapSeedReachabilityCheck {
             missingSteps = isMissing ? missingSteps + 1 : 0;
             if (isMissing && isContactDue(missingSteps)) {
                 probe.contact(resolved.get(0));
+            }
+        });
+    }
+
+    /**
+     * Must be called at the same interval while a lite member may hold locks of a silent group. If all data members have restarted,
+     * they must hear of that group within {@link #FOUND_MILLIS}, even if they have new addresses or their predecessors still seem live.
+     */
+    void contactDataSeeds() {
+        if (steps++ % STEPS_BETWEEN_LOOKUPS == 0) {
+            NodeInternals.of(node).refreshSeeds();
+        }
+        node.withState(ClusterAccess::seedAddresses).onSuccess(resolved -> {
+            List<GossipAddress> targets =
+                    resolved.stream().filter(seed -> !presence.isLiteAt(seed)).toList();
+            for (int i = 0; i < Math.min(CONTACTS_PER_STEP, targets.size()); i++) {
+                probe.contact(targets.get(Math.floorMod(contacts++, targets.size())));
             }
         });
     }

@@ -23,7 +23,7 @@ final class Announcements {
     private static final int MAX_RETAINED_CHARS = 1_024;
 
     /** These last as long as their member, but are rewritten, so they may be in a later part than their old version was. */
-    private static final List<String> PERMANENT = List.of(ReservedKeys.BUS, ReservedKeys.CAN);
+    private static final List<String> PERMANENT = List.of(ReservedKeys.BUS, ReservedKeys.BUS_LITE, ReservedKeys.CAN);
 
     static final class Entry {
         final KeyChange change;

@@ -60,6 +60,7 @@ public final class MemberTable {
     private final Set<String> changedIds = new LinkedHashSet<>();
     private final Set<GossipAddress> changedAddresses = new LinkedHashSet<>();
     private int liveCount;
+    private int liveLitePeers;
 
     /** Creates a table in which only this node is listed. {@code isGeneratedId} recognizes ids that no user has chosen. */
     public MemberTable(NodeIdentity self, Predicate<String> isGeneratedId, long nowNanos) {
@@ -93,6 +94,11 @@ public final class MemberTable {
     /** {@return whether no other member is live} */
     public boolean isAlone() {
         return liveCount == 1;
+    }
+
+    /** {@return whether no other member is live, apart from lite members} */
+    public boolean isAloneButForLite() {
+        return liveCount - liveLitePeers == 1;
     }
 
     /** {@return a listed member, or null} */
@@ -201,6 +207,10 @@ public final class MemberTable {
             return new MemberEvent.SignerRevoked(member);
         }
         List<String> announcements = member.announcements.apply(keys);
+        if (!member.isLite && announcements.contains(ReservedKeys.LITE) && member.announces(ReservedKeys.LITE)) {
+            member.isLite = true;
+            liveLitePeers += member.isLive() && !member.equals(self) ? 1 : 0;
+        }
         if (announcements.contains(ReservedKeys.GONE)) {
             setReport(member, member.announced(ReservedKeys.GONE));
         }
@@ -232,6 +242,9 @@ public final class MemberTable {
         boolean isLive = state == MemberState.LIVE;
         if (isLive != member.isLive()) {
             liveCount += isLive ? 1 : -1;
+            if (member.isLite) {
+                liveLitePeers += isLive ? 1 : -1;
+            }
             member.changedAtNanos = nowNanos;
         }
         if (isLive) {

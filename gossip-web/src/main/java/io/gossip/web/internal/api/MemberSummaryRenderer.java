@@ -76,6 +76,9 @@ final class MemberSummaryRenderer {
         JsonObject json = member.summary().toJson();
         member.since().ifPresent(since -> json.put("since_ms", since.toEpochMilli()));
         member.zone().ifPresent(zone -> json.put("zone", zone));
+        if (member.isLite()) {
+            json.put("lite", true);
+        }
         HostNames.of(member).ifPresent(host -> json.put("host_name", host));
         Optional<String> http =
                 member.value(ReservedKeys.HTTP).flatMap(HttpAddress::parse).map(HttpAddress::toString);
