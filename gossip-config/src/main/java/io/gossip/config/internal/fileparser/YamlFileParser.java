@@ -1,17 +1,23 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.fileparser;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import java.io.IOException;
+import java.util.regex.Pattern;
 
 /** Parses YAML. It is a separate class because the YAML library is optional. */
 final class YamlFileParser {
+    private static final Pattern STANDARD_TAG =
+            Pattern.compile("tag:yaml\\.org,2002:(str|int|float|bool|null|seq|map)");
+
     private YamlFileParser() {}
 
     static void read(String text, ParsedConfigFileBuilder content) throws IOException {
         // Treat yes, no, on and off as strings.
         YAMLFactory factory = new YAMLFactory().enable(YAMLParser.Feature.PARSE_BOOLEAN_LIKE_WORDS_AS_STRINGS);
+        rejectTags(factory, text, content);
         JsonYamlFileParser.read(
                 factory,
                 "YAML",
@@ -19,5 +25,27 @@ final class YamlFileParser {
                 parser -> parser instanceof YAMLParser yaml && yaml.isCurrentAlias(),
                 text,
                 content);
+    }
+
+    /** Jackson ignores a tag that it does not know, so {@code !ENV NAME} would silently become the text {@code NAME}. */
+    private static void rejectTags(YAMLFactory factory, String text, ParsedConfigFileBuilder content)
+            throws IOException {
+        try (YAMLParser parser = factory.createParser(text)) {
+            int reportedLine = 0;
+            while (parser.nextToken() != null) {
+                String tag = parser.getTypeId();
+                int line = parser.currentTokenLocation().getLineNr();
+                if (tag != null
+                        && line != reportedLine
+                        && !STANDARD_TAG.matcher(tag).matches()) {
+                    reportedLine = line;
+                    content.error(
+                            line,
+                            "custom YAML tags are not supported, so write the value itself, or quote text that starts with '!'");
+                }
+            }
+        } catch (JsonProcessingException malformed) {
+            // The pass that reads the values reports it.
+        }
     }
 }
