@@ -3,6 +3,7 @@ package io.gossip.cli.config;
 
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.CommandStreams;
+import io.gossip.cli.console.TextTable;
 import io.gossip.config.internal.source.ConfigException;
 import io.gossip.transport.internal.startup.ClusterIdCheck;
 import java.nio.file.Path;
@@ -129,7 +130,8 @@ public final class ConfigCommand implements Callable<Integer> {
         warnAboutClusterId(loaded);
         streams.line(
                 json
-                        ? EffectiveConfigFormatter.json(loaded.configuration()).toPrettyString()
+                        ? TextTable.visibleJson(EffectiveConfigFormatter.json(loaded.configuration())
+                                .toPrettyString())
                         : String.join("\n", EffectiveConfigFormatter.lines(loaded.configuration())));
     }
 }

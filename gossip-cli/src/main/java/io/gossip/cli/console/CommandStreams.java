@@ -35,6 +35,11 @@ public record CommandStreams(InputStream in, PrintStream out, PrintStream err) {
         print(text + "\n");
     }
 
+    /** Prints a JSON document without characters that a terminal would interpret. */
+    public void json(String document) {
+        line(TextTable.visibleJson(document));
+    }
+
     /** Prints an error or a notice on standard error, as one line and with credentials redacted. */
     public void printError(String line) {
         err.print("gossip: " + FailureMessageFormatter.brief(ErrorMessageSecretRedactor.of(line)) + "\n");

@@ -3,12 +3,17 @@ package io.gossip.cli.console;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A table of aligned columns, separated by two spaces. Cells are escaped, because they may contain text from other
  * members and a terminal would interpret control characters.
  */
 public final class TextTable {
+    /** Every JSON encoder escapes the control characters below the space. */
+    private static final Pattern NOT_PRINTABLE_ASCII = Pattern.compile("[^\\x00-\\x7e]+");
+
     private final List<List<String>> rows = new ArrayList<>();
 
     public TextTable(String... headings) {
@@ -37,6 +42,11 @@ public final class TextTable {
             }
         });
         return shown.toString();
+    }
+
+    /** Escapes the same characters in the strings of a JSON document, which keeps its meaning and its layout. */
+    public static String visibleJson(String json) {
+        return NOT_PRINTABLE_ASCII.matcher(json).replaceAll(run -> Matcher.quoteReplacement(visible(run.group())));
     }
 
     @Override

@@ -30,7 +30,7 @@ final class DatagramJsonPrinter {
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter().withObjectIndenter(indenter);
         printer.indentArraysWith(indenter);
         try {
-            streams.line(new ObjectMapper().writer(printer).writeValueAsString(json));
+            streams.json(new ObjectMapper().writer(printer).writeValueAsString(json));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(
                     "cannot serialize the decoded datagram as JSON. This is a bug; please report it with the datagram",

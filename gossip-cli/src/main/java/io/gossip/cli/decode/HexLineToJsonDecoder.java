@@ -2,6 +2,7 @@
 package io.gossip.cli.decode;
 
 import io.gossip.cli.console.PipeAwareStandardOutput;
+import io.gossip.cli.console.TextTable;
 import io.gossip.config.internal.file.BomAwareTextDecoder;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -28,7 +29,7 @@ final class HexLineToJsonDecoder {
         PipeAwareStandardOutput.exitWhenReaderCloses(out);
         StringBuilder pending = new StringBuilder();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            pending.append(decode(line)).append('\n');
+            pending.append(TextTable.visibleJson(decode(line))).append('\n');
             // Flush when no input is pending, because the caller may wait for this result before it writes the next
             // line.
             if (pending.length() >= 1 << 16 || !lines.ready()) {

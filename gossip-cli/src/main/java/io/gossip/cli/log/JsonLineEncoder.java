@@ -5,6 +5,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.encoder.EncoderBase;
+import io.gossip.cli.console.TextTable;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -30,7 +31,7 @@ final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
         if (thrown != null) {
             line.put("trace", ThrowableProxyUtil.asString(thrown));
         }
-        return (line.encode() + "\n").getBytes(StandardCharsets.UTF_8);
+        return (TextTable.visibleJson(line.encode()) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     @Override

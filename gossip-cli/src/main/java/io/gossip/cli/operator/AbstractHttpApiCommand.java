@@ -46,7 +46,7 @@ abstract class AbstractHttpApiCommand implements Callable<Integer> {
     /** Prints the raw response if {@code --json} is set, and the given text otherwise. */
     final int show(NodeHttpClient.Response response, String asText) {
         if (json) {
-            streams.line(response.text().strip());
+            streams.json(response.text().strip());
         } else {
             streams.print(asText);
         }

@@ -78,7 +78,7 @@ public final class DoctorCommand extends AbstractHttpApiCommand {
         }
         boolean healthy = findings.stream().allMatch(finding -> finding.level() == Finding.Level.NOTE);
         if (json) {
-            streams.line(json(findings, healthy));
+            streams.json(json(findings, healthy));
         } else {
             findings.forEach(finding -> streams.line(line(finding)));
             if (healthy) {

@@ -30,7 +30,7 @@ final class EventFormatter {
         if (asJson) {
             ObjectNode line = JSON.createObjectNode();
             line.put("event", event.type()).put("id", event.id()).set("data", data);
-            return List.of(line.toString());
+            return List.of(TextTable.visibleJson(line.toString()));
         }
         String time = clock.instant().truncatedTo(ChronoUnit.SECONDS) + " ";
         return asText(event, data).stream().map(line -> time + line).toList();

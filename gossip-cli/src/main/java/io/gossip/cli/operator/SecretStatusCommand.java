@@ -48,7 +48,7 @@ public final class SecretStatusCommand extends AbstractHttpApiCommand {
                 holders.stream().filter(holder -> !unknown.contains(holder)).toList();
         List<Step> steps = SecretRotationPlanner.markUnsafeIfUnknown(SecretRotationPlanner.next(known), unknown);
         if (json) {
-            streams.line(json(holders, steps));
+            streams.json(json(holders, steps));
         } else {
             streams.print(table(holders, unknown) + (steps.isEmpty() ? "" : "\n" + next(steps)));
         }

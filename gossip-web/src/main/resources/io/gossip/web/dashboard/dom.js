@@ -1,6 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 /** DOM helpers for all panels. Text is always inserted as text, never as markup. */
 
+const CONTROL = /(?![\t\n])[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu;
+const LABELS = new Set(['title', 'aria-label']);
+
+/** Escapes control characters as the command line does. They are invisible, or reorder the text around them. */
+export function visible(text) {
+  return text.replace(CONTROL, (control) => `\\u${control.charCodeAt(0).toString(16).padStart(4, '0')}`);
+}
+
 /**
  * @param {string} id of an element that the page is known to have
  * @returns {HTMLElement}
@@ -23,15 +31,16 @@ export function el(tag, attributes = {}, ...children) {
   const element = document.createElement(tag);
   for (const [name, value] of Object.entries(attributes)) {
     if (typeof value === 'function') element.addEventListener(name.slice(2), value);
-    else element.setAttribute(name, value);
+    else setAttribute(element, name, value);
   }
-  element.append(...children);
+  element.append(...children.map((child) => (typeof child === 'string' ? visible(child) : child)));
   return element;
 }
 
 /** Sets text only if it differs, which avoids needless layout and screen reader announcements. */
 export function setText(node, text) {
-  if (node.textContent !== text) node.textContent = text;
+  const shown = visible(String(text ?? ''));
+  if (node.textContent !== shown) node.textContent = shown;
 }
 
 const TAIL = 18; // characters
@@ -40,10 +49,11 @@ const TAIL = 18; // characters
  * Shows a name. If it does not fit, its end stays visible, because generated names and paths differ there.
  *
  * @param {HTMLElement} node
- * @param {string} name
- * @param {string} [more] a suffix
+ * @param {string} text
+ * @param {string} [suffix]
  */
-export function setName(node, name, more = '') {
+export function setName(node, text, suffix = '') {
+  const [name, more] = [visible(text), visible(suffix)];
   if (node.textContent === name + more) return;
   let cut = name.length - TAIL;
   if ((name.charCodeAt(cut) & 0xfc00) === 0xdc00) cut -= 1; // never split a surrogate pair
@@ -65,8 +75,9 @@ export function enter(field, value) {
 
 /** Sets or, with null, removes an attribute, only if that changes it. */
 export function setAttribute(node, name, value) {
-  if (value === null) node.removeAttribute(name);
-  else if (node.getAttribute(name) !== value) node.setAttribute(name, value);
+  const shown = value && LABELS.has(name) ? visible(value) : value;
+  if (shown === null) node.removeAttribute(name);
+  else if (node.getAttribute(name) !== shown) node.setAttribute(name, shown);
 }
 
 /**

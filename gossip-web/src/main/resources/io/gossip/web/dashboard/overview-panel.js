@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** The cluster at a glance. */
 
-import { byId, setAttribute, setName, setText } from './dom.js';
+import { byId, setAttribute, setName, setText, visible } from './dom.js';
 import { count, duration, plural } from './format.js';
 import { nameOf } from './names.js';
 
@@ -31,7 +31,7 @@ export class OverviewPanel {
     setText(byId('cluster-id'), this.#model.clusterId);
     setName(byId('self-id'), nameOf(this.#model.self.node_id));
     setAttribute(byId('self-id'), 'title', `${this.#model.self.node_id} at ${this.#model.self.gossip_advertise_addr}`);
-    document.title = `${this.#model.clusterId}: ${totals.live} live${totals.dead ? `, ${totals.dead} dead` : ''} · gossip`;
+    document.title = `${visible(this.#model.clusterId)}: ${totals.live} live${totals.dead ? `, ${totals.dead} dead` : ''} · gossip`;
   }
 
   #drawAgreement(now) {
