@@ -35,7 +35,7 @@ final class RequestAccessPolicy implements AccessPolicy {
         csrfGuard = new CsrfGuard(hosts, origins);
         cors = new CorsPolicy(origins);
         List<AccessToken> configured = security.getTokens();
-        tokens = configured.isEmpty()
+        tokens = configured.isEmpty() && !security.isTokenRequired()
                 ? Optional.empty()
                 : Optional.of(new BearerTokenAuthenticator(accessLevels(configured)));
     }

@@ -100,6 +100,11 @@ public final class WebOptionTable {
             List.of(),
             "The bearer tokens. Without any, every client has access.");
 
+    static final Option<Boolean> TOKEN_REQUIRED = SECURITY_OPTIONS.live(
+            "tokenRequired",
+            new BooleanType(/* quotesInvalidJson= */ false),
+            false,
+            "Whether clients need a token even if there are none.");
     // An invalid value is not quoted in the error, because it may be a misplaced token.
     static final Option<Boolean> HEALTH_NEEDS_TOKEN = SECURITY_OPTIONS
             .define(HTTP, "healthNeedsToken", new BooleanType(/* quotesInvalidJson= */ false))

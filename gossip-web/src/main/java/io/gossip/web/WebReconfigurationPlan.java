@@ -33,7 +33,8 @@ record WebReconfigurationPlan(GossipWebOptions options, Reconfiguration outcome)
     }
 
     boolean changesTokens() {
-        return outcome.applied().contains("security.tokens");
+        return outcome.applied().contains("security.tokens")
+                || outcome.applied().contains("security.tokenRequired");
     }
 
     private static Reconfiguration take(

@@ -67,7 +67,7 @@ public class WebSecurityOptions {
         return values.toJson();
     }
 
-    /** {@return the accepted tokens as an unmodifiable list; if it is empty, authentication is disabled} */
+    /** {@return the accepted tokens as an unmodifiable list; if it is empty, authentication is disabled by default} */
     public List<AccessToken> getTokens() {
         return values.get(TOKENS);
     }
@@ -78,6 +78,19 @@ public class WebSecurityOptions {
      */
     public WebSecurityOptions setTokens(List<AccessToken> value) {
         return set(TOKENS, value);
+    }
+
+    /** {@return whether requests need a token even if there are no tokens} */
+    public boolean isTokenRequired() {
+        return values.get(WebOptionTable.TOKEN_REQUIRED);
+    }
+
+    /**
+     * Sets whether requests need a token even if the list of tokens is empty, so that revoking the last token locks
+     * everybody out instead of disabling authentication. The default is {@code false}.
+     */
+    public WebSecurityOptions setTokenRequired(boolean value) {
+        return set(WebOptionTable.TOKEN_REQUIRED, value);
     }
 
     /** {@return whether the health checks under {@code /health} require a token} */

@@ -6,6 +6,7 @@ import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.config.internal.file.BomAwareTextDecoder;
 import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import io.gossip.config.internal.text.QuoteStripper;
+import io.gossip.web.internal.admin.TokenFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -142,11 +143,11 @@ public final class ConnectionOptions {
         try (InputStream in = Files.newInputStream(file)) {
             return BomAwareTextDecoder.decode(in.readNBytes(MAX_TOKEN_FILE_BYTES))
                     .lines()
-                    .filter(line -> !line.isBlank())
+                    .filter(TokenFile::isToken)
                     .findFirst()
                     .map(String::strip)
-                    .orElseThrow(() -> new CommandException(
-                            source + ": " + file + " is empty. Write the token on its first line"));
+                    .orElseThrow(() -> new CommandException(source + ": " + file
+                            + " is empty or has only comments. Write the token on its first line"));
         } catch (IOException unreadable) {
             throw new CommandException(
                     ErrorMessageSecretRedactor.ofFile(

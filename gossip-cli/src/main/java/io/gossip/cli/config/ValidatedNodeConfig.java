@@ -14,6 +14,7 @@ import io.gossip.web.AccessToken;
 import io.gossip.web.TokenRole;
 import io.gossip.web.internal.admin.TokenFile;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,6 +46,21 @@ public record ValidatedNodeConfig(LayeredConfiguration configuration, MemberLibr
      * @throws CommandException if the only errors are files that cannot be read
      */
     public static ValidatedNodeConfig of(LayeredConfiguration configuration) {
+        ValidatedNodeConfig valid = ofReload(configuration);
+        List<String> errors = new ArrayList<>();
+        for (TokenRole role : TokenRole.values()) {
+            configuration
+                    .setting(tokenFileKey(role))
+                    .filter(file -> valid.tokens(role).isEmpty())
+                    .ifPresent(file -> errors.add(
+                            file.error(TokenFile.noToken(Path.of(file.values().get(0))))));
+        }
+        throwIfAny(configuration, errors, List.of());
+        return valid;
+    }
+
+    /** Like {@link #of}, but accepts a token file with only comments, which revokes its tokens. */
+    public static ValidatedNodeConfig ofReload(LayeredConfiguration configuration) {
         List<String> errors = new ArrayList<>(configuration.sourceErrors());
         errors.addAll(configuration.valueErrors());
 

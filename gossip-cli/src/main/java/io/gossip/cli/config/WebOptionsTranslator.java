@@ -54,6 +54,7 @@ final class WebOptionsTranslator {
         for (TokenRole role : TokenRole.values()) {
             String file = program.find(tokenFileOption(role));
             if (file != null) {
+                web.getSecurity().setTokenRequired(true);
                 tokens.addAll(readTokens(Path.of(file), role, errors));
             }
         }

@@ -7,11 +7,13 @@ import io.gossip.cli.config.TruncatedConfigFileDetector;
 import io.gossip.cli.config.ValidatedNodeConfig;
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.FailureMessageFormatter;
+import io.gossip.common.internal.status.ReloadHealth;
 import io.gossip.config.internal.file.FileContentChangeDetector;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.ConfigException;
 import io.gossip.config.internal.source.LayeredConfiguration;
 import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.gossip.web.GossipServer;
 import io.vertx.core.Future;
@@ -54,7 +56,7 @@ final class ConfigReloadingMember {
         this.sources = sources;
         this.pollIntervalMillis = pollIntervalMillis;
         this.watch = new FileContentChangeDetector(sources.file() == null ? List.of() : List.of(sources.file()));
-        this.running = validate(sources.read());
+        this.running = ValidatedNodeConfig.of(watched(sources.read()));
         truncationGuard.accept(running.configuration().file());
         watch.wereRead(files);
     }
@@ -94,6 +96,7 @@ final class ConfigReloadingMember {
                 .onFailure(started::fail)
                 .onSuccess(server -> {
                     running.serviceWarning(server.node().self().gossipAddress()).ifPresent(LOG::warn);
+                    NodeInternals.of(server.node()).attach(ReloadHealth.class, this::rejected);
                     started.complete(server);
                     startPolling(vertx, server);
                 });
@@ -154,10 +157,10 @@ final class ConfigReloadingMember {
                 .onComplete(done -> polling.set(false));
     }
 
-    private ValidatedNodeConfig validate(LayeredConfiguration configuration) {
+    private LayeredConfiguration watched(LayeredConfiguration configuration) {
         // Do this before validating, so that the arrival of a missing token file triggers a reload.
         files = sources.watchedFiles(configuration);
-        return ValidatedNodeConfig.of(configuration);
+        return configuration;
     }
 
     private Change readChange() {
@@ -176,10 +179,10 @@ final class ConfigReloadingMember {
                 throw new ConfigException(List.of(sources.file() + ": " + reason));
             });
         }
-        ValidatedNodeConfig wanted = validate(read);
+        ValidatedNodeConfig wanted = ValidatedNodeConfig.ofReload(watched(read));
         Set<ConfigKey> deferred = DeferredChangePolicy.deferredKeys(before.configuration(), wanted.configuration());
         LayeredConfiguration applicable = wanted.configuration().keeping(before.configuration(), deferred);
-        ValidatedNodeConfig next = ValidatedNodeConfig.of(applicable);
+        ValidatedNodeConfig next = ValidatedNodeConfig.ofReload(applicable);
         next.rejectDamagedTokens(before);
         return new Change(before, next, wanted);
     }
@@ -208,6 +211,10 @@ final class ConfigReloadingMember {
         }
         lastNeedRestart = needRestart;
         return new JsonObject().put("applied", new JsonArray(applied)).put("need_restart", new JsonArray(needRestart));
+    }
+
+    private List<String> rejected() {
+        return lastLoggedError == null ? List.of() : List.of("the configuration or a token file");
     }
 
     private void logRejection(Throwable failure) {

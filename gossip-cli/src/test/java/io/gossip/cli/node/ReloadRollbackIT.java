@@ -2,11 +2,14 @@
 package io.gossip.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.cli.CommandResult;
 import io.gossip.cli.LocalNode;
 import io.gossip.cli.SelfSignedPem;
 import io.gossip.cli.config.ConfigSources;
 import io.gossip.cli.config.ValidatedNodeConfig;
+import io.gossip.common.internal.status.Health;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.transport.Reconfiguration;
@@ -121,6 +124,27 @@ final class ReloadRollbackIT {
 
         assertThat(reload(member, OLD_TOKEN).statusCode()).isEqualTo(200);
         assertThat(reload(member, NEW_TOKEN).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void aFileWithOnlyCommentsRevokesItsTokensAndStopsAStart() throws IOException {
+        Path tokens = write("tokens", "# deployments\n" + OLD_TOKEN + "\n");
+        GossipServer member = start(BASE);
+        String url = "--url=127.0.0.1:" + member.httpPort();
+        assertThat(CommandResult.of("members", url, "--timeout=60s", "--token-file=" + tokens)
+                        .status())
+                .isZero();
+        write("tokens", "");
+        unchanged(member, BASE, "contains no token");
+        assertThat(Health.describe(Health.problems(member.node()))).contains("reload_rejected");
+
+        write("tokens", "# " + OLD_TOKEN + "\n");
+        assertThat(reload(member, OLD_TOKEN).statusCode()).isEqualTo(200);
+
+        assertThat(reload(member, OLD_TOKEN).statusCode()).isEqualTo(401);
+        assertThat(CommandResult.of("members", url, "--timeout=60s").err()).contains("401");
+        assertThat(Health.problems(member.node())).isEmpty();
+        assertThatThrownBy(() -> start(BASE)).hasMessageContaining("contains no token");
     }
 
     @Test

@@ -132,6 +132,8 @@ public record ClusterManagerStatus(
         ORPHANED_LOCKS(Severity.DEGRADED),
         /** In the last minute, event bus messages to a member that is behind were rejected, or a connection made no progress. */
         BUS_STALLED(Severity.DEGRADED),
+        /** A changed token file or configuration file is unusable, so its previous content still applies. */
+        RELOAD_REJECTED(Severity.DEGRADED),
         /** This member has never been ready, and stopping another one now could lose data. See {@link io.gossip.transport.StartHold}. */
         START_HELD(Severity.DOWN),
         /** This member became ready in the last five minutes, although a cluster may be running at its silent seed nodes. */

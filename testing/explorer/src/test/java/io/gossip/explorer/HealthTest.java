@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.ClusterHealthCheck;
 import io.gossip.common.internal.status.Health;
+import io.gossip.common.internal.status.ReloadHealth;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
@@ -21,6 +22,7 @@ import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.StartHold;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
@@ -175,6 +177,10 @@ class HealthTest {
                 cluster.start(1).member(0).host().block(Port.PEER);
                 yield cluster.join(blocked, options -> options);
             }
+            case RELOAD_REJECTED -> // the simulation has no admin server
+                cluster.start(2)
+                        .and(member -> NodeInternals.of(Objects.requireNonNull(member.node()))
+                                .attach(ReloadHealth.class, () -> List.of("admin-read-token-file")));
             case CLOCK_SKEW -> cluster.start(2).and(member -> member.host().jumpClock(ofMinutes(1)));
             case REMOVALS_FORGOTTEN ->
                 cluster.start(2, small).and(member -> {

@@ -109,6 +109,10 @@ public final class Health {
                 .extension(LockHealth.class)
                 .flatMap(LockHealth::problem)
                 .ifPresent(problems::add);
+        NodeInternals.of(node)
+                .extension(ReloadHealth.class)
+                .flatMap(ReloadHealth::problem)
+                .ifPresent(problems::add);
         return problems;
     }
 

@@ -2,6 +2,7 @@
 package io.gossip.web.internal.admin;
 
 import io.gossip.common.internal.admin.AdminServer;
+import io.gossip.common.internal.status.ReloadHealth;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
@@ -10,6 +11,7 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
@@ -48,6 +50,7 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
     private final List<VerticleBase> children = new ArrayList<>();
     private @Nullable AdminMeters meters;
     private Future<Void> starting = Future.succeededFuture();
+    private ReloadHealth reloads = List::of;
     private boolean isStopped;
 
     @Override
@@ -97,13 +100,14 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
 
     private Future<?> deployWeb(AdminTokens tokens) {
         HostPort address = HostPort.parse("adminAddress", Objects.requireNonNull(options.getAdminAddress()));
-        if (tokens.current().isEmpty() && !isPrivate(address)) {
+        if (!tokens.areRequired() && !isPrivate(address)) {
             throw new IllegalArgumentException("admin-addr is " + address + ", which other machines may reach, but no"
                     + " token protects it. Set admin-read-token-file (GOSSIP_ADMIN_READ_TOKEN_FILE) or"
                     + " admin-write-token-file to a file with one token per line, or use 127.0.0.1:" + address.port());
         }
         GossipWebOptions webOptions = webOptions(address, options);
-        webOptions.getSecurity().setTokens(tokens.current());
+        webOptions.getSecurity().setTokens(tokens.current()).setTokenRequired(tokens.areRequired());
+        reloads = tokens;
         GossipWebVerticle web = new GossipWebVerticle(webOptions);
         serving = web.serveAfter(nodeStarted.future());
         measure(web);
@@ -112,7 +116,7 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
                         "Cannot start the admin server of admin-addr (GOSSIP_ADMIN_ADDR): " + failure.getMessage(),
                         failure)))
                 .onSuccess(deployed -> {
-                    if (!tokens.current().isEmpty()) {
+                    if (tokens.areRequired()) {
                         watch(tokens, web);
                     }
                 });
@@ -162,10 +166,7 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
                     }
                     watch(tokens, web);
                     if (reloaded.failed()) {
-                        LOG.log(
-                                Level.WARNING,
-                                "The admin server keeps its previous tokens. "
-                                        + reloaded.cause().getMessage());
+                        LOG.log(Level.WARNING, "The admin server could not check its token files", reloaded.cause());
                     } else if (reloaded.result()) {
                         GossipWebOptions wanted = web.options();
                         wanted.getSecurity().setTokens(tokens.current());
@@ -189,6 +190,7 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
     }
 
     private void deployMember(GossipNode node) {
+        NodeInternals.of(node).attach(ReloadHealth.class, reloads);
         // The join has already waited for peers, and the first member of a cluster must become ready without one.
         GossipVerticle member =
                 new GossipVerticle(new GossipOptions().setAddressPrefix(PREFIX).setReadyTimeoutMillis(1), node);

@@ -12,7 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The format of the token files of the admin server and of {@code gossip node}: one bearer token per line. */
+/**
+ * The format of the token files of the admin server and of {@code gossip node}: one bearer token per line. Blank lines and
+ * lines that start with {@code #} are ignored. A file with only comments revokes its tokens, but an empty file is an error,
+ * because a failed write leaves one.
+ */
 public final class TokenFile {
     private static final int MIN_TOKEN_LENGTH = 16;
 
@@ -27,12 +31,12 @@ public final class TokenFile {
     public static List<AccessToken> read(Path file, TokenRole role, Consumer<String> errors) throws IOException {
         List<String> lines = SmallFileReader.text(file).lines().toList();
         if (lines.stream().allMatch(String::isBlank)) {
-            errors.accept(file + " contains no token; write one token per line");
+            errors.accept(noToken(file));
         }
         List<AccessToken> tokens = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             try {
-                if (!lines.get(i).isBlank()) {
+                if (isToken(lines.get(i))) {
                     tokens.add(new AccessToken(lines.get(i).strip(), role));
                 }
             } catch (IllegalArgumentException malformed) {
@@ -40,6 +44,16 @@ public final class TokenFile {
             }
         }
         return tokens;
+    }
+
+    /** {@return whether a line is neither blank nor a comment} */
+    public static boolean isToken(String line) {
+        return !line.isBlank() && !line.strip().startsWith("#");
+    }
+
+    /** {@return the error for a file without tokens, with which no member may start} */
+    public static String noToken(Path file) {
+        return file + " contains no token; write one token per line";
     }
 
     /** {@return the reason why the new content of a file looks like an accident, or empty if it does not} */

@@ -43,6 +43,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -264,7 +265,7 @@ class AdminServerIT {
         assertThat(send(HttpMethod.DELETE, port, "/api/v1/keys/absent", WRITER).statusCode())
                 .isEqualTo(404);
 
-        try (CapturedWarnings warnings = new CapturedWarnings(AdminVerticle.class.getName())) {
+        try (CapturedWarnings warnings = new CapturedWarnings(AdminTokens.class.getName())) {
             Files.writeString(readers, "");
             warnings.await("keeps its previous tokens");
         }
@@ -274,6 +275,31 @@ class AdminServerIT {
         Files.writeString(readers, "another-0123456789\n");
         await("the old token is revoked", () -> status(port, "/metrics", READER) == 401);
         assertThat(status(port, "/metrics", "another-0123456789")).isEqualTo(200);
+    }
+
+    @Test
+    void aFileWithOnlyCommentsRevokesItsTokensAndStopsAStart(@TempDir Path directory) throws IOException {
+        Path readers = Files.writeString(directory.resolve("readers"), "\uFEFF# Prometheus\r\n" + READER + "\r\n");
+        Path writers = Files.writeString(directory.resolve("writers"), WRITER + "\n");
+        int port = start(options("a").setAdminReadTokenFile("" + readers).setAdminWriteTokenFile("" + writers))
+                .port();
+        BooleanSupplier isReported = () ->
+                send(HttpMethod.GET, port, "/health/ready", "").bodyAsString().contains("reload_rejected");
+
+        Files.writeString(readers, "short\n");
+        Files.writeString(writers, " # " + WRITER + "\n");
+        await("the unusable file does not hold up the other", () -> status(port, "/metrics", WRITER) == 401);
+        await("it is reported", isReported);
+        assertThat(status(port, "/metrics", READER)).isEqualTo(200);
+
+        Files.writeString(readers, "#" + READER + "\n");
+        await("the last token is revoked", () -> status(port, "/metrics", READER) == 401);
+        await("the problem ends", () -> !isReported.getAsBoolean());
+        assertThat(status(port, "/metrics", "")).isEqualTo(401);
+        assertThat(failureOf(options("b").setAdminReadTokenFile("" + readers))).hasMessageContaining("no token");
+
+        Files.writeString(readers, READER + "\n");
+        await("it is valid again", () -> status(port, "/metrics", READER) == 200);
     }
 
     @Test

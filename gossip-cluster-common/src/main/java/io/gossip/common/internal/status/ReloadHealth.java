@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.common.internal.status;
+
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
+import java.util.List;
+import java.util.Optional;
+
+/** The source of the problem with changed files that could not be applied. The code that reloads them attaches it to the node. */
+@FunctionalInterface
+public interface ReloadHealth {
+    /** {@return the names of the settings whose latest change was rejected} Thread-safe, and never blocks. */
+    List<String> rejected();
+
+    /** {@return the current problem} It omits the error, which can quote a file, because health checks need no token. */
+    default Optional<Problem> problem() {
+        List<String> names = rejected();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Problem(
+                                Kind.RELOAD_REJECTED,
+                                "A change of " + String.join(" and ", names)
+                                        + " was rejected, so the previous content still applies."
+                                        + " Correct the error that the member's log names. The file is then reloaded automatically"));
+    }
+}
