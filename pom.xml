@@ -69,6 +69,8 @@
 
     <!-- Libraries -->
     <aircompressor.version>2.0.3</aircompressor.version> <!-- aircompressor-v3 needs JDK 22 -->
+    <asm.version>9.10.1</asm.version>
+    <byte-buddy-agent.version>1.18.17</byte-buddy-agent.version>
     <jspecify.version>1.0.1</jspecify.version>
     <logback.version>1.6.10</logback.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -291,6 +293,16 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.bytebuddy</groupId>
+        <artifactId>byte-buddy-agent</artifactId>
+        <version>${byte-buddy-agent.version}</version>
       </dependency>
       <dependency>
         <groupId>io.microraft</groupId>

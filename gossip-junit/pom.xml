@@ -23,6 +23,14 @@
       <groupId>io.gossip</groupId>
       <artifactId>gossip-cluster-manager</artifactId>
     </dependency>
+    <dependency>
+      <groupId>net.bytebuddy</groupId>
+      <artifactId>byte-buddy-agent</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+    </dependency>
     <!-- The application chooses the version: JUnit 5.10 or later. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -43,6 +51,11 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-circuit-breaker</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -156,6 +169,10 @@
             </goals>
             <configuration>
               <failOnMissingClasses>false</failOnMissingClasses>
+              <excludes>
+                <!-- It gives the real time to the threads that run no simulation. -->
+                <exclude>io/gossip/junit/internal/agent/ClockHooks.class</exclude>
+              </excludes>
             </configuration>
           </execution>
         </executions>

@@ -45,4 +45,17 @@ public @interface ClusterTest {
      * {@code gossip.junit.seed} overrides it.
      */
     long seed() default 1;
+
+    /**
+     * {@return whether the test fails when a handler throws an exception that Vert.x can only log or pass to the exception handler of the
+     * instance or the context} A failed future and a failed route do not count. A failed assertion always fails the test.
+     */
+    boolean failOnUnhandled() default false;
+
+    /**
+     * {@return whether the test, the application and its libraries get the time of {@link TestCluster#clock} when they read the system
+     * clock} That covers {@code System.currentTimeMillis()}, {@code System.nanoTime()}, {@code new Date()}, and the system clocks and
+     * {@code now} methods of {@code java.time}. Other threads and the code of the JDK keep the real time.
+     */
+    boolean virtualClock() default false;
 }

@@ -42,6 +42,12 @@ public @interface RandomFaultTest {
     /** {@return the faults to choose from, at least one} */
     Kind[] faults() default {Kind.KILL, Kind.STOP, Kind.PAUSE, Kind.PARTITION, Kind.LOSS, Kind.LATENCY};
 
+    /** {@return the same as {@link ClusterTest#failOnUnhandled}} */
+    boolean failOnUnhandled() default false;
+
+    /** {@return the same as {@link ClusterTest#virtualClock}} */
+    boolean virtualClock() default false;
+
     /** A kind of random fault. */
     enum Kind {
         /** Kills a member, and restarts it at the end. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * network. Do not implement this interface, because it may gain methods.
  *
  * <p>Time passes, and members run, only inside the methods that <em>wait</em>: {@link #start}, {@link #addMember}, {@code deploy},
- * {@link #heal}, {@link #runFor}, {@code await} and {@link #awaitFailure}. Only the test method may call them, and not a handler or a
+ * {@link #addStandIn}, {@link #heal}, {@link #runFor}, {@code await} and {@link #awaitFailure}. Only the test method may call them, and not a handler or a
  * condition. They throw {@link AssertionError} if they have waited in vain for ten virtual minutes, or if an assertion has failed in a
  * handler of a member.
  *
@@ -57,7 +57,7 @@ public interface TestCluster {
 
     /**
      * Deploys a verticle on every running member, and waits until that has succeeded. Members that start or restart later deploy it too,
-     * in the order of the calls.
+     * in the order of the calls, unless this call has failed.
      *
      * @param verticle creates a new instance, on an event loop of the member
      * @param options copied
@@ -75,6 +75,17 @@ public interface TestCluster {
 
     /** {@return the IP address of the host of the {@link #client}} */
     String clientAddress();
+
+    /**
+     * {@return a Vert.x instance on a new host, for the stand-in of an external service} The Vert.x clients of all hosts resolve its name,
+     * and it reaches both sides of a partition. Waits until it has started, and may be called before {@link #start}.
+     *
+     * @param hostName such as {@code payments.example.com}; case is ignored
+     * @throws IllegalArgumentException if that is not a host name, or is in use
+     */
+    default Vertx addStandIn(String hostName) {
+        throw new UnsupportedOperationException("Only the cluster of a ClusterTest has stand-ins");
+    }
 
     /**
      * Separates some members from all others, including those that are added later.
@@ -117,7 +128,7 @@ public interface TestCluster {
      */
     Throwable awaitFailure(Future<?> future);
 
-    /** {@return the virtual wall clock, in UTC} Pass it to code that reads the time, because the system clock stays real. */
+    /** {@return the virtual wall clock, in UTC} The system clock follows it only with {@link ClusterTest#virtualClock}. */
     Clock clock();
 
     /** {@return a generator that depends only on the seed of the test} */

@@ -13,7 +13,7 @@ import java.time.Duration;
  * <p><b>Threads:</b> confined to the thread of the test method.
  */
 public interface TestMember {
-    /** {@return the node id, such as {@code member-1}} In the timeline, {@code member-1#2} is its second process. */
+    /** {@return the node id and host name, such as {@code member-1}} In the timeline, {@code member-1#2} is its second process. */
     String name();
 
     /** {@return the IP address on the simulated network} Every member can listen on the same ports. */

@@ -16,16 +16,20 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.junit5.VertxTestContext;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -213,6 +217,33 @@ class TestClusterTest {
         cluster.await(Objects.requireNonNull(member.manager().node()).close());
         assertThat(member.isRunning()).isTrue();
         assertThat(member.isReady()).isFalse();
+    }
+
+    @ClusterTest(members = 2, virtualClock = true, failOnUnhandled = true)
+    void standInsAreFoundByNameOnBothSidesOfAPartition(TestCluster cluster) {
+        Vertx early = cluster.addStandIn("Payments.example.com");
+        cluster.partition(start(cluster).get(0));
+        Map<String, Vertx> standIns = Map.of("payments.example.com", early, "mail", cluster.addStandIn("mail"));
+
+        for (String name : new TreeSet<>(standIns.keySet())) {
+            cluster.await(Objects.requireNonNull(standIns.get(name))
+                    .createHttpServer()
+                    .requestHandler(request -> request.response().end(name))
+                    .listen(80));
+            for (TestMember member : cluster.members()) {
+                HttpClient http = member.vertx().createHttpClient();
+                assertThat(cluster.await(http.request(HttpMethod.GET, 80, name, "/")
+                                .compose(HttpClientRequest::send)
+                                .compose(HttpClientResponse::body)))
+                        .hasToString(name);
+                assertThat(cluster.awaitFailure(http.request(HttpMethod.GET, 80, "unknown.test", "/")))
+                        .isInstanceOf(UnknownHostException.class);
+                http.close();
+            }
+        }
+        for (String name : List.of("mail", "member-9", "localhost", "db:5432", "10.0.0.1", "")) {
+            assertThatThrownBy(() -> cluster.addStandIn(name)).isInstanceOf(IllegalArgumentException.class);
+        }
     }
 
     @ClusterTest(members = 1)

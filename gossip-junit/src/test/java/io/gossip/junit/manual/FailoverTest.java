@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 class FailoverTest {
-    @ClusterTest
+    @ClusterTest(failOnUnhandled = true)
     void theSingletonMovesAndTheSessionSurvives(TestCluster cluster) {
         List<TestMember> members = cluster.start();
         List<TestMember> elected = new ArrayList<>();

@@ -30,7 +30,7 @@ class HttpFailoverTest {
         }
     }
 
-    @ClusterTest
+    @ClusterTest(failOnUnhandled = true)
     void aRollingRestartLosesNoVisit(TestCluster cluster) {
         cluster.start();
         cluster.deploy(member -> new Shop());

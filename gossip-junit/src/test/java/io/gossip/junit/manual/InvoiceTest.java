@@ -66,7 +66,7 @@ class InvoiceTest {
 
     Store store = new FencedStore();
 
-    @RandomFaultTest(runs = 3)
+    @RandomFaultTest(runs = 3, failOnUnhandled = true)
     void noInvoiceNumberIsUsedTwice(TestCluster cluster) {
         cluster.start();
         cluster.deploy(member -> new ClusterSingleton(

@@ -25,7 +25,12 @@ public final class ClusterExtension implements ParameterResolver, InvocationInte
         this(context -> {
             ClusterTest test = AnnotationSupport.findAnnotation(context.getElement(), ClusterTest.class)
                     .orElseThrow();
-            return new Plan(Plan.parameter(context, Plan.SEED).orElse(test.seed()), test.members(), List.of());
+            return new Plan(
+                    Plan.parameter(context, Plan.SEED).orElse(test.seed()),
+                    test.members(),
+                    List.of(),
+                    test.failOnUnhandled(),
+                    test.virtualClock());
         });
     }
 

@@ -35,7 +35,14 @@ public final class SeedProvider implements TestTemplateInvocationContextProvider
         // JUnit runs each invocation before it asks for the next one.
         return LongStream.range(0, runs)
                 .takeWhile(run -> !hasFailed.get())
-                .mapToObj(run -> new Run(new Plan(first + run, test.members(), List.of(test.faults())), hasFailed));
+                .mapToObj(run -> new Run(
+                        new Plan(
+                                first + run,
+                                test.members(),
+                                List.of(test.faults()),
+                                test.failOnUnhandled(),
+                                test.virtualClock()),
+                        hasFailed));
     }
 
     private record Run(Plan plan, AtomicBoolean hasFailed) implements TestTemplateInvocationContext, TestWatcher {

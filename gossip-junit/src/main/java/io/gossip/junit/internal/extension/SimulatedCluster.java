@@ -4,10 +4,12 @@ package io.gossip.junit.internal.extension;
 import io.gossip.junit.Fault;
 import io.gossip.junit.TestCluster;
 import io.gossip.junit.TestMember;
+import io.gossip.junit.internal.agent.ClockHooks;
+import io.gossip.junit.internal.agent.FailureHooks;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
-import io.gossip.junit.internal.simulation.Timeline;
+import io.gossip.junit.internal.vertx.VertxLauncher;
 import io.gossip.junit.internal.vertx.VertxSupport;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupStatus;
@@ -22,17 +24,22 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The members of a test, their verticles and their faults. */
 final class SimulatedCluster implements TestCluster {
     /** Resolves to the members that have a process, as the headless service of Kubernetes does. */
     private static final String SEED_NAME = "members.test";
+
+    private static final Pattern HOST_NAME = Pattern.compile("([\\w-]+\\.)*[a-z][\\w-]*");
+    private static final Pattern RESERVED_NAME = Pattern.compile("localhost|client|member-\\d+");
 
     private static final int MAX_VOTERS = 3;
     private static final Duration LIMIT = Duration.ofMinutes(10);
@@ -45,11 +52,13 @@ final class SimulatedCluster implements TestCluster {
     private final List<SimulatedMember> members = new ArrayList<>();
     private final List<Deployment> deployments = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
+    private final List<Host> outsiders = new ArrayList<>();
     private @Nullable Set<String> eventualMaps;
     private @Nullable Member client;
 
     // JUnit asks for the parameter before the simulation exists.
     private @Nullable Simulation simulation;
+    private @Nullable Failures failures;
     private @Nullable RandomFaults randomFaults;
     private @Nullable RandomGenerator random;
 
@@ -66,6 +75,14 @@ final class SimulatedCluster implements TestCluster {
 
     void attach(Simulation running) {
         simulation = running;
+        failures = new Failures(running.timeline(), plan.failOnUnhandled());
+        FailureHooks.observe(failures);
+        ClockHooks.redirect(new VirtualClock(running), plan.virtualClock());
+        // RxJava and Kotlin's coroutines report there what no subscriber gets.
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            FailureHooks.unhandled(failure);
+            running.timeline().note("uncaught: " + failure);
+        });
         random = running.random("test");
         randomFaults = plan.faults().isEmpty() ? null : new RandomFaults(this, plan.faults());
         running.nameServer()
@@ -79,10 +96,14 @@ final class SimulatedCluster implements TestCluster {
 
     /** Checks a test whose method has returned. */
     void finish() {
-        requireNoFailure();
+        failures().requireNone();
         if (randomFaults != null && !randomFaults.hasBegun()) {
             throw new AssertionError("The test has had no random fault. They begin when it calls cluster.runFor");
         }
+    }
+
+    Failures failures() {
+        return Objects.requireNonNull(failures);
     }
 
     Simulation simulation() {
@@ -113,6 +134,7 @@ final class SimulatedCluster implements TestCluster {
             newMember();
         }
         client = simulation().addHost("client").startVertx();
+        outsiders.add(client.host());
         awaitStart("The client", client.ready());
         for (SimulatedMember member : members) {
             awaitStart(member.name(), member.started());
@@ -136,6 +158,7 @@ final class SimulatedCluster implements TestCluster {
     private SimulatedMember newMember() {
         SimulatedMember member = new SimulatedMember(this, simulation().addHost("member-" + (members.size() + 1)));
         members.add(member);
+        simulation().nameServer().publish(member.host());
         return member;
     }
 
@@ -158,6 +181,7 @@ final class SimulatedCluster implements TestCluster {
     private void awaitStart(String name, Future<?> start) {
         waitUntil(start::isComplete, LIMIT, name + " has not started");
         if (start.failed()) {
+            failures().deliver(start.cause());
             VertxSupport.rejectIfIncompatible(start.cause());
             throw new AssertionError(name + " has failed to start: " + start.cause(), start.cause());
         }
@@ -221,14 +245,20 @@ final class SimulatedCluster implements TestCluster {
     public void deploy(Function<TestMember, ? extends Deployable> verticle, DeploymentOptions deploymentOptions) {
         requireStarted();
         if (deploymentOptions.getThreadingModel() == ThreadingModel.VIRTUAL_THREAD) {
-            throw new IllegalArgumentException("A simulated member cannot run virtual threads, because all members"
-                    + " share one thread. Use another threading model, or test this verticle with real processes");
+            throw new IllegalArgumentException(VertxLauncher.NO_VIRTUAL_THREADS);
         }
         Deployment deployment = new Deployment(verticle, new DeploymentOptions(deploymentOptions));
         deployments.add(deployment);
-        Future<?> deployed = Future.all(
-                running().stream().map(member -> member.deploy(deployment)).toList());
-        waitUntil(deployed::isComplete, LIMIT, "The verticles have not started");
+        Future<?> deployed = Future.all(running().stream()
+                .map(member -> member.deploy(deployment).onFailure(failures()::deliver))
+                .toList());
+        try {
+            waitUntil(deployed::isComplete, LIMIT, "The verticles have not started");
+        } finally {
+            if (!deployed.succeeded()) {
+                deployments.remove(deployment);
+            }
+        }
         if (deployed.failed()) {
             throw new AssertionError("A verticle has failed to start: " + deployed.cause(), deployed.cause());
         }
@@ -248,6 +278,22 @@ final class SimulatedCluster implements TestCluster {
         return requireStarted().host().address();
     }
 
+    @Override
+    public Vertx addStandIn(String hostName) {
+        String name = hostName.toLowerCase(Locale.ROOT);
+        if (!HOST_NAME.matcher(name).matches() || RESERVED_NAME.matcher(name).matches() || name.equals(SEED_NAME)) {
+            throw new IllegalArgumentException(
+                    "A stand-in needs a host name such as payments.example.com, without a port,"
+                            + " that the cluster does not use itself, but the name is '" + hostName + "'");
+        }
+        Host host = simulation().addHost(name);
+        simulation().nameServer().publish(host);
+        outsiders.add(host);
+        Member process = host.startVertx();
+        awaitStart(name, process.ready());
+        return Objects.requireNonNull(process.vertx());
+    }
+
     private Member requireStarted() {
         if (client == null) {
             throw new IllegalStateException("The cluster has no members yet. Call cluster.start() first");
@@ -263,8 +309,7 @@ final class SimulatedCluster implements TestCluster {
         List<Host> hosts = Arrays.stream(side)
                 .map(member -> ((SimulatedMember) member).host())
                 .toList();
-        return track(
-                simulation().network().partition(hosts, List.of(requireStarted().host())));
+        return track(simulation().network().partition(hosts, outsiders));
     }
 
     /** Makes {@link #heal} end a fault. */
@@ -328,6 +373,7 @@ final class SimulatedCluster implements TestCluster {
 
     private void awaitCompletion(Future<?> future) {
         waitUntil(future::isComplete, LIMIT, "The future has not completed");
+        failures().deliver(future.cause());
     }
 
     private void waitUntil(BooleanSupplier condition, Duration limit, String problem) {
@@ -341,21 +387,9 @@ final class SimulatedCluster implements TestCluster {
     }
 
     private boolean advance(BooleanSupplier condition, Duration limit) {
-        Timeline timeline = simulation().timeline();
-        boolean holds =
-                simulation().runUntil(() -> timeline.failedAssertion() != null || condition.getAsBoolean(), limit);
-        requireNoFailure();
+        boolean holds = simulation().runUntil(() -> failures().hasFailed() || condition.getAsBoolean(), limit);
+        failures().requireNone();
         return holds;
-    }
-
-    private void requireNoFailure() {
-        Timeline.Entry failed = simulation().timeline().failedAssertion();
-        if (failed != null) {
-            throw new AssertionError(
-                    "An assertion has failed in " + Objects.requireNonNullElse(failed.member(), "the test") + ": "
-                            + failed.thrown(),
-                    failed.thrown());
-        }
     }
 
     @Override

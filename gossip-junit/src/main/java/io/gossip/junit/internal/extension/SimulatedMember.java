@@ -16,6 +16,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -43,15 +44,18 @@ final class SimulatedMember implements TestMember {
     }
 
     private Future<Void> deployWhenReady() {
-        return process.ready().compose(ready -> deployFrom(0));
+        return process.ready().compose(ready -> deployRest(new ArrayList<>()));
     }
 
-    /** Includes the deployments that the test adds meanwhile. */
-    private Future<Void> deployFrom(int index) {
-        List<Deployment> all = cluster.deployments();
-        return index == all.size()
-                ? Future.succeededFuture()
-                : deploy(all.get(index)).compose(deployed -> deployFrom(index + 1));
+    /** Follows the deployments that are added or removed meanwhile. */
+    private Future<Void> deployRest(List<Deployment> done) {
+        for (Deployment next : cluster.deployments()) {
+            if (!done.contains(next)) {
+                done.add(next);
+                return deploy(next).compose(deployed -> deployRest(done));
+            }
+        }
+        return Future.succeededFuture();
     }
 
     Future<String> deploy(Deployment deployment) {

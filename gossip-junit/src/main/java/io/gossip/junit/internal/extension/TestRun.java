@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.junit.internal.extension;
 
+import io.gossip.junit.internal.agent.Agent;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.junit.internal.simulation.Timeline;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +20,18 @@ final class TestRun {
     private static final int MAX_LOG_LINES = 300;
 
     private static final int MAX_FRAMES = 8;
+
+    static {
+        try {
+            Agent.install();
+        } catch (IllegalStateException | LinkageError unavailable) { // most tests work without it
+            VertxAwareLoggerFactory.of(TestRun.class)
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "Without its Java agent, a cluster test can miss a failed assertion",
+                            unavailable);
+        }
+    }
 
     private final SimulatedCluster cluster;
     private final Executable test;
@@ -31,6 +46,9 @@ final class TestRun {
     }
 
     void execute() {
+        if (cluster.plan().virtualClock()) {
+            Agent.installClock();
+        }
         try {
             Simulation.run(cluster.plan().seed(), this::body);
         } catch (CompletionException checked) {
@@ -44,15 +62,23 @@ final class TestRun {
 
     private void body(Simulation simulation) {
         timeline = simulation.timeline();
+        cluster.attach(simulation);
+        Failures failures = cluster.failures();
         try {
-            cluster.attach(simulation);
             test.execute();
             cluster.finish();
         } catch (Throwable failure) { // execute() reports it
-            throw new CompletionException(failure);
+            // A lost assertion came first, and is often the reason for a wait in vain.
+            failures.deliver(failure);
+            Optional<AssertionError> lost = failures.hasFailed() ? Optional.empty() : failures.undelivered();
+            lost.ifPresent(first -> first.addSuppressed(failure));
+            throw new CompletionException(lost.isPresent() ? lost.get() : failure);
         } finally {
             linesOfTest = simulation.timeline().entries().size();
         }
+        failures.undelivered().ifPresent(lost -> {
+            throw lost;
+        });
     }
 
     private AssertionError report(Throwable failure) {

@@ -45,7 +45,11 @@ public final class Member {
                 host.disk().volume(),
                 simulation.thread(),
                 failure -> simulation.timeline().add(name, Level.SEVERE, "Unhandled exception", failure));
-        this.launcher = new VertxLauncher(process, simulation.nameServer()::resolve, host.variables());
+        this.launcher = new VertxLauncher(
+                process,
+                simulation.nameServer()::resolve,
+                simulation.nameServer().hostsFile(),
+                host.variables());
     }
 
     Member startClustered(GossipNodeOptions options) {

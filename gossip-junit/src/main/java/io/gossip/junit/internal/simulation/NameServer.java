@@ -4,6 +4,7 @@ package io.gossip.junit.internal.simulation;
 import io.gossip.junit.Fault;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ public final class NameServer {
     private final List<Delay> delays = new ArrayList<>();
     private final List<Stale> stale = new ArrayList<>();
     private final List<String> failing = new ArrayList<>();
+    private final Buffer hostsFile = Buffer.buffer("127.0.0.1 localhost");
 
     NameServer(Simulation simulation) {
         this.simulation = simulation;
@@ -33,6 +35,16 @@ public final class NameServer {
     /** Makes a name resolve to the hosts that the supplier returns at each lookup. With no hosts, the name is unknown. */
     public void put(String name, Supplier<List<Host>> hosts) {
         records.put(name, hosts);
+    }
+
+    /** Makes the name of a host resolve, also for the clients of Vert.x. Their lookups take no time and have no faults. */
+    public void publish(Host host) {
+        put(host.toString(), () -> List.of(host));
+        hostsFile.appendString("\n" + host.address() + " " + host);
+    }
+
+    Buffer hostsFile() {
+        return hostsFile;
     }
 
     /** Makes the lookups of a name take longer. */

@@ -29,16 +29,17 @@ public final class Network {
         return partition(side, List.of());
     }
 
-    /** Like {@link #partition(Collection)}, but the bystanders reach both sides. */
+    /** Like {@link #partition(Collection)}, but the bystanders reach both sides, also those that are added to the collection later. */
     public Fault partition(Collection<Host> side, Collection<Host> bystanders) {
-        Set<Machine> spared = bystanders.stream().map(Host::machine).collect(Collectors.toSet());
         Set<Machine> inside = side.stream().map(Host::machine).collect(Collectors.toSet());
         return impair(
                 "partition " + side + " from the others",
                 Impairment.loss(
                         (source, target) -> inside.contains(source) != inside.contains(target)
-                                && !spared.contains(source)
-                                && !spared.contains(target),
+                                && (bystanders.isEmpty()
+                                        || bystanders.stream()
+                                                .map(Host::machine)
+                                                .noneMatch(spared -> spared.equals(source) || spared.equals(target))),
                         1));
     }
 

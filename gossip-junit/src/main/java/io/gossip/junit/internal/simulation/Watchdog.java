@@ -4,20 +4,19 @@ package io.gossip.junit.internal.simulation;
 import io.gossip.junit.internal.vertx.SimulationThread;
 
 /**
- * Watches the thread of a simulation from the caller's thread, and fails the run if a task or the body blocks. It samples the thread, so it can miss
- * a wait of less than 20 ms.
+ * Watches the thread of a simulation from the caller's thread, and fails the run if a task or the body blocks.
+ *
+ * <p>A wait that ends takes no virtual time and does no harm. Only real time can tell it from one that never ends, so the limit is far
+ * above a short wait on a busy machine. Samples are counted, so that a pause of the whole JVM is no verdict.
  */
 final class Watchdog {
-    private static final long SAMPLE_MILLIS = 10;
+    private static final long SAMPLE_MILLIS = 100;
 
-    /** A lock of the JDK may be held briefly by another thread. Samples are counted, so that a pause of the whole JVM is no verdict. */
-    private static final int MAX_WAITING_SAMPLES = 100;
+    /** Between the common timeouts of 5 and 10 s, so that neither is a close call. */
+    private static final int MAX_WAITING_SAMPLES = 70;
 
     /** A task that reads a real socket looks like one that computes, and so does the loading of classes on a busy machine. */
-    private static final int MAX_RUNNING_SAMPLES = 12_000;
-
-    /** The body may wait briefly for something outside, as a mocking library does when it attaches its agent. */
-    private static final int MAX_BODY_WAITING_SAMPLES = 500;
+    private static final int MAX_RUNNING_SAMPLES = 1_200;
 
     private static final long UNWIND_MILLIS = 2_000;
 
@@ -34,20 +33,17 @@ final class Watchdog {
             boolean isStuck = progress == last;
             last = progress;
             running = isStuck ? running + 1 : 0;
-            Thread.State state = thread.getState();
-            waiting = isStuck && state != Thread.State.RUNNABLE ? waiting + 1 : 0;
+            waiting = isStuck ? waiting + (thread.getState() == Thread.State.RUNNABLE ? 0 : 1) : 0;
+            boolean isBlocked = waiting > MAX_WAITING_SAMPLES;
             boolean isInTask = progress % 2 == 1;
-            // Nothing that a task could wait for happens before it returns, so a timed wait would only invent a
-            // timeout.
-            boolean isTimed = waiting > 0 && state == Thread.State.TIMED_WAITING;
-            if (isInTask && (isTimed || waiting > MAX_WAITING_SAMPLES || running > MAX_RUNNING_SAMPLES)) {
+            if (isInTask && (isBlocked || running > MAX_RUNNING_SAMPLES)) {
                 throw abandon(
                         thread,
-                        "A task of a simulated member " + (waiting > 0 ? "sleeps or waits" : "does not return")
+                        "A task of a simulated member " + (isBlocked ? "sleeps or waits" : "does not return")
                                 + ". All members share one thread, so no task may block. Use a timer or a future"
                                 + " where the stack trace points, or test this code with real processes");
             }
-            if (waiting > MAX_BODY_WAITING_SAMPLES) {
+            if (isBlocked) {
                 throw abandon(
                         thread,
                         "The test sleeps or waits in real time, during which no member runs."

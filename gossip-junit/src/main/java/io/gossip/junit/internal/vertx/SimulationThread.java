@@ -34,7 +34,7 @@ public final class SimulationThread extends VertxThread {
                 : null;
     }
 
-    /** {@return a number that grows at the start and the end of each turn, and is odd during one} Thread-safe. */
+    /** {@return a number that grows with each turn and task, and is odd during a turn} Thread-safe. */
     public long progress() {
         return turns.getAcquire();
     }
@@ -56,15 +56,25 @@ public final class SimulationThread extends VertxThread {
 
     void requireCurrent() {
         if (!equals(Thread.currentThread())) {
-            IllegalStateException failure = new IllegalStateException(
-                    "The thread " + Thread.currentThread().getName()
-                            + " has called into a simulation, which would make the run unrepeatable."
-                            + " Use the timers and worker pools of Vert.x instead of other threads."
-                            + " If it is a Cleaner thread, keep the client that it closes in a field");
-            intrusion.compareAndSet(null, failure);
-            isAbandoned = true;
-            throw failure;
+            String name = Thread.currentThread().getName();
+            throw fail("The thread " + name + " has called into a simulation, which would make the run unrepeatable. "
+                    + (name.contains("Cleaner")
+                            ? "Keep the client that it closes in a field"
+                            : "Use the timers and worker pools of Vert.x instead of other threads"));
         }
+    }
+
+    /** Fails the run because of another thread, whoever catches the returned exception. Thread-safe. */
+    IllegalStateException fail(String message) {
+        IllegalStateException failure = new IllegalStateException(message);
+        intrusion.compareAndSet(null, failure);
+        isAbandoned = true;
+        return failure;
+    }
+
+    /** Keeps the watchdog from adding up the waits of the tasks in one turn. */
+    void beginTask() {
+        turns.setRelease(turns.getPlain() + 2);
     }
 
     @Nullable

@@ -13,23 +13,33 @@ import io.vertx.core.impl.VertxThread;
 import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.VertxThreadFactory;
+import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Creates the Vert.x instance of a simulated process. Its methods must be called by a task of that process. */
 public final class VertxLauncher {
+    public static final String NO_VIRTUAL_THREADS = "A simulated member cannot run virtual threads, because all members"
+            + " share one thread. Use another threading model, or test this verticle with real processes";
+
     /** The default on two cores. The real default would make a run depend on the machine. */
     private static final int EVENT_LOOPS = 4;
 
     private final VirtualProcess process;
     private final Environment environment;
+    private final Buffer hostsFile;
 
     /** Creates a launcher. {@code nameServer} resolves a host name to IP addresses, and {@code variables} is the environment. */
     public VertxLauncher(
-            VirtualProcess process, Function<String, Future<List<byte[]>>> nameServer, Map<String, String> variables) {
+            VirtualProcess process,
+            Function<String, Future<List<byte[]>>> nameServer,
+            Buffer hostsFile,
+            Map<String, String> variables) {
         this.process = process;
+        this.hostsFile = hostsFile;
         this.environment = new VirtualEnvironment(process, nameServer, variables);
     }
 
@@ -60,7 +70,30 @@ public final class VertxLauncher {
         VertxInternal internal = (VertxInternal) vertx;
         internal.blockedThreadChecker().close(); // it is a real thread
         CloseOrder.fix(internal.closeFuture());
+        rejectVirtualThreads(vertx);
         vertx.exceptionHandler(process::reportUnhandled);
+    }
+
+    /** A virtual thread would be noticed at its first call into the simulation, which may have ended by then. */
+    private static void rejectVirtualThreads(Vertx vertx) {
+        SimulationThread thread = (SimulationThread) Thread.currentThread();
+        ThreadFactory rejecting = task -> {
+            throw thread.fail(NO_VIRTUAL_THREADS);
+        };
+        try {
+            Object executor = field(vertx, "virtualThreadExecutor").get(vertx);
+            if (executor != null) { // from JDK 21 on
+                field(executor, "threadFactory").set(executor, rejecting);
+            }
+        } catch (ReflectiveOperationException e) {
+            throw VertxSupport.unsupported(e);
+        }
+    }
+
+    private static Field field(Object owner, String name) throws NoSuchFieldException {
+        Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
     }
 
     private VertxBootstrap bootstrap() {
@@ -68,7 +101,8 @@ public final class VertxLauncher {
         VertxOptions options = new VertxOptions()
                 .setEventLoopPoolSize(EVENT_LOOPS)
                 .setAddressResolverOptions(new AddressResolverOptions()
-                        .setHostsValue(Buffer.buffer("127.0.0.1 localhost"))
+                        .setHostsValue(hostsFile)
+                        .setHostsRefreshPeriod(1) // in nanoseconds, so every lookup sees the hosts added since
                         .addServer("127.0.0.1")
                         .setSearchDomains(List.of()));
         return VertxBootstrap.create()

@@ -216,6 +216,7 @@ final class VirtualLoop extends AbstractScheduledEventExecutor implements EventL
     }
 
     private void run(Runnable task) {
+        thread.beginTask();
         try {
             task.run();
         } catch (RuntimeException | AssertionError failure) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.junit.internal.vertx;
 
+import io.gossip.junit.internal.agent.FailureHooks;
 import io.gossip.junit.internal.disk.Mount;
 import io.gossip.junit.internal.disk.Volume;
 import io.gossip.junit.internal.kernel.Machine;
@@ -69,6 +70,7 @@ public final class VirtualProcess {
     }
 
     void reportUnhandled(Throwable failure) {
+        FailureHooks.unhandled(failure);
         if (!hasEnded) {
             unhandled.accept(failure);
         }

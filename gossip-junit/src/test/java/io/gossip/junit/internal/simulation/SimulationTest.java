@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that code which would hang a run, or make it unrepeatable, fails it instead. */
@@ -37,6 +38,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void aTaskThatWaitsFailsTheRunWithItsStack() {
         assertThatThrownBy(() -> runInMember((simulation, vertx) -> waitForEver()))
                 .isInstanceOf(BlockedTaskException.class)
@@ -44,6 +46,17 @@ class SimulationTest {
     }
 
     @Test
+    void aTaskMaySleepBriefly() {
+        AtomicBoolean hasWoken = new AtomicBoolean();
+        runInMember((simulation, vertx) -> {
+            TimeUnit.MILLISECONDS.sleep(300);
+            hasWoken.set(true);
+        });
+        assertThat(hasWoken).isTrue();
+    }
+
+    @Test
+    @Tag("slow")
     void aTaskThatSleepsFailsTheRunAndTheNextRunWorks() {
         assertThatThrownBy(() -> runInMember((simulation, vertx) -> TimeUnit.DAYS.sleep(1)))
                 .isInstanceOf(BlockedTaskException.class);
