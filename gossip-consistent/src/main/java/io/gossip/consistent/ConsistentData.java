@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Linearizable maps and counters, and locks with fencing tokens. Up to three members, the <i>voters</i>, replicate them
- * in memory with Raft. Voters are chosen and replaced automatically. In a network partition, the side with a quorum of
+ * with Raft, in memory or, with {@code consistent-data-dir}, on disk. Voters are chosen and replaced automatically. In a network partition, the side with a quorum of
  * the voters keeps working, and operations on the other side fail.
  *
  * <pre>{@code
@@ -144,7 +144,8 @@ public final class ConsistentData implements GroupPart {
      * @param node a running node whose options set the number of
      *     {@linkplain io.gossip.transport.GossipNodeOptions#setExpectedMembers expected members}
      * @return the node's consistent data. Fails with {@link IllegalArgumentException} if {@code expectedMembers} is not
-     *     set, and with {@link IllegalStateException} if the node is closed or has no peer port
+     *     set, and with {@link IllegalStateException} if the node is closed or has no peer port, and with
+     *     {@link java.io.IOException} if the log in {@code consistent-data-dir} cannot be used
      */
     public static Future<ConsistentData> join(GossipNode node) {
         Integer expected = node.options().getExpectedMembers();
@@ -299,7 +300,7 @@ public final class ConsistentData implements GroupPart {
 
     @Override
     public Future<Boolean> restart(boolean allowEmpty) {
-        return operations.run(() -> CompletableFuture.completedFuture(environment.restart(allowEmpty)));
+        return operations.run(() -> environment.restart(allowEmpty));
     }
 
     @Override

@@ -109,7 +109,7 @@ final class NodeStarter {
             Transport transport,
             @Nullable MemberStore store,
             ClusterManagerAddressHints addressHints) {
-        String directory = options.getConsistentDataDir();
+        String directory = options.isLiteMember() ? null : options.getConsistentDataDir();
         MemberStore used;
         try {
             used = directory == null ? store : new DirectoryStore(Path.of(directory), Environment.of(vertx), store);

@@ -125,6 +125,7 @@ public final class RaftGroupClient {
     private final ClientSessionLease lease;
     private final LongConsumer sessionListener;
     private final Supplier<String> bootstrapStatus;
+    private final Supplier<String> remedy;
     private final LeaderLocator locator;
     private final Deque<Call<?>> queue = new ArrayDeque<>();
     /** By request number, in ascending order. */
@@ -148,6 +149,7 @@ public final class RaftGroupClient {
      *
      * @param sessionListener is given the id of a session that has ended, before the calls of that session fail
      * @param bootstrapStatus explains why there is no group yet, for the calls that time out before the bootstrap
+     * @param remedy says what to do about a missing quorum
      */
     public RaftGroupClient(
             String self,
@@ -155,13 +157,15 @@ public final class RaftGroupClient {
             BiConsumer<RaftMessageRoute, ConsistentDataMessage> sender,
             ClientSessionLease lease,
             LongConsumer sessionListener,
-            Supplier<String> bootstrapStatus) {
+            Supplier<String> bootstrapStatus,
+            Supplier<String> remedy) {
         this.self = self;
         this.environment = environment;
         this.sender = sender;
         this.lease = lease;
         this.sessionListener = sessionListener;
         this.bootstrapStatus = bootstrapStatus;
+        this.remedy = remedy;
         this.locator = new LeaderLocator(self, environment, this::probe);
     }
 
@@ -468,7 +472,7 @@ public final class RaftGroupClient {
     public void endSilentSession(long millis) {
         long abandoned = session;
         if (abandoned != 0 && silentMillis > millis) {
-            endSession(abandoned, RaftFailureMessages.NO_QUORUM_UNKNOWN_OUTCOME);
+            endSession(abandoned, RaftFailureMessages.noQuorum(false, remedy.get()));
             submit(new EndSession(abandoned), NO_TIMEOUT);
         }
     }
@@ -501,9 +505,7 @@ public final class RaftGroupClient {
                     : new IllegalStateException(RaftFailureMessages.SLOW_UNKNOWN_OUTCOME);
         }
         return new IllegalStateException(
-                group.isEmpty()
-                        ? bootstrapStatus.get()
-                        : isCertain ? RaftFailureMessages.NO_QUORUM : RaftFailureMessages.NO_QUORUM_UNKNOWN_OUTCOME);
+                group.isEmpty() ? bootstrapStatus.get() : RaftFailureMessages.noQuorum(isCertain, remedy.get()));
     }
 
     /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}, with the running time since the last call. */

@@ -81,6 +81,15 @@ public final class GroupSuccession {
                 .toList();
     }
 
+    /** Returns to the former group, or to none, because the new one could not be stored and was never announced. */
+    public void revertTo(@Nullable Group former) {
+        own = null;
+        rivals = List.of();
+        if (former != null) {
+            join(former);
+        }
+    }
+
     /** {@return a group with what is known about it} The member that starts a group fixes the list, and the others copy it. */
     public Group named(String name) {
         Stream<Group> announced = Stream.concat(peers.live().keySet().stream(), peers.clients().keySet().stream())
@@ -201,6 +210,16 @@ public final class GroupSuccession {
     /** {@return the live voters of all rivals} */
     public List<String> rivalVoters() {
         return rivals.stream().flatMap(rival -> peers.voters(rival).stream()).toList();
+    }
+
+    /** {@return whether a member that may be running votes in another group} A starting member hears of others before they are live. */
+    public boolean seesOtherVoters() {
+        PeerRaftRoleTable silent = new PeerRaftRoleTable(environment.unreachableMembers(), Set.of());
+        return !rivalVoters().isEmpty()
+                || silent.groups().stream()
+                        .anyMatch(name -> own != null
+                                && !name.equals(own.name())
+                                && !silent.voters(name).isEmpty());
     }
 
     public boolean hasLedRival() {

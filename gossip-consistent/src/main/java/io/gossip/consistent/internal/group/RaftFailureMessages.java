@@ -18,21 +18,63 @@ public final class RaftFailureMessages {
     private static final String NOT_BOOTSTRAPPED = "the Raft group is not bootstrapped yet: ";
     private static final String QUORUM_LOST =
             "the Raft group has no quorum, because no majority of its voters is reachable";
-    private static final String REMEDY =
+    public static final String REMEDY =
             ". Check the voters and the network: the group resumes when they are reachable again. If they were"
                     + " restarted or have stopped for good, and are not merely partitioned, run"
                     + " 'gossip group restart --url URL --node ID'"
                     + " (ConsistentData.restart) at a surviving voter, which may lose the latest writes."
                     + " If no voter has kept its data, add --allow-empty and run it at any member that is not lite."
                     + " quorum-recovery=available automates that while more than half of expected-members are live";
-    public static final String NO_QUORUM = QUORUM_LOST + REMEDY;
-    public static final String NO_QUORUM_UNKNOWN_OUTCOME =
-            QUORUM_LOST + ". The operation may still be applied" + REMEDY;
     public static final String SLOW_UNKNOWN_OUTCOME =
             "the Raft group is working, but did not confirm the operation in time. It may still be applied,"
                     + " so retry it only if it is idempotent. If this repeats, reduce the load";
 
     private RaftFailureMessages() {}
+
+    /** Explains a missing quorum. {@code isCertain} is false for an operation that may have had an effect. */
+    public static String noQuorum(boolean isCertain, String remedy) {
+        return QUORUM_LOST + (isCertain ? "" : ". The operation may still be applied") + remedy;
+    }
+
+    /** {@return what takes the place of {@link #REMEDY} if the voters store their logs} {@code awaited} holds node ids. */
+    public static String durableRemedy(List<String> awaited) {
+        return (awaited.isEmpty() ? "" : ". It waits for the consistent-data-dir of " + String.join(", ", awaited))
+                + ". Start the missing voters with their directories, at any address, and check the network: the group"
+                + " resumes when a majority of its last voters is back. If their directories are lost for good, run"
+                + " 'gossip group restart --url URL --node ID' (ConsistentData.restart) at the member with the latest log,"
+                + " which loses the writes that this log lacks. If no member has a log, restore a backup with --from,"
+                + " or add --allow-empty";
+    }
+
+    public static String parked(String own, String rival) {
+        return "this member has stored the Raft group " + own + ", but found other members working in the group "
+                + rival
+                + ", so its replica does not vote. Stop no member until you have chosen a group. To continue with the stored"
+                + " data, run 'gossip group restart --url URL --node ID' at this member. To continue with the data of "
+                + rival
+                + ", run it at the leader of that group. The logs of the other group stay in their directories, but data"
+                + " that is only in memory is lost";
+    }
+
+    public static String damaged(String cause) {
+        return "The stored Raft log cannot be used: " + cause + ". This member gets a new replica from the other voters"
+                + " if they have a quorum. Check the disk, and keep the damaged file until the group works";
+    }
+
+    public static String withdrawn(String cause) {
+        return "This member does not vote in the Raft group until it is restarted, because " + cause
+                + ". It can use consistent data while the other voters have a quorum";
+    }
+
+    public static String copied(String claimant) {
+        return "the member " + claimant + " runs with a copy of its consistent-data-dir. Give each member a directory"
+                + " of its own, and never copy one";
+    }
+
+    public static String cannotBootstrap(String cause) {
+        return "this member has found no Raft group, and bootstraps none because of its consistent-data-dir (" + cause
+                + ")" + durableRemedy(List.of());
+    }
 
     /** Explains the wait for a bootstrap that no seed node delays. {@code live} includes this member. */
     public static String awaitingMembers(int live, int expected) {
@@ -63,20 +105,24 @@ public final class RaftFailureMessages {
                 + " The other group's data is lost";
     }
 
-    public static String stranded(String own, String working) {
+    public static String stranded(String own, String working, boolean isStored) {
         return "this member has the data of the Raft group " + own
                 + ", which has no quorum, and other members work in the"
                 + " group " + working
-                + ". To discard this member's data, restart its process. To keep it and discard the"
+                + ". To discard this member's data, "
+                + (isStored ? "run 'gossip group restart' at the leader of " + working : "restart its process")
+                + ". To keep it and discard the"
                 + " data of " + working + " instead, run 'gossip group restart --url URL --node ID' at a voter of "
                 + own;
     }
 
-    public static String idleRival(String rival, List<String> voters) {
+    public static String idleRival(String rival, List<String> voters, boolean isStored) {
         return "Live members belong to another Raft group, " + rival
                 + ", which has no quorum, so their operations fail."
                 + (voters.isEmpty() ? "" : " Its data is at " + String.join(", ", voters) + ".")
-                + " To discard that data, restart those members, or run 'gossip group restart' at the leader of this group";
+                + (isStored
+                        ? " Choose the data to continue with: run 'gossip group restart' at one of those members, or at the leader of this group"
+                        : " To discard that data, restart those members, or run 'gossip group restart' at the leader of this group");
     }
 
     public static RejectedOperationException overloaded(String cause) {

@@ -10,20 +10,27 @@ import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RaftMessageRoute;
+import io.gossip.consistent.internal.group.StorageGossip;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
+import io.gossip.consistent.internal.message.StoredGroup;
 import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.server.RaftReplicaServer;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.Counter;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.MapEntry;
+import io.gossip.consistent.internal.storage.Journal;
+import io.gossip.consistent.internal.storage.StoredReplica;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +66,13 @@ final class GroupSwitcher {
     private final LockAcquireReleaseTracker locks;
     private final Wiring member;
     private final QuorumRecoveryPolicy recovery;
+    private final GroupStorage storage;
+    private final ResumeGate gate = new ResumeGate();
+    private @Nullable CompletableFuture<Void> seedSearch;
+
+    /** The last group that this member has started itself. */
+    private @Nullable String founded;
+
     private @Nullable String otherGroup;
     private @Nullable RaftReplicaServer voter;
 
@@ -75,6 +89,7 @@ final class GroupSwitcher {
             RaftMemberSettings settings,
             RaftMemberEnvironment environment,
             GroupSuccession groups,
+            GroupStorage storage,
             RaftGroupClient client,
             LockAcquireReleaseTracker locks,
             Wiring member) {
@@ -82,10 +97,88 @@ final class GroupSwitcher {
         this.settings = settings;
         this.environment = environment;
         this.groups = groups;
+        this.storage = storage;
         this.client = client;
         this.locks = locks;
         this.member = member;
         this.recovery = new QuorumRecoveryPolicy(self, settings, environment);
+    }
+
+    /** Continues with the group and the replica in a directory. The claim precedes the group, or the leader would replace the voter. */
+    void resume(Journal.Opened opened) {
+        Journal journal = opened.journal();
+        storage.open(opened, this::publish);
+        journal.onFailure(failure -> withdraw("its consistent-data-dir has failed: " + failure.getMessage()
+                + ". Repair the disk, or free space on it"));
+        StoredGroup stored = journal.group();
+        if (stored == null) {
+            return;
+        }
+        groups.join(new GroupSuccession.Group(stored.name(), stored.superseded()));
+        StoredReplica log = opened.replica();
+        if (log != null && log.initial().group().equals(stored.name())) {
+            environment.storage().announce(new StorageGossip.Claim(stored.name(), log.self()));
+            lastAdmissions.put(
+                    stored.name(), log.self().admission() - 1); // an uncommitted admission may be given again
+            RaftReplicaServer node =
+                    newReplica(log.initial(), log.self(), new RaftReplicaServer.Storage(journal, journal.resume(log)));
+            node.resume();
+            voter = node;
+            gate.close(stored.rival());
+        }
+        publish();
+    }
+
+    private void reviewGate(long elapsedMillis) {
+        RaftReplicaServer node = voter;
+        if (node == null || gate.state() == ResumeGate.State.OPEN) {
+            return;
+        }
+        if (seedSearch == null) {
+            seedSearch = environment.findMembers();
+        }
+        gate.step(
+                new ResumeGate.Facts(
+                        otherGroup,
+                        node.leader() != null || groups.peers().leader(group()) != null,
+                        seedSearch.isDone(),
+                        groups.peers().live().values().stream().allMatch(String::isEmpty),
+                        groups.seesOtherVoters(),
+                        groups.hasLedRival()),
+                elapsedMillis);
+        if (node.isPaused() && !gate.pausesReplica()) {
+            environment.info(
+                    "Resumed this member's replica of the Raft group " + group() + " from consistent-data-dir");
+        }
+        node.setPaused(gate.pausesReplica());
+    }
+
+    /** Stops the replica for the life of this process, which stays a client. */
+    private void withdraw(String reason) {
+        if (storage.failure() != null) {
+            return;
+        }
+        GroupSuccession.Group stored = storage.group();
+        if (founded != null && founded.equals(group()) && (stored == null || !founded.equals(stored.name()))) {
+            groups.revertTo(stored); // the others would give up their data for a group without any
+        }
+        storage.fail(reason);
+        member.wake.run();
+        stopVoting();
+        publish();
+    }
+
+    /** {@return whether the replica waits for an operator's choice between its group and a rival} */
+    boolean isParked() {
+        return gate.state() == ResumeGate.State.PARKED;
+    }
+
+    StoredLogs storedLogs() {
+        List<String> voters = new ArrayList<>(groups.peers().voters(group()));
+        if (voter != null && voter.votes()) {
+            voters.add(self);
+        }
+        return new StoredLogs(self, environment.storage().found(group()), voters);
     }
 
     /** {@return the name of this member's group, or null if it has none yet} */
@@ -121,14 +214,19 @@ final class GroupSwitcher {
     /** Reacts to the groups that the other members announce. */
     void update(PeerRaftRoleTable announced) {
         groups.update(announced);
+        String host = voter == null ? self : voter.host(voter.self());
+        if (!host.equals(self)) {
+            retire(); // the two logs differ from now on, so only one may ever vote again
+            withdraw(RaftFailureMessages.copied(host));
+        }
         groups.announced().forEach(this::joinGroup);
-        reviewRivals();
+        reviewRivals(0);
     }
 
     /** Must be called at the beginning of each tick. */
-    void tick() {
+    void tick(long elapsedMillis) {
         groups.tick(voter != null && self.equals(voter.leader()));
-        reviewRivals();
+        reviewRivals(elapsedMillis);
     }
 
     /** Must be called at the end of each tick. */
@@ -136,8 +234,9 @@ final class GroupSwitcher {
         unavailableMillis = view.trouble() == null ? 0 : unavailableMillis + elapsedMillis;
     }
 
-    private void reviewRivals() {
+    private void reviewRivals(long elapsedMillis) {
         otherGroup = groups.workingRival();
+        reviewGate(elapsedMillis);
         if (otherGroup == null) {
             return;
         }
@@ -160,12 +259,16 @@ final class GroupSwitcher {
     @Nullable
     String rivalReason() {
         String group = group();
+        String parkedBeside = gate.rival();
+        if (group != null && parkedBeside != null) {
+            return RaftFailureMessages.parked(group, parkedBeside);
+        }
         if (group == null || otherGroup == null) {
             return null;
         }
         return groups.hasLeader()
                 ? RaftFailureMessages.twoGroups(group, otherGroup)
-                : RaftFailureMessages.stranded(group, otherGroup);
+                : RaftFailureMessages.stranded(group, otherGroup, storage.isDurable());
     }
 
     /** Joins a group if it is the first, or replaces the current one. */
@@ -181,7 +284,13 @@ final class GroupSwitcher {
     }
 
     void logDiscardedState(String reason) {
-        if (voter != null && voter.hasState()) {
+        if (voter != null && voter.hasLog() && storage.isDurable()) {
+            environment.error(
+                    "Retired this member's log of the Raft group " + group() + " " + reason
+                            + ". Writes that only " + group()
+                            + " had are no longer visible, even if they were acknowledged."
+                            + " The log stays in consistent-data-dir. Check the application's data, and restore what is missing");
+        } else if (voter != null && voter.hasState()) {
             environment.error("Discarded this member's copy of the Raft group " + group() + " " + reason
                     + ". Writes that only " + group() + " had are lost, even if they were acknowledged."
                     + " Check the application's data, and restore what is missing");
@@ -192,7 +301,7 @@ final class GroupSwitcher {
         tokenFloor = Math.max(tokenFloor, Math.max(locks.highestToken(), voter == null ? 0 : voter.tokenBound()));
         member.wake.run();
         groups.join(next);
-        stopVoting();
+        retire();
         unavailableMillis = 0;
         recovery.reset();
         otherGroup = groups.workingRival();
@@ -206,8 +315,22 @@ final class GroupSwitcher {
     /** Starts a group that supersedes all others, at an operator's request; {@return whether it has maps or counters} */
     boolean restart(LocalRaftGroupView view, boolean allowEmpty) {
         List<String> rivalVoters = groups.rivals().isEmpty() ? null : groups.rivalVoters();
-        view.requireRestartable(self, rivalVoters, unavailableMillis, allowEmpty);
-        return replaceGroup(groups.next(true), false);
+        StoredLogs logs = storedLogs();
+        if (view.trouble() != null) {
+            logs.requireLatest();
+        }
+        view.requireRestartable(self, rivalVoters, unavailableMillis, logs.isComparable(), allowEmpty);
+        return restore(UnaryOperator.identity());
+    }
+
+    /** Like {@link #restart}, but without its checks. The new group begins with what {@code edit} makes of this member's data. */
+    boolean restore(UnaryOperator<List<List<StateMachineSnapshotEntry>>> edit) {
+        return replaceGroup(groups.next(true), edit.apply(stopAndExport()), false);
+    }
+
+    private List<List<StateMachineSnapshotEntry>> stopAndExport() {
+        StoredReplica retired = storage.retired();
+        return retired != null ? retired.export() : voter == null ? List.of() : voter.stopAndExport();
     }
 
     /** Must be called at each tick while this member has a group. */
@@ -220,14 +343,14 @@ final class GroupSwitcher {
             abandonGroupFor(Objects.requireNonNull(groups.workingRival()));
         } else {
             GroupSuccession.Group next = groups.next(kind == QuorumRecoveryPolicy.Kind.TIE_BREAK);
-            recovery.log(kind, current, next.name(), replaceGroup(next, true));
+            recovery.log(kind, current, next.name(), replaceGroup(next, stopAndExport(), true));
         }
     }
 
     /** {@return whether the new group has maps or counters} */
-    private boolean replaceGroup(GroupSuccession.Group next, boolean isAutomatic) {
-        RaftReplicaServer former = voter;
-        List<List<StateMachineSnapshotEntry>> exportedState = former == null ? List.of() : former.stopAndExport();
+    private boolean replaceGroup(
+            GroupSuccession.Group next, List<List<StateMachineSnapshotEntry>> exportedState, boolean isAutomatic) {
+        founded = next.name();
         moveTo(next);
         becomeVoter(new InitialRaftGroupConfiguration(next.name(), List.of(self)), 0, exportedState);
         if (isAutomatic && voter != null) {
@@ -251,6 +374,7 @@ final class GroupSwitcher {
         if (admission <= lastAdmissions.getOrDefault(initialVoters.group(), -1L)
                 || !initialVoters.group().equals(group())
                 || environment.isLite()
+                || storage.failure() != null
                 || member.hasLeft.getAsBoolean()) {
             return; // starting the same voter twice would lose its votes and its log
         }
@@ -259,15 +383,28 @@ final class GroupSwitcher {
             lastAdmissions.remove(lastAdmissions.keySet().iterator().next());
         }
         stopVoting();
-        RaftReplicaServer node = new RaftReplicaServer(
-                initialVoters, new VoterId(self, admission), settings, environment, member.sender, member.wake);
+        VoterId id = new VoterId(self, admission);
+        RaftReplicaServer node = newReplica(initialVoters, id, storage.begin(initialVoters, id));
         member.wake.run();
         node.start(exportedState);
         voter = node;
         publish();
     }
 
+    private RaftReplicaServer newReplica(
+            InitialRaftGroupConfiguration initialVoters, VoterId id, RaftReplicaServer.@Nullable Storage disk) {
+        return new RaftReplicaServer(initialVoters, id, settings, environment, member.sender, member.wake, disk);
+    }
+
+    /** Stops the replica, which no later process resumes. */
+    void retire() {
+        stopVoting();
+        storage.retire();
+    }
+
+    /** Stops the replica. If it is stored, the next process resumes it. */
     void stopVoting() {
+        gate.open();
         RaftReplicaServer node = voter;
         voter = null;
         if (node != null) {
@@ -278,23 +415,43 @@ final class GroupSwitcher {
 
     /** Announces the group and the role if they have changed, and tells the client which voters to ask. */
     void publish() {
-        GroupSuccession.Group own = groups.own();
+        store();
+        GroupSuccession.Group own = storage.group();
         if (own != null && !own.superseded().isEmpty() && !own.equals(publishedGroup)) {
             publishedGroup = own;
             environment.publishSuperseded(own); // first, so that nobody takes the new group for a rival
         }
         RaftReplicaServer node = voter;
-        String role = node == null || !node.votes()
-                ? ""
-                : self.equals(node.leader())
-                        ? RaftGroupMembershipAnnouncement.LEADER
-                        : RaftGroupMembershipAnnouncement.VOTER;
+        String role =
+                node == null || !node.votes() || own == null || !own.name().equals(group())
+                        ? ""
+                        : self.equals(node.leader())
+                                ? RaftGroupMembershipAnnouncement.LEADER
+                                : RaftGroupMembershipAnnouncement.VOTER;
         String text = own == null ? "" : own.name() + role;
         if (!text.equals(published)) {
             published = text;
             environment.publish(text);
         }
         updateClient();
+    }
+
+    private void store() {
+        GroupSuccession.Group own = groups.own();
+        if (own == null) {
+            return;
+        }
+        RaftReplicaServer node = voter;
+        List<String> voters = List.of();
+        if (storage.isDurable() && node != null && node.leader() != null) {
+            voters = node.electors();
+            if (node.voters().contains(self)) {
+                storage.promoted();
+            }
+        } else if (storage.isDurable() && groups.peers().leader(own.name()) != null) {
+            voters = groups.peers().voters(own.name());
+        }
+        storage.remember(own, voters, gate.rival());
     }
 
     private void updateClient() {

@@ -33,8 +33,14 @@ public record LocalRaftGroupView(
      * Throws {@link IllegalStateException} if a restart would lose data needlessly.
      *
      * @param rivalVoters the live voters of all rivals, or null if there is no rival
+     * @param hasLatestLog whether this member has stored a log that no live voter surpasses, even if it does not vote
      */
-    void requireRestartable(String self, @Nullable List<String> rivalVoters, long outageMillis, boolean allowEmpty) {
+    void requireRestartable(
+            String self,
+            @Nullable List<String> rivalVoters,
+            long outageMillis,
+            boolean hasLatestLog,
+            boolean allowEmpty) {
         if (trouble == null) {
             if (rivalVoters == null) {
                 throw new IllegalStateException(
@@ -47,7 +53,7 @@ public record LocalRaftGroupView(
             return;
         }
         List<String> holders = voters.isEmpty() && rivalVoters != null ? rivalVoters : voters;
-        if (!votes && !holders.isEmpty()) {
+        if (!votes && !hasLatestLog && !holders.isEmpty()) {
             throw new IllegalStateException(
                     "This member is not a voter, so a restart here would lose all data. Send the restart to a voter"
                             + " instead, with that member's URL and node id. The voters, as NODE-ID/GENERATION@GOSSIP-ADDRESS: "
@@ -58,7 +64,7 @@ public record LocalRaftGroupView(
                     "The Raft group has been unavailable on this member for less than " + MIN_OUTAGE_MILLIS / 1_000
                             + " s, which is normal during an election or a start. Try again if the outage continues");
         }
-        if (!votes && !allowEmpty) {
+        if (!votes && !hasLatestLog && !allowEmpty) {
             throw new IllegalStateException(
                     "This member has no data and sees no live voter, so a restart here would lose all data."
                             + " If all voters are permanently lost, repeat with --allow-empty (HTTP: allow_empty=true)");

@@ -61,8 +61,18 @@ final class RaftStateMachineAdapter implements PatchedMicroRaftNode.Host {
     public Object newTermOperation(@Nullable Object unapplied) {
         if (unapplied instanceof RaftLogRequest entry) {
             clock.advanceTo(entry.timeMillis());
+        } else if (unapplied != null && records(unapplied).get(0) instanceof StateMachineSnapshotEntry.Time time) {
+            clock.advanceTo(
+                    time.millis()); // a replica from the disk has applied nothing, and would read the wall clock
         }
         return RaftLogRequest.byLeader(clock.millis(), new Tick());
+    }
+
+    @Override
+    public boolean hasTime(Object operation) {
+        return operation instanceof RaftLogRequest
+                || (!records(operation).isEmpty()
+                        && records(operation).get(0) instanceof StateMachineSnapshotEntry.Time);
     }
 
     @Override

@@ -138,7 +138,7 @@ public final class RaftStateMachine {
      */
     public @Nullable EncodedResponse apply(long index, RaftLogRequest entry) {
         if (offset == 0) {
-            offset = entry.timeMillis() * INDEXES_PER_MILLI;
+            offset = firstToken(entry.timeMillis());
         }
         lastIndex = offset + index;
         return applyAt(lastIndex, entry);
@@ -310,6 +310,11 @@ public final class RaftStateMachine {
     /** {@return a bound on all tokens of this group, also those of entries that this replica lacks} */
     public long tokenBound() {
         return lastIndex + MAX_MISSING;
+    }
+
+    /** {@return the token at which a group begins that is bootstrapped at this wall-clock time} */
+    public static long firstToken(long wallMillis) {
+        return wallMillis * INDEXES_PER_MILLI;
     }
 
     /** {@return a chunk that sets the time, and makes all later tokens greater than {@code floor}} */

@@ -18,7 +18,8 @@ class StateImportTest extends SimulatedGroupTestBase {
                         settings(3),
                         world.start("self"),
                         (route, message) -> {},
-                        () -> {})
+                        () -> {},
+                        null)
                 .start(new RaftStateMachine((member, session, request, token) -> {}).exportedState(1));
     }
 

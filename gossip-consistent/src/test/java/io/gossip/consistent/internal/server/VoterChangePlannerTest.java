@@ -23,11 +23,11 @@ class VoterChangePlannerTest {
     }
 
     private void votes(String member, long silentMillis) {
-        group.add(new ReplicaStatus(new VoterId(member, 0), true, silentMillis, true));
+        group.add(new ReplicaStatus(new VoterId(member, 0), true, silentMillis, true, member, false));
     }
 
     private void learns(String member, boolean hasCaughtUp) {
-        group.add(new ReplicaStatus(new VoterId(member, 7), false, 0, hasCaughtUp));
+        group.add(new ReplicaStatus(new VoterId(member, 7), false, 0, hasCaughtUp, member, false));
     }
 
     private Change next(Set<String> staying, Set<String> gone) {
@@ -56,7 +56,7 @@ class VoterChangePlannerTest {
     @Test
     void keepsALeavingVoterUntilTheOthersHaveAcknowledgedTheLog() {
         votes("b", 0);
-        group.add(new ReplicaStatus(new VoterId("c", 0), true, 0, false));
+        group.add(new ReplicaStatus(new VoterId("c", 0), true, 0, false, "c", false));
 
         assertThat(next(Set.of("a", "c"), Set.of(), Set.of("b"))).isEqualTo(Change.NOTHING);
     }

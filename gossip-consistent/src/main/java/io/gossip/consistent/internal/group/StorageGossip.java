@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.group;
+
+import io.gossip.consistent.internal.message.VoterId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What members tell each other about their {@code consistent-data-dir}. The defaults describe a cluster that has none. */
+public interface StorageGossip {
+    StorageGossip NONE = new StorageGossip() {};
+
+    /** Says that a process runs the replica that an earlier one has stored. */
+    record Claim(String group, VoterId voter) {}
+
+    /**
+     * What a member has found in its directory. It announces that until its group has a leader.
+     *
+     * @param term the term of the last entry of its log, or 0 without a log
+     * @param index the index of that entry, or 0
+     * @param voters the last voters that it knew
+     */
+    record Found(String group, long term, long index, List<String> voters) {
+        /** Raft's order of logs. The greatest of a majority's logs has every committed entry. */
+        public static final Comparator<Found> BY_LOG =
+                Comparator.comparingLong(Found::term).thenComparingLong(Found::index);
+    }
+
+    /** Announces a claim, for the life of this process. */
+    default void announce(Claim claim) {}
+
+    /** Announces what this member has found; null ends the announcement. */
+    default void announceFound(@Nullable Found found) {}
+
+    /** Announces that this process will not run a replica any more. */
+    default void withdraw() {}
+
+    /** {@return the process that runs a replica now, which is its latest claimant or else the one that it is named after} */
+    default String host(String group, VoterId voter) {
+        return voter.member();
+    }
+
+    /** {@return whether a member has a directory} A member that gossip does not know is taken to be like this one. */
+    default boolean isDurable(String member) {
+        return false;
+    }
+
+    /** {@return the members that have {@linkplain #withdraw withdrawn}} */
+    default Set<String> withdrawn() {
+        return Set.of();
+    }
+
+    /** {@return what the live members have found of a group, by member} This member is one of them. */
+    default Map<String, Found> found(@Nullable String group) {
+        return Map.of();
+    }
+}

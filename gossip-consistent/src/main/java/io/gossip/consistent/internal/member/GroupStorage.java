@@ -1,0 +1,242 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.member;
+
+import io.gossip.common.internal.status.Durability;
+import io.gossip.consistent.internal.group.GroupSuccession.Group;
+import io.gossip.consistent.internal.group.RaftFailureMessages;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.StorageGossip.Found;
+import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
+import io.gossip.consistent.internal.message.StoredGroup;
+import io.gossip.consistent.internal.message.VoterId;
+import io.gossip.consistent.internal.server.RaftReplicaServer;
+import io.gossip.consistent.internal.storage.Journal;
+import io.gossip.consistent.internal.storage.StoredReplica;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a member keeps of its group in {@code consistent-data-dir}. Until it is {@linkplain #open opened} it stores nothing,
+ * and nothing waits for it. Not thread-safe.
+ *
+ * <p>Other members give up their replicas for a group that replaces theirs. So a member names a group to others only when
+ * that group, and any data that it begins with, is on its disk.
+ */
+public final class GroupStorage {
+    private final RaftMemberEnvironment environment;
+    private final List<CompletableFuture<Void>> waiting = new ArrayList<>();
+    private @Nullable Journal journal;
+    private Runnable onStored = () -> {};
+    private @Nullable Group requested;
+    private @Nullable Group stored;
+    private List<String> lastVoters = List.of();
+    private @Nullable Found found;
+    private @Nullable StoredReplica retired;
+    private @Nullable String damage;
+    private @Nullable String failure;
+    private boolean hasHistory;
+    private boolean isClosed;
+
+    GroupStorage(RaftMemberEnvironment environment) {
+        this.environment = environment;
+    }
+
+    /** Continues from a directory. {@code listener} is run when {@link #group} has changed. */
+    void open(Journal.Opened opened, Runnable listener) {
+        journal = opened.journal();
+        onStored = listener;
+        damage = opened.damage();
+        retired = isLater(opened.retired(), opened.replica()) ? opened.retired() : null;
+        StoredGroup group = opened.journal().group();
+        hasHistory = group != null || damage != null;
+        if (group != null) {
+            stored = new Group(group.name(), group.superseded());
+            requested = stored;
+            lastVoters = group.voters();
+            StoredReplica log = retired == null ? opened.replica() : retired;
+            found = new Found(
+                    group.name(), log == null ? 0 : log.lastTerm(), log == null ? 0 : log.lastIndex(), lastVoters);
+            environment.storage().announceFound(found);
+        }
+        if (damage != null) {
+            environment.error(RaftFailureMessages.damaged(damage));
+        }
+    }
+
+    /** A learner that had not caught up has less than the log that it retired. */
+    private static boolean isLater(@Nullable StoredReplica log, @Nullable StoredReplica other) {
+        return log != null
+                && (other == null
+                        || (log.lastTerm() == other.lastTerm()
+                                ? log.lastIndex() > other.lastIndex()
+                                : log.lastTerm() > other.lastTerm()));
+    }
+
+    boolean isDurable() {
+        return journal != null;
+    }
+
+    /** {@return whether an earlier process has belonged to a group with this directory} */
+    boolean hasHistory() {
+        return hasHistory;
+    }
+
+    /** {@return why a log was set aside at the start, or null if none was} */
+    public @Nullable String damage() {
+        return damage;
+    }
+
+    /** {@return why this process runs no replica any more, or null if it can} */
+    public @Nullable String failure() {
+        return failure;
+    }
+
+    /** {@return why this member takes no part in a bootstrap, or null if it does} */
+    @Nullable
+    String bootstrapObstacle() {
+        return failure != null ? failure : damage;
+    }
+
+    /** {@return the latest group that this member may name to others} */
+    @Nullable
+    Group group() {
+        return stored;
+    }
+
+    List<String> lastVoters() {
+        return lastVoters;
+    }
+
+    private @Nullable Journal writable() {
+        return failure == null && !isClosed ? journal : null;
+    }
+
+    /**
+     * Stores this member's group, if anything has changed.
+     *
+     * @param voters its voters; empty while it has no leader, which keeps the last ones
+     * @param rival the group beside which the replica is parked, or null
+     */
+    void remember(Group group, List<String> voters, @Nullable String rival) {
+        if (!voters.isEmpty() || requested == null || !requested.name().equals(group.name())) {
+            lastVoters = voters;
+            forgetFound();
+        }
+        boolean isNew = !group.equals(requested);
+        requested = group;
+        Journal open = writable();
+        if (open != null) {
+            open.remember(new StoredGroup(group.name(), group.superseded(), lastVoters, rival));
+            if (isNew) {
+                open.afterAll(() -> {
+                    stored = group;
+                    onStored.run();
+                });
+            }
+        } else if (!isClosed) {
+            stored = group;
+        }
+    }
+
+    /** The retired log stays on the disk, but need not take up memory beside a group that works. */
+    private void forgetFound() {
+        retired = null;
+        if (found != null) {
+            found = null;
+            environment.storage().announceFound(null);
+        }
+    }
+
+    /** {@return the retired log that was found at the start, if it is the latest one that this member has} */
+    @Nullable
+    StoredReplica retired() {
+        return retired;
+    }
+
+    /** {@return the storage of a new replica} The former log is retired. */
+    RaftReplicaServer.@Nullable Storage begin(InitialRaftGroupConfiguration initialVoters, VoterId voter) {
+        forgetFound();
+        return journal == null ? null : new RaftReplicaServer.Storage(journal, journal.begin(initialVoters, voter));
+    }
+
+    /** Records that the replica must never vote again. Its log is kept. */
+    void retire() {
+        Journal open = writable();
+        if (open != null) {
+            open.retire();
+        }
+    }
+
+    /** Notes that the group has committed this member's promotion, so that its new log has all that the retired ones had. */
+    void promoted() {
+        Journal open = writable();
+        if (open != null) {
+            open.dropRetired();
+        }
+    }
+
+    /** {@return completes when all that was stored so far is durable, and fails if it never will be} */
+    public CompletableFuture<Void> flushed() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        Journal open = writable();
+        if (journal == null) {
+            done.complete(null);
+        } else if (open == null) {
+            done.completeExceptionally(notStored());
+        } else {
+            waiting.add(done);
+            open.afterAll(() -> {
+                done.complete(null);
+                waiting.removeIf(CompletableFuture::isDone);
+            });
+        }
+        return done;
+    }
+
+    private IllegalStateException notStored() {
+        return new IllegalStateException("The new Raft group may not have been stored, because "
+                + Objects.requireNonNullElse(failure, "this member has stopped") + ". Check 'gossip group status'");
+    }
+
+    /** Gives up storing for the life of this process. After a failed flush, nobody knows what the disk has. */
+    void fail(String reason) {
+        failure = reason;
+        forgetFound();
+        environment.storage().withdraw();
+        environment.error(RaftFailureMessages.withdrawn(reason));
+        failWaiting();
+    }
+
+    /** Stores nothing more. The owner of the journal flushes and closes it. */
+    void close() {
+        isClosed = journal != null;
+        failWaiting();
+    }
+
+    private void failWaiting() {
+        List.copyOf(waiting).forEach(done -> done.completeExceptionally(notStored()));
+        waiting.clear();
+    }
+
+    /** {@return the figures of the journal, or null without one} */
+    public Journal.@Nullable Stats stats() {
+        return journal == null ? null : journal.stats();
+    }
+
+    /** {@return the log that is in use, or else the retired one that an operator can restart the group from, or null} */
+    Durability.@Nullable Log log(Durability.Use use) {
+        if (journal == null || requested == null) {
+            return null;
+        }
+        Journal.Stats stats = journal.stats();
+        if (use != Durability.Use.RETIRED) {
+            return new Durability.Log(use, requested.name(), stats.lastTerm(), stats.lastIndex(), stats.fileBytes());
+        }
+        return retired == null
+                ? null
+                : new Durability.Log(use, requested.name(), retired.lastTerm(), retired.lastIndex(), stats.fileBytes());
+    }
+}

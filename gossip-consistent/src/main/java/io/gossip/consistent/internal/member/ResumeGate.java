@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.member;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a replica from the disk may take part in its group. A pure state machine in running time.
+ *
+ * <p>The directory may be stale: the cluster can have run without it, in a rival group. If stale replicas regained their
+ * quorum, old data would return. The rival may just as well be an empty group that started first, and no member can tell
+ * which of the two is wanted. So a replica that finds a working rival is <i>parked</i> until an operator chooses. It stays
+ * parked when the rival disappears, because a rolling update stops the rival's members one by one.
+ */
+final class ResumeGate {
+    /** Running members find a member without other seed nodes within a gossip round. */
+    private static final long ALONE_MILLIS = 1_200;
+
+    /** A rival has this long to elect a leader. One stale voter must not keep a whole group down. */
+    private static final long DOUBT_MILLIS = 3_000;
+
+    enum State {
+        /** The replica is paused while its member looks for other groups. */
+        ASKING,
+        PARKED,
+        /** The replica runs, but has had no leader in this process. */
+        RESUMED,
+        /** The replica is like any other, or there is none. */
+        OPEN
+    }
+
+    /**
+     * What the member knows at one moment.
+     *
+     * @param workingRival a rival that works, or null
+     * @param isLed whether the stored group has a leader
+     * @param isAlone whether no other live member announces a group
+     * @param seesOtherVoters whether a member that may be running announces that it votes in another group
+     * @param seesOtherLeader whether a live member announces that it leads a rival, which is not believed at once
+     */
+    record Facts(
+            @Nullable String workingRival,
+            boolean isLed,
+            boolean hasAskedSeeds,
+            boolean isAlone,
+            boolean seesOtherVoters,
+            boolean seesOtherLeader) {}
+
+    private State state = State.OPEN;
+    private @Nullable String rival;
+    private long waitedMillis;
+
+    /** Begins with a stored replica, and the rival beside which it was parked, if any. */
+    void close(@Nullable String storedRival) {
+        rival = storedRival;
+        state = storedRival == null ? State.ASKING : State.PARKED;
+    }
+
+    void open() {
+        rival = null;
+        state = State.OPEN;
+    }
+
+    State state() {
+        return state;
+    }
+
+    boolean pausesReplica() {
+        return state == State.ASKING || state == State.PARKED;
+    }
+
+    /** {@return the group beside which the replica is parked, or null if it is not} */
+    @Nullable
+    String rival() {
+        return rival;
+    }
+
+    void step(Facts facts, long elapsedMillis) {
+        waitedMillis += elapsedMillis;
+        if (state == State.OPEN || (facts.isLed && (state == State.RESUMED || !mayHaveRival(facts)))) {
+            open();
+        } else if (facts.workingRival != null) {
+            rival = facts.workingRival;
+            state = State.PARKED;
+        } else if (state == State.ASKING
+                && facts.hasAskedSeeds
+                && !facts.seesOtherLeader
+                && waitedMillis >= waitMillis(facts)) {
+            state = State.RESUMED;
+        }
+    }
+
+    private static boolean mayHaveRival(Facts facts) {
+        return facts.workingRival != null || facts.seesOtherLeader;
+    }
+
+    private static long waitMillis(Facts facts) {
+        return facts.seesOtherVoters ? DOUBT_MILLIS : facts.isAlone ? ALONE_MILLIS : 0;
+    }
+}

@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.node;
+
+import io.gossip.consistent.internal.group.StorageGossip;
+import io.gossip.consistent.internal.message.VoterId;
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.table.Member;
+import io.gossip.core.internal.table.MemberEvent;
+import io.gossip.core.internal.table.MemberTable;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps {@link StorageGossip} in reserved keys, which earlier releases ignore. Confined to the node's context. */
+final class StorageKeys implements StorageGossip {
+    /** The capability of a member that stores every replica that it runs. */
+    static final String CAPABILITY = "raft-disk";
+
+    private static final int MAX_VOTERS = 8;
+    private static final String WITHDRAWN = ReservedKeys.GROUP + "-withdrawn";
+    private static final Pattern CLAIM_VALUE = Pattern.compile("(?s)(\\S{1,40}) (\\d{1,18}) (.+)");
+    private static final Pattern FOUND_VALUE = Pattern.compile("(?s)(\\S{1,40}) (\\d{1,18}) (\\d{1,18}) (.*)");
+
+    private static final Member.Key<Optional<Claim>> CLAIM = new Member.Key<>(
+            ReservedKeys.GROUP + "-resumes",
+            value -> match(CLAIM_VALUE, value)
+                    .map(parts ->
+                            new Claim(parts.group(1), new VoterId(parts.group(3), Long.parseLong(parts.group(2))))));
+
+    private static final Member.Key<Optional<Found>> FOUND = new Member.Key<>(
+            ReservedKeys.GROUP + "-found",
+            value -> match(FOUND_VALUE, value)
+                    .map(parts -> new Found(
+                            parts.group(1),
+                            Long.parseLong(parts.group(2)),
+                            Long.parseLong(parts.group(3)),
+                            parts.group(4).lines().limit(MAX_VOTERS).toList())));
+
+    /** The directory makes generations grow. If it has lost its member log, they may not, so a live claimant comes first. */
+    private static final BinaryOperator<Member> LATER = BinaryOperator.maxBy(Comparator.comparing(Member::isLive)
+            .thenComparing(member -> member.identity().generation(), Long::compareUnsigned));
+
+    private final MemberTable members;
+    private final BiConsumer<String, Optional<String>> writer;
+    private final Map<Claim, String> hosts = new HashMap<>();
+    private final Set<String> withdrawn = new HashSet<>();
+    private @Nullable Claim own;
+
+    StorageKeys(MemberTable members, BiConsumer<String, Optional<String>> writer) {
+        this.members = members;
+        this.writer = writer;
+    }
+
+    private static Optional<Matcher> match(Pattern pattern, @Nullable String value) {
+        return Optional.ofNullable(value).map(pattern::matcher).filter(Matcher::matches);
+    }
+
+    static boolean areAffectedBy(MemberEvent event) {
+        return event.concerns(CLAIM.name(), WITHDRAWN);
+    }
+
+    /** Reads the member table again. */
+    void update() {
+        Map<Claim, Member> claimants = new HashMap<>();
+        if (own != null) {
+            claimants.put(own, members.self()); // the key may not be written yet
+        }
+        withdrawn.clear();
+        for (Member member : members.members()) {
+            member.announced(CLAIM).ifPresent(claim -> claimants.merge(claim, member, LATER));
+            if (member.announces(WITHDRAWN)) {
+                withdrawn.add(member.name());
+            }
+        }
+        hosts.clear();
+        claimants.forEach((claim, member) -> hosts.put(claim, member.name()));
+    }
+
+    @Override
+    public void announce(Claim claim) {
+        own = claim;
+        update();
+        writer.accept(
+                CLAIM.name(),
+                Optional.of(claim.group() + " " + claim.voter().admission() + " "
+                        + claim.voter().member()));
+    }
+
+    @Override
+    public void announceFound(@Nullable Found found) {
+        writer.accept(
+                FOUND.name(),
+                Optional.ofNullable(found)
+                        .map(log -> log.group() + " " + log.term() + " " + log.index() + " "
+                                + String.join("\n", log.voters())));
+    }
+
+    @Override
+    public void withdraw() {
+        writer.accept(WITHDRAWN, Optional.of(""));
+    }
+
+    @Override
+    public String host(String group, VoterId voter) {
+        return hosts.isEmpty() ? voter.member() : hosts.getOrDefault(new Claim(group, voter), voter.member());
+    }
+
+    @Override
+    public boolean isDurable(String name) {
+        Member member = members.named(name);
+        boolean isKnown = member != null
+                && member.announced(GossipRaftMemberTracker.CAPABILITIES).contains(GossipRaftMemberTracker.CAPABILITY);
+        Member judged = member != null && (isKnown || member.announces(ReservedKeys.GROUP)) ? member : members.self();
+        return judged.announced(GossipRaftMemberTracker.CAPABILITIES).contains(CAPABILITY);
+    }
+
+    @Override
+    public Set<String> withdrawn() {
+        return withdrawn;
+    }
+
+    @Override
+    public Map<String, Found> found(@Nullable String group) {
+        Map<String, Found> all = new TreeMap<>();
+        for (Member member : members.members()) {
+            member.announced(FOUND)
+                    .filter(found -> member.isLive() && found.group().equals(group))
+                    .ifPresent(found -> all.put(member.name(), found));
+        }
+        return all;
+    }
+}

@@ -1,0 +1,334 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossip.consistent.ConsistentData;
+import io.gossip.junit.Fault;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.StartHold;
+import io.vertx.core.Future;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Shows that a group with {@code consistent-data-dir} resumes with all that it has acknowledged. */
+@Tag("slow")
+class DurableGroupTest {
+    @Test
+    void aMajorityResumesAtNewAddresses() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            String group = cluster.status(0).group();
+            cluster.powerOff(0, 1, 2);
+            cluster.host(0).disk().moveTo(cluster.host(3));
+            cluster.host(1).disk().moveTo(cluster.host(4));
+            cluster.simulation.await(Future.all(
+                    cluster.launch(3, 0).ready(), cluster.launch(4, 1).ready()));
+
+            assertThat(cluster.counter(3)).isEqualTo(5);
+            assertThat(cluster.status(4).group()).isEqualTo(group);
+            cluster.start(2);
+            cluster.awaitVoters(2, 3);
+        });
+    }
+
+    @Test
+    void aPlainNodeResumesWithItsGeneratedIdButWithoutItsKeys() {
+        DurableCluster.run(cluster -> {
+            GossipNodeOptions alone = new GossipNodeOptions()
+                    .setExpectedMembers(1)
+                    .setConsistentDataDir(DurableCluster.DIRECTORY)
+                    .setListenAddress(cluster.host(0).gossipAddress());
+            Set<String> ids = new HashSet<>();
+            for (long start = 1; start <= 2; start++) {
+                Member member = cluster.host(0).startNode(alone);
+                cluster.simulation.await(member.ready());
+                var node = Objects.requireNonNull(member.node());
+                ids.add(node.self().nodeId());
+
+                Optional<String> key =
+                        cluster.simulation.await(member.call(vertx -> node.withState(access -> access.get("key"))));
+                assertThat(key).isEmpty();
+                Future<Long> counted = member.call(vertx -> node.withState(access -> access.set("key", "value"))
+                        .compose(set -> ConsistentData.join(node))
+                        .compose(data -> data.counter("counter").incrementAndGet()));
+                assertThat(cluster.simulation.await(counted)).isEqualTo(start);
+                cluster.powerOff(0);
+            }
+            assertThat(ids).hasSize(1);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWriteIsAcknowledgedOnlyWhenTwoDisksHaveIt(boolean isLeaderSlow) {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            int leader = cluster.leader(0);
+            int follower = (leader + 1) % 3;
+            int absent = (leader + 2) % 3;
+            int slow = isLeaderSlow ? leader : follower;
+            cluster.powerOff(absent);
+            Fault delay = cluster.host(slow).disk().slow(ofMillis(300));
+            cluster.submit(leader, data -> data.counter("other").incrementAndGet()); // keeps the disk busy
+            cluster.simulation.sleep(ofMillis(50));
+            assertThat(cluster.add(leader, 1)).isEqualTo(6);
+            cluster.powerOff(leader, follower);
+            delay.end();
+
+            cluster.start(slow, absent);
+            assertThat(cluster.counter(absent)).isEqualTo(6);
+        });
+    }
+
+    @Test
+    void aCrashedVoterStaysInTheGroup() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.member(0).kill();
+            cluster.sleep(15);
+            cluster.add(1, 1);
+            cluster.powerOff(1, 2);
+
+            cluster.start(0, 1);
+            assertThat(cluster.counter(0)).isEqualTo(6);
+        });
+    }
+
+    @Test
+    void aRestartedVoterOfAPairCausesNoRecovery() {
+        DurableCluster.run(cluster -> {
+            cluster.form(2);
+            String group = cluster.status(0).group();
+            cluster.member(1).kill();
+            cluster.sleep(3);
+            cluster.start(1);
+
+            assertThat(cluster.counter(1)).isEqualTo(5);
+            assertThat(cluster.status(1).group()).isEqualTo(group);
+        });
+    }
+
+    @Test
+    void membersThatLeftWaitForTheLastVoterAndNameIt() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.stop(0, 1);
+            cluster.add(2, 1);
+            cluster.stop(2);
+            cluster.start(0, 1);
+            cluster.sleep(10);
+            assertThat(cluster.status(0).trouble()).contains("consistent-data-dir of m2.");
+
+            cluster.start(2);
+            assertThat(cluster.counter(0)).isEqualTo(6);
+            cluster.awaitVoters(0, 3);
+            cluster.await(() -> cluster.host(0).disk().files().stream().noneMatch(file -> file.contains("retired")));
+        });
+    }
+
+    @Test
+    void anOperatorRestartsFromTheLatestRetiredLog() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.stop(0);
+            cluster.add(1, 1);
+            cluster.stop(1, 2);
+            cluster.host(2).disk().wipe();
+            cluster.start(0, 1, 2);
+            cluster.sleep(6);
+
+            assertThatThrownBy(() -> cluster.restartGroup(0)).cause().hasMessageContaining("m1 has stored a later log");
+            assertThatThrownBy(() -> cluster.call(2, data -> data.restart(true)))
+                    .cause()
+                    .hasMessageContaining("m1 has stored a later log");
+            assertThat(cluster.restartGroup(1)).isTrue();
+            cluster.powerOff(0, 1, 2);
+            cluster.start(0, 1, 2);
+            assertThat(cluster.counter(2)).isEqualTo(6);
+        });
+    }
+
+    @Test
+    void aRestartThatCannotBeStoredCostsNoReplica() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.powerOff(1, 2);
+            cluster.sleep(8);
+            cluster.host(0).disk().fill();
+
+            assertThatThrownBy(() -> cluster.restartGroup(0)).cause().hasMessageContaining("may not have been stored");
+            cluster.start(1, 2);
+            assertThat(cluster.counter(0)).isEqualTo(5);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDamagedOrWipedReplicaIsReplaced(boolean isWiped) {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.powerOff(0, 1, 2);
+            if (isWiped) {
+                cluster.host(0).disk().wipe();
+            } else {
+                damage(cluster, 0);
+            }
+            cluster.start(0, 1);
+            cluster.sleep(6);
+            assertThat(cluster.status(0).isVoter()).isFalse();
+            assertThat(cluster.status(1).trouble()).contains("consistent-data-dir of m0, m2.");
+
+            cluster.start(2);
+            cluster.awaitVoters(0, 3);
+            cluster.await(() -> cluster.status(0).isVoter());
+            assertThat(cluster.counter(0)).isEqualTo(5);
+        });
+    }
+
+    @Test
+    void membersWithDamagedLogsBootstrapNoGroup() {
+        DurableCluster.run(cluster -> {
+            cluster.form(2);
+            cluster.powerOff(0, 1);
+            damage(cluster, 0);
+            damage(cluster, 1);
+            for (int start = 0; start < 2; start++) {
+                cluster.powerOff(0, 1);
+                cluster.start(0, 1);
+                cluster.sleep(6);
+                assertThat(cluster.status(0).trouble()).contains("--allow-empty");
+            }
+
+            cluster.call(0, data -> data.restart(true));
+            assertThat(cluster.counter(1)).isZero();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLeaderWhoseDiskFailsStaysAClientAndResumesLater(boolean isFull) {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            int leader = cluster.leader(0);
+            Fault fault = isFull
+                    ? cluster.host(leader).disk().fill()
+                    : cluster.host(leader).disk().fail();
+            cluster.call(
+                    leader,
+                    data -> data.map("map").put("key", "x".repeat(400_000)).map(true));
+            assertThat(cluster.add(leader, 1)).isEqualTo(6);
+            fault.end();
+            cluster.sleep(10);
+            assertThat(cluster.status(leader).isVoter()).isFalse();
+
+            cluster.powerOff(0, 1, 2);
+            cluster.start(leader, (leader + 1) % 3);
+            assertThat(cluster.counter(leader)).isEqualTo(6);
+        });
+    }
+
+    @Test
+    void aMemberThatCannotUseItsDirectoryDoesNotStart() {
+        DurableCluster.run(cluster -> {
+            cluster.form(2);
+            cluster.powerOff(0, 1);
+            cluster.host(1).disk().fail();
+
+            assertThatThrownBy(
+                            () -> cluster.simulation.await(cluster.launch(0, 4).ready()))
+                    .cause()
+                    .hasMessageContaining("belongs to node 'm0'")
+                    .hasMessageNotContaining("empty");
+            assertThatThrownBy(() -> cluster.start(1)).cause().hasMessageContaining(DurableCluster.DIRECTORY);
+        });
+    }
+
+    @Test
+    void aTimeToLiveStandsStillDuringEveryOutage() {
+        DurableCluster.run(cluster -> {
+            cluster.form(2);
+            cluster.call(0, data -> data.map("map").put("key", "value", 30_000).map(true));
+            for (int outage = 0; outage < 3; outage++) {
+                cluster.powerOff(0, 1);
+                cluster.sleep(60);
+                cluster.start(0, 1);
+
+                assertThat(cluster.<Integer>call(0, data -> data.map("map").size()))
+                        .isOne();
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theSettingIsAddedAndRemovedInRollingUpdates(boolean kills) {
+        DurableCluster.run(cluster -> {
+            cluster.options.setConsistentDataDir(null);
+            cluster.form(3);
+            long expected = 5;
+            for (int pass = 0; pass < 3; pass++) {
+                cluster.options.setConsistentDataDir(pass == 1 ? null : DurableCluster.DIRECTORY);
+                for (int host = 0; host < 3; host++) {
+                    if (kills) {
+                        cluster.member(host).kill();
+                    } else {
+                        cluster.stop(host);
+                    }
+                    cluster.start(host);
+                    cluster.sleep(2);
+                    cluster.awaitVoters(host, 3);
+                    assertThat(cluster.add(host, 1)).isEqualTo(++expected);
+                }
+            }
+
+            cluster.powerOff(0, 1, 2);
+            cluster.start(1, 2);
+            assertThat(cluster.counter(1)).isEqualTo(expected);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(StartHold.class)
+    void orderedStartsThatWaitForReadinessResumeTheGroup(StartHold level) {
+        for (int size : new int[] {3, 5}) {
+            DurableCluster.run(cluster -> {
+                int[] descending =
+                        IntStream.range(0, size).map(host -> size - 1 - host).toArray();
+                cluster.options.setStartHold(level);
+                cluster.form(size);
+
+                cluster.powerOff(descending);
+                startInOrder(cluster, size);
+                cluster.stop(IntStream.range(0, size).toArray());
+                startInOrder(cluster, size);
+                cluster.stop(descending);
+                startInOrder(cluster, size);
+            });
+        }
+    }
+
+    private static void startInOrder(DurableCluster cluster, int size) {
+        IntStream.range(0, size).forEach(host -> {
+            cluster.launch(host, host);
+            cluster.await(() -> cluster.isReady(host));
+        });
+        assertThat(cluster.counter(0)).isEqualTo(5);
+        cluster.awaitVoters(0, 3);
+    }
+
+    private static void damage(DurableCluster cluster, int host) {
+        cluster.host(host).disk().write(DurableCluster.LOG, new byte[100]);
+    }
+}

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Shows what happens to a {@code consistent-data-dir} that is outdated or was copied. */
+@Tag("slow")
+class StaleDirectoryTest {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void besideARivalTheOperatorChoosesEitherGroup(boolean keepsStored) {
+        DurableCluster.run(cluster -> {
+            parkTwo(cluster);
+            assertThat(cluster.counter(2)).isEqualTo(50);
+
+            cluster.restartGroup(keepsStored ? 0 : 2);
+            cluster.sleep(3);
+            cluster.awaitVoters(1, 3);
+            assertThat(cluster.counter(1)).isEqualTo(keepsStored ? 5 : 50);
+            assertThat(cluster.host(1).disk().files()).anyMatch(file -> file.contains("retired"));
+        });
+    }
+
+    @Test
+    void aReplicaStaysParkedWhenItsRivalIsGone() {
+        DurableCluster.run(cluster -> {
+            parkTwo(cluster);
+            cluster.powerOff(0, 1, 2);
+            cluster.start(0, 1, 2);
+            cluster.sleep(8);
+
+            assertThat(cluster.status(0).trouble()).contains("does not vote");
+            assertThat(cluster.status(2).leader()).isNull();
+            cluster.restartGroup(0);
+            assertThat(cluster.counter(2)).isEqualTo(5);
+        });
+    }
+
+    @Test
+    void theOnlyVoterDoesNotLeadBesideAnEmptyGroupThatStartedFirst() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.stop(0, 1, 2);
+            cluster.start(3, 4);
+            assertThat(cluster.counter(3)).isZero();
+            cluster.start(2);
+
+            assertThatThrownBy(() ->
+                            cluster.call(2, data -> data.counter("counter").get()))
+                    .cause()
+                    .isInstanceOf(IllegalStateException.class);
+            assertThat(cluster.counter(3)).isZero();
+            cluster.restartGroup(2);
+            cluster.awaitVoters(2, 3);
+            assertThat(cluster.counter(3)).isEqualTo(5);
+        });
+    }
+
+    @Test
+    void aMajorityThatReturnsAfterARestartJoinsTheSuccessor() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.powerOff(1, 2);
+            cluster.sleep(8);
+            cluster.restartGroup(0);
+            cluster.add(0, 1);
+
+            cluster.start(1, 2);
+            assertThat(cluster.counter(1)).isEqualTo(6);
+        });
+    }
+
+    @Test
+    void tokensExceedThoseOfAGroupThatRanMeanwhile() {
+        DurableCluster.run(cluster -> {
+            runWithoutDirectories(cluster);
+            long token =
+                    cluster.call(0, data -> data.lock("lock", ofSeconds(10))).token();
+            cluster.powerOff(0, 1, 2);
+            cluster.start(0, 1, 2);
+
+            assertThat(cluster.call(0, data -> data.lock("lock", ofSeconds(10))).token())
+                    .isGreaterThan(token);
+        });
+    }
+
+    @Test
+    void aCopyDisplacesTheOriginalAndIsReplacedIfItLacksEntries() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            int leader = cluster.leader(0);
+            int original = (leader + 1) % 3;
+            cluster.host(original).disk().copyTo(cluster.host(3));
+            cluster.add(leader, 20);
+            cluster.simulation.await(cluster.launch(3, original).ready());
+            cluster.sleep(10);
+            assertThat(cluster.status(original).isVoter()).isFalse();
+
+            cluster.powerOff(original, (leader + 2) % 3);
+            assertThat(cluster.counter(3)).isEqualTo(25);
+        });
+    }
+
+    /** Leaves a counter of 5 in the directories, and one of 50 in the running group. */
+    private static void runWithoutDirectories(DurableCluster cluster) {
+        cluster.form(3);
+        cluster.powerOff(0, 1, 2);
+        cluster.options.setConsistentDataDir(null);
+        cluster.form(3);
+        cluster.add(0, 45);
+        cluster.options.setConsistentDataDir(DurableCluster.DIRECTORY);
+    }
+
+    private static void parkTwo(DurableCluster cluster) {
+        runWithoutDirectories(cluster);
+        for (int host = 0; host < 2; host++) {
+            cluster.stop(host);
+            cluster.start(host);
+            cluster.sleep(5);
+            assertThat(cluster.status(host).trouble()).contains("does not vote");
+        }
+    }
+}
