@@ -3,6 +3,8 @@ package io.gossip.explorer;
 
 import static java.time.Duration.ofMillis;
 
+import io.gossip.explorer.scenario.RandomScenario;
+import io.gossip.explorer.scenario.Trait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,13 +22,13 @@ import java.util.stream.LongStream;
  */
 record Search(Duration duration, long firstSeed, Map<String, String> options) {
     static final String USAGE =
-            "Usage: .ci/explore MINUTES [FIRST_SEED] [--seeds=COUNT] [--skip=SEED,...] [--jobs=COUNT]"
+            "Usage: .ci/explore MINUTES [FIRST_SEED] [--seeds=COUNT] [--skip=SEED,...] [--jobs=COUNT] [--disks]"
                     + " [--fail-fast] [--no-shrink] [--verbose], with minutes such as 10 or 0.5, and seeds of at most 18 digits";
 
     private static final int MIN_SEEDS_FOR_COVERAGE = 100;
     private static final String SEED = "-?[0-9]{1,18}";
     private static final String OPTION = "--(seeds=[1-9][0-9]{0,8}|jobs=[1-9][0-9]{0,2}|skip=(" + SEED + "(," + SEED
-            + ")*+)?|fail-fast|no-shrink|verbose)";
+            + ")*+)?|disks|fail-fast|no-shrink|verbose)";
 
     /** {@return the search; empty if the arguments are wrong} */
     static Optional<Search> parse(List<String> arguments, long defaultSeed) {
@@ -61,6 +63,8 @@ record Search(Duration duration, long firstSeed, Map<String, String> options) {
         List<String> skipped = List.of(options.getOrDefault("--skip", "").split(",", -1));
         return LongStream.iterate(firstSeed, seed -> seed + 1)
                 .filter(seed -> !skipped.contains(Long.toString(seed)))
+                .filter(seed -> !options.containsKey("--disks")
+                        || RandomScenario.of(seed).has(Trait.DISKS))
                 .limit(count());
     }
 

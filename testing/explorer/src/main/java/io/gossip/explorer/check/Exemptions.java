@@ -44,6 +44,14 @@ public final class Exemptions {
         LEADER_IMPAIRED,
         /** Voters crashed before other members could take their places. */
         VOTERS_CRASHED,
+        /** The directories of half of the last voters were wiped or corrupted. */
+        DISKS_LOST,
+        /** The member's disk was full or failing during its start. */
+        DISK_BROKEN,
+        /** Durability begins with a group's first acknowledged operation. */
+        NOTHING_ACKNOWLEDGED,
+        /** No voter of the earlier group ran, and no founder of the new one had a directory that knew of it. */
+        NEW_DIRECTORIES,
         /** No running process had a copy of the earlier group. {@link Checker#QUORUM} judges how that came about. */
         NO_COPY_SURVIVED,
         /** The founders of a group could not reach the earlier one, and had waited as long as their settings ask. */

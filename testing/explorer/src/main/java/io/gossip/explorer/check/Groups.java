@@ -28,18 +28,25 @@ final class Groups {
     private final History history;
     private final Faults faults;
     private final JoinExemptions joins;
+    final Disks disks;
 
     Groups(History history, Faults faults, JoinExemptions joins) {
         this.history = history;
         this.faults = faults;
         this.joins = joins;
+        this.disks = new Disks(history);
     }
 
     /** {@return whether a member and a majority of the voters were all connected to each other throughout an interval} */
     boolean hasMajority(Group group, Life member, double from, double to) {
         return group.born <= from
                 && group.votersDuring(from, to).stream()
-                        .allMatch(voters -> reaches(member, voters, voter -> isPresent(group, voter, to), from, to));
+                        .allMatch(voters -> reaches(
+                                member,
+                                voters,
+                                voter -> isPresent(group, voter, to) && !history.hasBrokenDisk(voter, to),
+                                from,
+                                to));
     }
 
     /** A voter that the group has released was there for as long as it was needed. */
@@ -123,6 +130,9 @@ final class Groups {
                 .toList();
         if (hasRivals(Math.nextDown(last.ended))) {
             return Reason.RIVALS;
+        }
+        if (history.hasDisks) {
+            return disks.forLostGroup(group);
         }
         if (gone.stream().anyMatch(voter -> !voter.hasCrashed() && couldHandOver(group, voter))) {
             return null;
@@ -241,11 +251,17 @@ final class Groups {
                                     before)
                             != null);
         }
+        if (disks.knewEarlierGroup(group)) {
+            return null;
+        }
         List<Life> keepers = history.groups.values().stream()
                 .filter(other -> !other.equals(group))
                 .flatMap(other -> keepers(other, time).stream())
                 .toList();
-        return keepers.isEmpty() ? Reason.NO_COPY_SURVIVED : forRival(group, keepers);
+        if (keepers.isEmpty()) {
+            return history.hasDisks ? Reason.NEW_DIRECTORIES : Reason.NO_COPY_SURVIVED;
+        }
+        return forRival(group, keepers);
     }
 
     private @Nullable Reason forRival(Group group, List<Life> keepers) {

@@ -135,6 +135,9 @@ final class ProgressExemptions {
 
     @Nullable
     Reason forFailedStart(Life life) {
+        if (history.hasBrokenDisk(life, life.ended)) {
+            return Reason.DISK_BROKEN;
+        }
         return history.lives.stream().noneMatch(other -> other.serves(life.started, life.ended))
                 ? Reason.NOBODY_STAYED
                 : Reason.CUT_OFF.when(faults.isTouched(life, life.started, life.ended));
@@ -146,6 +149,13 @@ final class ProgressExemptions {
         double time = acted - History.SAMPLE_MILLIS;
         if (history.isOrdinary) {
             return null;
+        }
+        if (history.hasDisks && !groups.hasRivals(time)) {
+            return history.groups.values().stream()
+                    .filter(group -> group.born < time)
+                    .reduce((older, newer) -> newer)
+                    .map(groups.disks::forLostGroup)
+                    .orElse(null);
         }
         return groups.hasRivals(time)
                 ? Reason.RIVALS

@@ -14,7 +14,7 @@ public final class Disturbance {
     /** For a dropped connection: whether it carried the event bus. */
     public boolean isBusConnection;
 
-    /** @param addresses those of the hosts of the members that the step names, or of both ends of a connection */
+    /** @param addresses those of the hosts of the members that the step names, or of both ends of a connection; none for a disk */
     public Disturbance(Step step, Set<String> addresses, double from) {
         this.step = step;
         this.addresses = addresses;

@@ -98,6 +98,9 @@ public final class History {
     /** Whether the scenario is one that a well-run cluster must survive with its consistent data and a single group. */
     public boolean isOrdinary;
 
+    /** Whether all members have a {@code consistent-data-dir}. */
+    public boolean hasDisks;
+
     /** Whether the members of an ordinary scenario did not pass readiness after a fault, so that the later stops were skipped. */
     public boolean hasStalled;
 
@@ -106,10 +109,21 @@ public final class History {
     /** When the run ended. */
     public double ended = NEVER;
 
-    /** {@return whether no fault was active at any time in the interval} A wrong wall clock is no excuse for anything here. */
+    /** {@return whether no fault was active at any time in the interval} A wrong wall clock or a bad disk is no excuse for anything here. */
     public boolean isFaultless(double from, double to) {
         return disturbances.stream()
-                .noneMatch(fault -> fault.step().action() != Action.JUMP_CLOCK && fault.overlaps(from, to));
+                .noneMatch(fault -> fault.step().action() != Action.JUMP_CLOCK
+                        && !fault.step().action().targetsDisk()
+                        && fault.overlaps(from, to));
+    }
+
+    /** {@return whether a process has had a full or failing disk by a time} It then need not vote until it is restarted. */
+    public boolean hasBrokenDisk(Life life, double time) {
+        return hasDisks
+                && disturbances.stream()
+                        .anyMatch(fault -> fault.step().action().breaksDisk()
+                                && fault.step().involves(life.member)
+                                && fault.overlaps(life.started, Math.min(time, life.ended)));
     }
 
     /** {@return the operations of some kinds by their key, in the order of their invocation} */

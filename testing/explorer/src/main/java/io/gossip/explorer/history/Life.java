@@ -46,6 +46,9 @@ public final class Life {
     /** Whether it has taken or installed a Raft snapshot. */
     public boolean hasSnapshot;
 
+    /** When the files that it left behind were wiped or corrupted. */
+    public double lostDisk = History.NEVER;
+
     /** When it first passed readiness. */
     public double passedReadiness = History.NEVER;
 

@@ -13,6 +13,7 @@ import io.gossip.explorer.scenario.Seeds;
 import io.gossip.explorer.scenario.Step;
 import io.gossip.explorer.scenario.Trait;
 import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.HostDisk;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
@@ -132,8 +133,11 @@ final class Cluster {
         }
         if (isElsewhere && (number != 1 || history.seedAddresses.isEmpty())) {
             host(number).powerOff();
-            endFaults(number, action -> action != Action.ISOLATE_PAIR && !action.targetsName());
-            hosts.put(number, simulation.addHost("m" + number + "-" + ++moves));
+            endFaults(
+                    number, action -> action != Action.ISOLATE_PAIR && !action.targetsName() && !action.targetsDisk());
+            Host next = simulation.addHost("m" + number + "-" + ++moves);
+            moveDisk(number, next);
+            hosts.put(number, next);
         }
         GossipNodeOptions own = MemberSettings.apply(scenario, number, history.lives.size() + 1L, options);
         settings.change(number, own);
@@ -170,10 +174,29 @@ final class Cluster {
                 && history.seedAddresses.isEmpty()
                 && faultsEnd() < now()) {
             Host own = host(number);
+            moveDisk(number, host(other));
             hosts.put(number, host(other));
             hosts.put(other, own);
         }
         return start(number, false);
+    }
+
+    private void moveDisk(int member, Host target) {
+        if (history.hasDisks) {
+            host(member).disk().moveTo(target);
+        }
+    }
+
+    /** Damages the files of a member, and returns false if it is running. */
+    boolean damageDisk(int member, Consumer<HostDisk> damage) {
+        if (running.containsKey(member)) {
+            return false;
+        }
+        damage.accept(host(member).disk());
+        history.lives.stream()
+                .filter(life -> life.member == member)
+                .forEach(life -> life.lostDisk = Math.min(life.lostDisk, now()));
+        return true;
     }
 
     /** {@return when the faults so far end; negative infinity if there were none} */

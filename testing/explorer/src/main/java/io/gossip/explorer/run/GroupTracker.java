@@ -5,8 +5,6 @@ import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.consistent.internal.message.VoterId;
-import io.gossip.consistent.internal.microraft.PatchedMicroRaftNode;
-import io.gossip.consistent.internal.server.RaftReplicaServer;
 import io.gossip.explorer.history.Group;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
@@ -33,14 +31,17 @@ import org.jspecify.annotations.Nullable;
 final class GroupTracker {
     private record Log(Life life, RaftState state) {}
 
-    /** The highest indexes that any log of a group has shown by a time. */
-    private record Progress(double time, long commit, long configuration) {}
+    /** The highest commit index and committed configuration that any log of a group has shown by a time. */
+    private record Progress(double time, long commit, RaftGroupMembers configuration) {}
 
     private final Cluster cluster;
     private final History history;
     private final Map<Life, RaftGroupMember> members = new HashMap<>();
     private final Map<String, Life> lives = new HashMap<>();
     private final Map<String, Progress> progress = new HashMap<>();
+
+    /** By group and voter id, the last process that ran a replica. With disks, it need not be the one that the id names. */
+    private final Map<List<Object>, Life> replicas = new HashMap<>();
 
     GroupTracker(Cluster cluster, History history) {
         this.cluster = cluster;
@@ -53,15 +54,13 @@ final class GroupTracker {
         Map<Life, String> names = new LinkedHashMap<>();
         for (Application application : processes) {
             RaftGroupMember member = member(application);
-            Object switcher = member == null ? null : Replica.read(RaftGroupMember.class, "switcher", member);
             String name = member == null ? null : member.view().group();
-            if (switcher != null && name != null) {
+            if (member != null && name != null) {
                 names.put(application.life(), name);
-                if (Replica.read(switcher.getClass(), "voter", switcher) instanceof RaftReplicaServer server
-                        && Replica.read(RaftReplicaServer.class, "raft", server) instanceof PatchedMicroRaftNode raft
-                        && Replica.read(PatchedMicroRaftNode.class, "state", raft) instanceof RaftState state) {
+                RaftProbe.of(member).map(RaftProbe::state).ifPresent(state -> {
+                    replicas.put(List.of(name, state.localEndpoint()), application.life());
                     logs.computeIfAbsent(name, group -> new ArrayList<>()).add(new Log(application.life(), state));
-                }
+                });
             }
         }
         logs.forEach(this::record);
@@ -89,8 +88,11 @@ final class GroupTracker {
     private void record(String name, List<Log> logs) {
         double now = cluster.now();
         Group group = history.groups.computeIfAbsent(name, unknown -> found(name, logs.get(0)));
-        Progress before = progress.getOrDefault(name, new Progress(now, 0, -1));
         RaftGroupMembers committed = newest(logs, RaftState::committedGroupMembers);
+        Progress before = progress.getOrDefault(name, new Progress(now, 0, committed));
+        if (committed.getLogIndex() <= before.configuration().getLogIndex()) {
+            committed = before.configuration(); // the only members that knew of a commit may have ended
+        }
         RaftGroupMembers latest = newest(logs, RaftState::effectiveGroupMembers);
         Life leader = logs.stream()
                 .filter(log -> log.state().role() == RaftRole.LEADER)
@@ -98,11 +100,7 @@ final class GroupTracker {
                 .map(Log::life)
                 .orElse(null);
         Group.Voters known = group.votersAt(now);
-        // The only members that knew of a commit may have ended.
-        Group.Voters voters = new Group.Voters(
-                committed.getLogIndex() > before.configuration() ? voters(committed) : known.committed(),
-                voters(latest),
-                leader);
+        Group.Voters voters = new Group.Voters(voters(name, committed), voters(name, latest), leader);
         if (!voters.equals(known)) {
             group.voters.put(now, voters);
         }
@@ -114,11 +112,11 @@ final class GroupTracker {
                 group.copied.put(log.life(), before.time());
             }
         }
-        progress.put(name, new Progress(now, commit, Math.max(before.configuration(), committed.getLogIndex())));
+        progress.put(name, new Progress(now, commit, committed));
     }
 
     private Group found(String name, Log log) {
-        Set<Life> first = voters(log.state().initialMembers());
+        Set<Life> first = voters(name, log.state().initialMembers());
         boolean isBootstrap = RaftGroupNameFormat.restarts(name) == 0;
         Life founder = isBootstrap ? log.life() : first.iterator().next();
         return new Group(
@@ -137,11 +135,12 @@ final class GroupTracker {
                 .orElseThrow();
     }
 
-    private Set<Life> voters(RaftGroupMembers configuration) {
+    private Set<Life> voters(String group, RaftGroupMembers configuration) {
         Set<Life> voters = new LinkedHashSet<>();
         configuration
                 .getVotingMembers()
-                .forEach(voter -> voters.add(Objects.requireNonNull(lives.get(((VoterId) voter).member()))));
+                .forEach(voter -> voters.add(replicas.getOrDefault(
+                        List.of(group, voter), Objects.requireNonNull(lives.get(((VoterId) voter).member())))));
         return voters;
     }
 }

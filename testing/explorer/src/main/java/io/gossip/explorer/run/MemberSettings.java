@@ -41,6 +41,7 @@ final class MemberSettings {
                 case NO_LIFE_LINE -> options.setLifeLine(false);
                 case SMALL_LIMITS ->
                     options.setMaxMapBytes(smallLimit(member)).setMaxConsistentBytes(smallLimit(member));
+                case DISKS -> member == 0 ? options : options.setConsistentDataDir("/data");
                 case AVAILABLE_RECOVERY -> options.setQuorumRecovery(QuorumRecovery.AVAILABLE);
             };
         }

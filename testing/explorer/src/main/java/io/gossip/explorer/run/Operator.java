@@ -57,6 +57,9 @@ final class Operator {
         simulation.sleep(ofMillis((long) Math.max(0, cluster.faultsEnd() - cluster.now()) + 1));
         simulation.runUntil(() -> stopping().isEmpty(), Injector.WAIT_LIMIT);
         stopping().forEach(cluster::kill);
+        cluster.running().stream()
+                .filter(application -> history.hasBrokenDisk(application.life(), cluster.now()))
+                .forEach(cluster::kill);
         startMissingMembers();
         healed = cluster.now();
 
@@ -81,6 +84,9 @@ final class Operator {
     }
 
     private void startMissingMembers() {
+        if (history.hasDisks && !history.isOrdinary) { // a spare member may have the directory of a voter
+            List.copyOf(history.lives).forEach(life -> cluster.start(life.member, false));
+        }
         for (int member = 1; member <= scenario.size(); member++) {
             // The rollouts of an ordinary scenario replace the initial members with others.
             if (!history.isOrdinary || cluster.running().size() < scenario.size()) {

@@ -49,6 +49,7 @@ public final class Runner {
         this.simulation = simulation;
         this.scenario = scenario;
         this.cluster = new Cluster(simulation, scenario, settings, history);
+        history.hasDisks = scenario.has(Trait.DISKS);
         history.isOrdinary = scenario.has(Trait.ORDINARY);
         this.prober = new Prober(simulation, cluster, history);
         CopyTracker copies = new CopyTracker(cluster, history, scenario.seeds().names());
@@ -129,7 +130,8 @@ public final class Runner {
         }
     }
 
-    private static boolean isBug(Timeline.Entry entry) {
+    /** {@return whether a line of the log reports an escaped exception, or a bug of the product} */
+    public static boolean isBug(Timeline.Entry entry) {
         boolean isError = entry.level().equals(Level.SEVERE) && entry.thrown() != null;
         return entry.text().contains("report this bug")
                 || (isError && LIFECYCLE_ERRORS.stream().noneMatch(entry.text()::startsWith));

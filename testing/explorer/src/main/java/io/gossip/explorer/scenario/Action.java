@@ -13,6 +13,7 @@ public enum Action {
     GROW_LOG(Shape.MEMBER),
     EXHAUST(Shape.MEMBER),
     OVERLOAD(Shape.MEMBER),
+    CHECKPOINT(Shape.MEMBER),
     START(Shape.MEMBER),
     START_ELSEWHERE(Shape.MEMBER),
     START_AT(Shape.MEMBER_AMOUNT),
@@ -20,6 +21,11 @@ public enum Action {
     CLOSE_NODE(Shape.MEMBER),
     KILL(Shape.MEMBER),
     POWER_OFF(Shape.MEMBER),
+    WIPE_DISK(Shape.MEMBER),
+    CORRUPT_DISK(Shape.MEMBER),
+    SLOW_DISK(Shape.FAULT_AMOUNT),
+    FILL_DISK(Shape.FAULT),
+    FAIL_DISK(Shape.FAULT),
     PAUSE(Shape.FAULT),
     SUSPEND(Shape.FAULT),
     STALL_APPLICATION(Shape.FAULT),
@@ -89,6 +95,16 @@ public enum Action {
     /** {@return whether this keeps the holders of a member's locks from running} */
     public boolean freezesApplication() {
         return freezes() && this != STALL_NODE;
+    }
+
+    /** {@return whether this is a timed fault of a disk} */
+    public boolean targetsDisk() {
+        return this == SLOW_DISK || breaksDisk();
+    }
+
+    /** {@return whether this makes the writes or flushes of a disk fail} */
+    public boolean breaksDisk() {
+        return this == FILL_DISK || this == FAIL_DISK;
     }
 
     /** {@return whether the target is a seed name rather than a member} */

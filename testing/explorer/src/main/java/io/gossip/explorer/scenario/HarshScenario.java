@@ -34,6 +34,7 @@ final class HarshScenario extends RandomScenario {
     private final List<Action> endings;
     private final List<Action> starts;
     private final List<Change> changes;
+    private final boolean damagesDisks;
     private final long longestGapMillis;
 
     private final TreeSet<Long> healings = new TreeSet<>();
@@ -43,7 +44,9 @@ final class HarshScenario extends RandomScenario {
         super(randomSeed);
         int size = size(SIZES);
         begin(size, size == 1 ? Seeds.FIRST : pick(List.of(Seeds.values())), !oneIn(4));
-        sometimes(8, Trait.AVAILABLE_RECOVERY);
+        if (!hasDisks()) {
+            sometimes(8, Trait.AVAILABLE_RECOVERY);
+        }
         faults = some(possibleFaults(), pick(KINDS_OF_FAULTS));
         endings = some(
                 List.of(Action.STOP, Action.STOP, Action.CLOSE_NODE, Action.KILL, Action.POWER_OFF),
@@ -52,6 +55,10 @@ final class HarshScenario extends RandomScenario {
         changes = some(List.of(Change.values()), random.nextInt(faults.isEmpty() ? 1 : 0, 4));
         longestGapMillis = pick(List.of(3_000L, 10_000L, 40_000L));
         isLongFaultDue = random.nextInt(8) == 0;
+        damagesDisks = hasDisks() && oneIn(3);
+        if (damagesDisks) {
+            faults.addAll(List.of(Action.SLOW_DISK, Action.FILL_DISK, Action.FAIL_DISK));
+        }
     }
 
     @Override
@@ -61,7 +68,9 @@ final class HarshScenario extends RandomScenario {
         long endMillis =
                 nowMillis + random.nextLong(MIN_FAULT_PHASE_MILLIS, MAX_FAULT_PHASE_MILLIS) / (isBrief ? 2 : 1);
         while (nowMillis < endMillis && (!isBrief || scenario.steps().size() < BRIEF_STEPS)) {
-            if (changes.isEmpty() || (!faults.isEmpty() && random.nextBoolean())) {
+            if (hasDisks() && !oneIn(3)) {
+                outage();
+            } else if (changes.isEmpty() || (!faults.isEmpty() && random.nextBoolean())) {
                 addFault(victim());
             } else {
                 change(pick(changes));
@@ -112,6 +121,36 @@ final class HarshScenario extends RandomScenario {
         IntStream.rangeClosed(1, SPARE_MEMBERS).forEach(spare -> start(Action.START, scenario.size() + spare));
     }
 
+    /** Ends all members, and brings a majority of them back before the others. */
+    private void outage() {
+        List<Integer> all = some(List.copyOf(running), running.size());
+        int majority = all.size() / 2 + 1;
+        boolean isGraceful = oneIn(5);
+        if (isGraceful) {
+            all.forEach(member -> scenario = scenario.stop(member).awaitEnd(member));
+        } else {
+            // The first to return often have the least on their disks.
+            long millis = random.nextLong(100, 1_000);
+            for (int member : all) {
+                if (oneIn(4)) {
+                    scenario = scenario.checkpoint(member);
+                }
+                if (all.indexOf(member) < majority && !oneIn(4)) {
+                    scenario = scenario.slowDisk(member, random.nextLong(50, 400), millis);
+                }
+            }
+            sleep(millis);
+            all.forEach(member -> scenario = scenario.powerOff(member));
+        }
+        running.clear();
+        sleep(moment());
+        all.stream().limit(majority).forEach(member -> start(pick(starts), member));
+        sleep(isGraceful && random.nextBoolean() ? 70_000 : random.nextLong(8_000)); // may outlast bootstrap-timeout
+        all.forEach(member -> start(pick(starts), member));
+        all.forEach(member -> scenario = scenario.awaitReady(member));
+        sleep(moment());
+    }
+
     private void endSeveral() {
         Action ending = pick(endings);
         some(List.copyOf(running), random.nextInt(2, Math.max(2, running.size()) + 1))
@@ -144,6 +183,9 @@ final class HarshScenario extends RandomScenario {
 
     private void start(Action action, int member) {
         if (running.add(member)) {
+            if (damagesDisks && nowMillis > 0 && oneIn(8)) {
+                scenario = random.nextBoolean() ? scenario.wipeDisk(member) : scenario.corruptDisk(member);
+            }
             aroundFaults(member, () -> scenario = scenario.then(action, member, 0, 0));
         }
     }

@@ -36,6 +36,9 @@ final class OrdinaryScenario extends RandomScenario {
                         .toList(),
                 4);
         faults.addAll(List.of(Action.ISOLATE, Action.ISOLATE, Action.PAUSE));
+        if (hasDisks()) {
+            faults.add(Action.SLOW_DISK);
+        }
     }
 
     @Override

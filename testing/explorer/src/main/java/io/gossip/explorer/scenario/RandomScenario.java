@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Generates a scenario from a random seed: an {@linkplain Trait#ORDINARY ordinary} one from an even seed, and a harsh one from an odd seed.
+ * If the last digit is 6 or 9, the members have {@linkplain Trait#DISKS disks}.
  *
  * <p>Each seed switches on its own subset of the faults and settings ("swarm testing", Groce et al., 2012). With all faults on, the cluster
  * would rarely be healthy enough for a guarantee to apply. What costs much CPU time, such as a large cluster, is rare.
@@ -43,11 +44,24 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
     /** Chooses the settings. */
     void begin(int size, Seeds seeds, boolean hasConsistentData) {
         scenario = new Scenario(
-                scenario.randomSeed(), size, seeds, hasConsistentData, Set.of(Trait.FULL_WORKLOAD), List.of());
+                scenario.randomSeed(),
+                size,
+                seeds,
+                hasConsistentData || hasDisks(),
+                Set.of(Trait.FULL_WORKLOAD),
+                List.of());
+        if (hasDisks()) {
+            scenario = scenario.with(Trait.DISKS);
+        }
         if (!oneIn(3)) {
             sometimes(20, Trait.SECRET);
             EnumSet.range(Trait.ZONES, Trait.SMALL_LIMITS).forEach(trait -> sometimes(5, trait));
         }
+    }
+
+    boolean hasDisks() {
+        long digit = Math.abs(scenario.randomSeed() % 10);
+        return digit == 6 || digit == 9;
     }
 
     void sometimes(int rarity, Trait trait) {
@@ -59,6 +73,7 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
     List<Action> possibleFaults() {
         return Stream.of(Action.values())
                 .filter(action -> action.isFault()
+                        && !action.targetsDisk()
                         && (!action.targetsName() || scenario.seeds().names() > 0))
                 .toList();
     }
@@ -87,6 +102,9 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
     }
 
     long amount(Action fault) {
+        if (fault == Action.SLOW_DISK) {
+            return spread(10, 400);
+        }
         Map<Action, LongSupplier> amounts = Map.of(
                 Action.ISOLATE_PAIR,
                 this::anyMember,

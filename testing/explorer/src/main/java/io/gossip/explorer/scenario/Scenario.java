@@ -181,6 +181,36 @@ public record Scenario(
         return then(Action.POWER_OFF, member, 0, 0);
     }
 
+    /** Makes a voter take a snapshot at its next entry. With {@link Trait#DISKS}, it writes a checkpoint if its log outweighs its state. */
+    public Scenario checkpoint(int member) {
+        return then(Action.CHECKPOINT, member, 0, 0);
+    }
+
+    /** Deletes the files of a member that is not running. */
+    public Scenario wipeDisk(int member) {
+        return then(Action.WIPE_DISK, member, 0, 0);
+    }
+
+    /** Changes a byte in each file of a member that is not running. */
+    public Scenario corruptDisk(int member) {
+        return then(Action.CORRUPT_DISK, member, 0, 0);
+    }
+
+    /** Makes each flush of a member's disk take longer. */
+    public Scenario slowDisk(int member, long latencyMillis, long millis) {
+        return then(Action.SLOW_DISK, member, latencyMillis, millis);
+    }
+
+    /** Keeps the files of a member from growing. */
+    public Scenario fillDisk(int member, long millis) {
+        return then(Action.FILL_DISK, member, 0, millis);
+    }
+
+    /** Makes the flushes of a member's disk fail. */
+    public Scenario failDisk(int member, long millis) {
+        return then(Action.FAIL_DISK, member, 0, millis);
+    }
+
     /** Freezes a process. Its host still accepts connections. */
     public Scenario pause(int member, long millis) {
         return then(Action.PAUSE, member, 0, millis);

@@ -29,6 +29,8 @@ public enum Trait {
     NO_LIFE_LINE,
     /** The limits of both kinds of map are a few MiB, and differ among the members. */
     SMALL_LIMITS,
+    /** Members have a {@code consistent-data-dir}, which follows them to new hosts. */
+    DISKS,
     /** {@code quorum-recovery=available}, which may lose data. */
     AVAILABLE_RECOVERY
 }

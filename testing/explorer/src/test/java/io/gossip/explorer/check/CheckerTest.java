@@ -702,6 +702,46 @@ class CheckerTest {
     }
 
     @Test
+    void withDisksOnlyLostDirectoriesExcuseALostQuorumOrAnOperator() {
+        history.hasDisks = true;
+        end(one, 50, Ending.CRASHED);
+        end(two, 50, Ending.CRASHED);
+        recover("no quorum", false, 190_000, null);
+        assertExcused(Checker.RECOVERY, Reason.NOTHING_ACKNOWLEDGED);
+
+        succeed(one, 10, MAP_GET, null, null);
+        one.lostDisk = 60_000;
+        assertFails(Checker.QUORUM);
+        assertFails(Checker.RECOVERY);
+
+        two.lostDisk = 60_000;
+        assertExcused(Checker.QUORUM, Reason.DISKS_LOST);
+        assertExcused(Checker.RECOVERY, Reason.DISKS_LOST);
+    }
+
+    @Test
+    void aMemberWhoseDirectoryKnowsAGroupBootstrapsNoOther() {
+        history.hasDisks = true;
+        List.of(one, two, three).forEach(life -> end(life, 50, Ending.CRASHED));
+        found("second", 130, null, start(4, 60), start(1, 60));
+        assertFails(Checker.SUCCESSION);
+
+        one.lostDisk = 55_000;
+        assertExcused(Checker.SUCCESSION, Reason.NEW_DIRECTORIES);
+    }
+
+    @Test
+    void aFailedStartIsExcusedByABrokenDiskButNotByASlowOne() {
+        history.hasDisks = true;
+        end(start(4, 50), 51, Ending.FAILED);
+        history.disturbances.add(new Disturbance(new Step(Action.SLOW_DISK, 4, 400, 5_000), Set.of(), 49_000));
+        assertFails(Checker.AVAILABILITY);
+
+        history.disturbances.add(new Disturbance(new Step(Action.FILL_DISK, 4, 0, 5_000), Set.of(), 49_000));
+        assertExcused(Checker.AVAILABILITY, Reason.DISK_BROKEN);
+    }
+
+    @Test
     void aBootstrapWaitsOnlyForAnAddressWithoutAMember() {
         end(one, 50, Ending.CRASHED);
         recover("no group", true, History.NEVER, null);

@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.Group;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Life;
+import org.jspecify.annotations.Nullable;
+
+/** Whether the promise of {@code consistent-data-dir} applied. While it does, crashes excuse no lost quorum, second group or operator. */
+final class Disks {
+    /** The time in which a member stores the name of its group, also on the slowest disk. */
+    private static final long STORE_MILLIS = 3_000;
+
+    private final History history;
+
+    Disks(History history) {
+        this.history = history;
+    }
+
+    /** {@return why a group need not resume by itself when all members are back} */
+    @Nullable
+    Reason forLostGroup(Group group) {
+        if (!hasAcknowledged(group)) {
+            return Reason.NOTHING_ACKNOWLEDGED;
+        }
+        return Reason.DISKS_LOST.when(
+                !group.votersAt(History.NEVER).haveMajority(voter -> voter.lostDisk == History.NEVER));
+    }
+
+    private boolean hasAcknowledged(Group group) {
+        return history.holds.stream().anyMatch(hold -> group.equals(hold.life.groupAt(hold.from)))
+                || history.operations.stream()
+                        .anyMatch(operation -> operation.kind.isConsistent()
+                                && operation.hasSucceeded()
+                                && group.equals(operation.life.groupAt(operation.returned)));
+    }
+
+    /** {@return whether the directory of one of a group's first voters must have named an earlier group} */
+    boolean knewEarlierGroup(Group group) {
+        return history.hasDisks
+                && group.votersAt(group.born).all().stream()
+                        .anyMatch(voter -> history.lives.stream()
+                                .anyMatch(earlier -> earlier.member == voter.member
+                                        && earlier.ended <= voter.started
+                                        && earlier.lostDisk > voter.started
+                                        && hasStoredGroup(earlier)));
+    }
+
+    private boolean hasStoredGroup(Life life) {
+        return life.groups.keySet().stream()
+                .map(joined -> joined + STORE_MILLIS)
+                .anyMatch(stored -> stored <= life.ended && !history.hasBrokenDisk(life, stored));
+    }
+}
