@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.storage;
+
+import static io.gossip.consistent.internal.storage.JournalRig.DIRECTORY;
+import static io.gossip.consistent.internal.storage.JournalRig.counter;
+import static io.gossip.consistent.internal.storage.JournalRig.entry;
+import static io.gossip.consistent.internal.storage.JournalRig.set;
+import static io.gossip.consistent.internal.storage.JournalRig.snapshot;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.consistent.internal.microraft.ReplicaStore;
+import io.gossip.transport.internal.environment.Disk;
+import io.gossip.transport.internal.environment.SystemDisk;
+import io.microraft.model.log.LogEntry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+class JournalTest {
+    private final CrashingDisk disk = new CrashingDisk();
+    private final List<String> output = new ArrayList<>();
+    private final JournalRig rig = new JournalRig(disk);
+    private final Journal journal = rig.journal;
+    private final ReplicaStore store = rig.begin("g");
+
+    JournalTest() throws IOException {
+        rig.settle();
+        store.appended(entry(1, 1, set(1)), 0);
+        rig.settle();
+    }
+
+    @Test
+    void outputWaitsOnlyForWhatItRevealsAndKeepsItsOrder() {
+        store.appended(entry(1, 2, set(2)), 0);
+        journal.afterCommit(1, () -> output.add("request"));
+        journal.afterCommit(2, () -> journal.afterCommit(2, () -> output.add("nested")));
+        rig.loop.remove().run();
+        journal.afterAll(() -> output.add("acknowledgement"));
+        store.appended(entry(1, 3, set(3)), 0);
+        journal.afterAll(() -> output.add("later"));
+        assertThat(output).containsExactly("request");
+
+        rig.writer.remove().run();
+        rig.loop.remove().run();
+        assertThat(output).containsExactly("request", "acknowledgement", "nested");
+        rig.flush();
+        store.termChanged(2, null);
+        journal.afterCommit(0, () -> output.add("new term"));
+        assertThat(output).endsWith("later");
+        rig.flush();
+        assertThat(output).endsWith("new term");
+    }
+
+    @Test
+    void appendsContinueDuringACheckpointUntilItsBacklogIsFull() throws IOException {
+        store.compacted(0, snapshot(1, 1, set(1)), List.of(), 0);
+        store.appended(entry(1, 2, set(2)), FlushQueue.THROTTLE_BYTES);
+        journal.afterAll(() -> output.add("first"));
+        rig.flush();
+        assertThat(store.hasRoom()).isFalse();
+        store.appended(entry(1, 3, set(3)), FlushQueue.MAX_TAIL_BYTES);
+        journal.afterAll(() -> output.add("second"));
+        rig.flush();
+        assertThat(output).containsExactly("first");
+
+        rig.settle();
+        assertThat(output).containsExactly("first", "second");
+        assertThat(store.hasRoom()).isTrue();
+        assertThat(new JournalRig(disk).replica().restored().getLogEntries())
+                .extracting(LogEntry::getIndex)
+                .containsExactly(2L, 3L);
+    }
+
+    @Test
+    void aDiskThatHangsShowsInTheFiguresAndFailsBeforeTheHeapIsFull() {
+        store.appended(entry(1, 2, set(2)), FlushQueue.THROTTLE_BYTES);
+        rig.loop.remove().run();
+        rig.nanos += TimeUnit.SECONDS.toNanos(9);
+        assertThat(journal.stats().flushMillis()).isEqualTo(9_000);
+        assertThat(store.hasRoom()).isFalse();
+
+        for (int i = 0; i <= FlushQueue.MAX_WAITING; i++) {
+            journal.afterAll(() -> output.add("reply"));
+        }
+        rig.close();
+        assertThat(journal.failure()).hasMessageContaining("waiting for a flush");
+        assertThat(output).isEmpty();
+    }
+
+    @Test
+    void nothingIsAcknowledgedAfterTheLogWasDeleted() throws IOException {
+        disk.delete(Path.of("raft.log"));
+        store.appended(entry(1, 2, set(2)), 0);
+        journal.afterAll(() -> output.add("reply"));
+        rig.settle();
+
+        assertThat(journal.failure()).hasMessageContaining("deleted");
+        assertThat(output).isEmpty();
+    }
+
+    @Test
+    void aLearnerThatKeepsFailingKeepsFewRetiredLogsIncludingTheBest() throws IOException {
+        for (long index : List.of(3L, 9L, 2L, 4L, 5L, 6L)) {
+            rig.begin("g").installed(snapshot(1, index, set(index)));
+            rig.settle();
+            assertThat(disk.list(DIRECTORY)).hasSizeLessThanOrEqualTo(3);
+        }
+        assertThat(Objects.requireNonNull(new JournalRig(disk).opened.retired()).lastIndex())
+                .isEqualTo(9);
+    }
+
+    @Test
+    void aVoterDropsOnlyTheRetiredLogsOfItsOwnGroup() {
+        rig.begin("../h").appended(entry(1, 1, set(2)), 0);
+        rig.begin("g");
+        journal.dropRetired();
+        rig.settle();
+
+        assertThat(disk.list(DIRECTORY)).containsExactly("raft.log", "raft.log.retired-___h-1");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void realFilesAreForTheOwnerOnly(@TempDir Path directory) throws IOException {
+        Disk real = SystemDisk.OWNER_ONLY;
+        JournalRig first = new JournalRig(real, directory);
+        first.begin("former").appended(entry(1, 1, set(1)), 0);
+        ReplicaStore current = first.begin("g");
+        first.settle();
+        current.appended(entry(1, 1, set(2)), 0);
+        first.settle();
+        current.compacted(0, snapshot(1, 1, set(2)), List.of(), 0);
+        first.settle();
+        first.close();
+        Backup.read(real, directory.resolve("raft.log")).write(real, directory.resolve("backup"), 1);
+
+        assertThat(first.journal.stats().checkpoints()).isOne();
+        assertThat(counter(Backup.read(real, directory.resolve("backup")).state()))
+                .isEqualTo(2);
+        assertThat(real.list(directory))
+                .hasSize(3)
+                .allSatisfy(name -> assertThat(Files.getPosixFilePermissions(directory.resolve(name)))
+                        .isEqualTo(PosixFilePermissions.fromString("rw-------")));
+    }
+}
