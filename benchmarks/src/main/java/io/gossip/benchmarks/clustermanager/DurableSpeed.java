@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.clustermanager;
+
+import io.gossip.benchmarks.SteadyRate;
+import io.gossip.testkit.Cluster;
+import io.gossip.testkit.Network;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Compares writes to a consistent map on disk with etcd, or in memory with a release. Both clusters run for the whole time and
+ * take turns. Prints a Markdown table. {@code benchmarks/durable} runs it.
+ */
+public final class DurableSpeed {
+    private static final int WRITERS = 64;
+    private static final int KEYS = 1_000;
+    private static final int VALUE_BYTES = 200;
+    private static final int WARM_UP_WINDOW = 6;
+    private static final int MAX_PASSES = 40;
+    private static final int FLUSHES_PER_ROUND = 50;
+
+    /** The process that writes to a cluster, and its samples. */
+    private record Side(MemberDriver client, List<Long> rates, List<Long> latencies) {
+        Side(MemberDriver client) {
+            this(client, new ArrayList<>(), new ArrayList<>());
+        }
+
+        void warmUp(long millis) {
+            SteadyRate rate = new SteadyRate(WARM_UP_WINDOW);
+            for (int pass = 0; pass < MAX_PASSES && !rate.isSteady(); pass++) {
+                sample(millis);
+                rate.add(rates.get(pass).doubleValue());
+            }
+            rates.clear();
+            latencies.clear();
+        }
+
+        void sample(long millis) {
+            long rate = client.execute("throughput", load(WRITERS, millis));
+            long nanos = client.execute("latency", load(1, millis / 4));
+            rates.add(rate);
+            latencies.add(nanos);
+            System.err.println(client + ": " + rate + "/s, " + nanos + " ns");
+        }
+
+        private static JsonObject load(int writers, long millis) {
+            return JsonObject.of("writers", writers, "millis", millis, "keys", KEYS, "bytes", VALUE_BYTES);
+        }
+    }
+
+    private DurableSpeed() {}
+
+    /**
+     * Runs the benchmark.
+     *
+     * @param args {@code etcd} or {@code memory}, the other side's version, its client program or class path, the number of rounds,
+     *     and the milliseconds per measurement of throughput
+     * @throws IOException if the disk cannot be measured
+     */
+    public static void main(String[] args) throws IOException {
+        boolean isDurable = args[0].equals("etcd");
+        long millis = Long.parseLong(args[4]);
+        try (Network hosts = Network.loopback();
+                Cluster<MemberDriver> cluster = new Cluster<>("benchmarks", "durable-" + args[0])) {
+            Side own = new Side(DurableMember.follower(
+                    DurableMember.start(cluster, hosts, 0, System.getProperty("java.class.path"), isDurable)));
+            Side other = new Side(
+                    isDurable
+                            ? startEtcd(cluster, hosts, args[2])
+                            : DurableMember.follower(
+                                    DurableMember.start(cluster, hosts, DurableMember.MEMBERS, args[2], false)));
+            own.warmUp(millis);
+            other.warmUp(millis);
+            List<Long> flushes = new ArrayList<>();
+            for (int round = 0; round < Integer.parseInt(args[3]); round++) {
+                (round % 2 == 0 ? List.of(own, other) : List.of(other, own)).forEach(side -> side.sample(millis));
+                if (isDurable) {
+                    measureFlushes(cluster.directory().resolve("bare"), flushes);
+                }
+            }
+            System.out.println("| | gossip | " + (isDurable ? "etcd " : "") + args[1] + " | ratio |");
+            System.out.println("| --- | --- | --- | --- |");
+            printRow("throughput of " + WRITERS + " writers", "%,.0f/s", 1, own.rates, other.rates);
+            printRow("latency of one writer", "%.3f ms", 1e6, own.latencies, other.latencies);
+            if (isDurable) {
+                System.out.printf(
+                        Locale.ROOT,
+                        "| bare append and flush | %.3f ms | %<.3f ms | |%n",
+                        BusSideBySide.median(flushes) / 1e6);
+            }
+        }
+    }
+
+    /** Starts three members with the default settings, and returns their client. */
+    private static MemberDriver startEtcd(Cluster<MemberDriver> cluster, Network hosts, String program) {
+        List<Integer> all = IntStream.range(DurableMember.MEMBERS, 2 * DurableMember.MEMBERS)
+                .boxed()
+                .toList();
+        IntFunction<String> peerUrl = host -> "http://" + hosts.address(host) + ":2380";
+        String peers = String.join(
+                ",",
+                all.stream()
+                        .map(host -> "etcd" + host + "=" + peerUrl.apply(host))
+                        .toList());
+        List<String> client = new ArrayList<>(List.of(program));
+        for (int host : all) {
+            String name = "etcd" + host;
+            String url = "http://" + hosts.address(host) + ":2379";
+            client.add(url);
+            List<String> command = List.of(
+                    "etcd",
+                    "--name=" + name,
+                    "--data-dir=" + DurableMember.directory(cluster, host),
+                    "--initial-cluster=" + peers,
+                    "--listen-peer-urls=" + peerUrl.apply(host),
+                    "--initial-advertise-peer-urls=" + peerUrl.apply(host),
+                    "--listen-client-urls=" + url,
+                    "--advertise-client-urls=" + url);
+            cluster.add(name, log -> new MemberDriver(name, hosts.at(host, command), log));
+        }
+        MemberDriver driver = cluster.add("etcd-client", log -> new MemberDriver("etcd", hosts.at(0, client), log));
+        driver.awaitReady();
+        return driver;
+    }
+
+    private static void measureFlushes(Path path, List<Long> nanos) throws IOException {
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            for (int i = 0; i < FLUSHES_PER_ROUND; i++) {
+                long begin = System.nanoTime();
+                file.write(ByteBuffer.allocate(VALUE_BYTES));
+                file.force(false);
+                nanos.add(System.nanoTime() - begin);
+            }
+        }
+    }
+
+    private static void printRow(String name, String format, double unit, List<Long> own, List<Long> other) {
+        double first = BusSideBySide.median(own) / unit;
+        double second = BusSideBySide.median(other) / unit;
+        System.out.printf(
+                Locale.ROOT, "| %s | " + format + " | " + format + " | %.2f |%n", name, first, second, first / second);
+    }
+}
