@@ -5,6 +5,8 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.common.internal.status.Health;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -12,6 +14,7 @@ import io.gossip.junit.internal.simulation.Port;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
+import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.shareddata.AsyncMap;
 import java.time.Duration;
 import java.util.List;
@@ -83,6 +86,48 @@ class NeedlessWaitTest {
 
             within(simulation, ofMillis(100), write(members.get(0)));
         });
+    }
+
+    @Test
+    void aPausedMemberDelaysRegistrationsOnceAndIsReportedUntilItHasThem() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 3, new GossipNodeOptions().setPhiThreshold(1_000));
+            Member owner = members.get(0);
+            Member paused = members.get(2);
+            for (String round : List.of("a", "b")) {
+                Fault pause = paused.pause();
+                Future<MessageConsumer<String>> first = register(owner, round + 1);
+                assertThat(simulation.runUntil(first::isComplete, ofSeconds(4))).isFalse();
+                MessageConsumer<String> consumer = within(simulation, ofSeconds(2), first);
+
+                within(simulation, ofMillis(100), owner.call(vertx -> consumer.unregister()));
+                within(simulation, ofMillis(100), register(owner, round + 2));
+                simulation.await(members.get(1).call(vertx -> vertx.eventBus().request(round + 2, "")));
+                simulation.sleep(ofSeconds(2));
+                assertThat(problems(simulation, owner)).contains(Kind.UNCONFIRMED_REGISTRATIONS);
+
+                pause.end();
+                simulation.sleep(ofSeconds(2));
+                assertThat(problems(simulation, owner)).doesNotContain(Kind.UNCONFIRMED_REGISTRATIONS);
+                simulation.await(paused.call(vertx -> vertx.eventBus().request(round + 2, "")));
+            }
+        });
+    }
+
+    private static Future<MessageConsumer<String>> register(Member member, String address) {
+        return member.call(vertx -> {
+            MessageConsumer<String> consumer = vertx.eventBus().consumer(address, message -> message.reply(""));
+            return consumer.completion().map(consumer);
+        });
+    }
+
+    private static List<Kind> problems(Simulation simulation, Member member) {
+        return simulation
+                .await(member.call(
+                        vertx -> Future.succeededFuture(Health.problems(Objects.requireNonNull(member.node())))))
+                .stream()
+                .map(problem -> problem.kind())
+                .toList();
     }
 
     @Test

@@ -126,6 +126,9 @@ public final class ClusterManagerRuntime {
         maps = new MapReplicationRuntime(node, context, controlKeys, statusRecorder, this::onTick);
         announcements = tracker(Operation.REGISTRATION, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
         registrations = tracker(Operation.REGISTRATION, REGISTRATION_TIMEOUT, members::readers);
+        // A pause that outlasts only the shorter timeout must not make a new consumer skip that member.
+        registrations.skipping(registrations::isUnresponsive);
+        announcements.skipping(member -> announcements.isUnresponsive(member) || registrations.isUnresponsive(member));
         closing = tracker(Operation.LEAVE, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
         fallbackWrites = tracker(Operation.WRITE, ACKNOWLEDGEMENT_TIMEOUT, maps.fallback()::awaitedReaders);
         mapOperations = new LocalReplicaMapAccess(node, context, maps, fallbackWrites, statusRecorder);

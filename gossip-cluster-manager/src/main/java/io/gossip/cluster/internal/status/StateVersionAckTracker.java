@@ -5,11 +5,14 @@ import io.gossip.core.identity.NodeIdentity;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -18,6 +21,9 @@ import java.util.function.Supplier;
  *
  * <p>The engine examines every open wait in each step, so their number is limited. A member that has a version also has
  * all earlier ones, so the writes that are made while the limit is reached share the next wait.
+ *
+ * <p>A member that has missed a deadline is followed up until it has caught up or is no longer live. The tracker can
+ * {@linkplain #skipping skip} it until it responds, so that it delays the writes only once.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
@@ -29,10 +35,16 @@ public final class StateVersionAckTracker {
     private final Supplier<Set<NodeIdentity>> readers;
     private final Consumer<Set<NodeIdentity>> onTimeout;
     private final List<Promise<Void>> waiting = new ArrayList<>();
-    private final Set<NodeIdentity> unconfirmed = new HashSet<>();
+
+    /** The late members, each with the last version that has completed without it. */
+    private final Map<NodeIdentity, Long> unconfirmed = new HashMap<>();
+
+    /** The late members that have acknowledged nothing since. */
+    private final Set<NodeIdentity> unresponsive = new HashSet<>();
+
+    private Predicate<NodeIdentity> isSkipped = member -> false;
     private long greatestVersion;
     private int openWaits;
-    private boolean isFollowingUp;
 
     /**
      * Creates a tracker.
@@ -65,7 +77,17 @@ public final class StateVersionAckTracker {
 
     /** {@return the live members that missed a deadline and have not caught up since; not to be modified} */
     public Set<NodeIdentity> unconfirmed() {
-        return unconfirmed;
+        return unconfirmed.keySet();
+    }
+
+    /** {@return whether a member has missed a deadline, and has acknowledged nothing since} */
+    public boolean isUnresponsive(NodeIdentity member) {
+        return unresponsive.contains(member);
+    }
+
+    /** Sets the readers that writes do not wait for. They are {@link #unconfirmed} until they have those writes. */
+    public void skipping(Predicate<NodeIdentity> members) {
+        isSkipped = members;
     }
 
     private void startWait() {
@@ -75,35 +97,53 @@ public final class StateVersionAckTracker {
         List<Promise<Void>> sharing = List.copyOf(waiting);
         waiting.clear();
         openWaits++;
-        awaitMembers(readers.get()).onSuccess(this::timedOut).<Void>mapEmpty().onComplete(outcome -> {
-            openWaits--;
-            startWait();
-            sharing.forEach(known -> known.handle(outcome));
-        });
+        long version = greatestVersion;
+        Set<NodeIdentity> awaited = new HashSet<>(readers.get());
+        for (NodeIdentity skipped : awaited.stream().filter(isSkipped).sorted().toList()) {
+            awaited.remove(skipped);
+            missed(skipped, version);
+        }
+        awaitMembers(awaited)
+                .onSuccess(late -> timedOut(late, version))
+                .<Void>mapEmpty()
+                .onComplete(outcome -> {
+                    openWaits--;
+                    startWait();
+                    sharing.forEach(known -> known.handle(outcome));
+                });
     }
 
     private Future<Set<NodeIdentity>> awaitMembers(Set<NodeIdentity> members) {
         return members.isEmpty() ? Future.succeededFuture(Set.of()) : awaitKnown.apply(greatestVersion, members);
     }
 
-    private void timedOut(Set<NodeIdentity> late) {
+    private void timedOut(Set<NodeIdentity> late, long version) {
         if (!late.isEmpty()) {
-            unconfirmed.addAll(late);
+            unresponsive.addAll(late);
+            late.stream().sorted().forEach(member -> missed(member, version));
             onTimeout.accept(late);
-            followUp();
         }
     }
 
-    private void followUp() {
-        if (isFollowingUp || unconfirmed.isEmpty()) {
-            return;
+    private void missed(NodeIdentity member, long version) {
+        boolean isFollowedUp = unconfirmed.containsKey(member);
+        unconfirmed.merge(member, version, Math::max);
+        if (!isFollowedUp) {
+            followUp(member);
         }
-        isFollowingUp = true;
-        Set<NodeIdentity> asked = Set.copyOf(unconfirmed);
-        awaitMembers(asked).onSuccess(late -> {
-            isFollowingUp = false;
-            unconfirmed.removeIf(member -> asked.contains(member) && !late.contains(member));
-            followUp();
+    }
+
+    /** Each member has its own wait, so that one that stays silent does not hide the response of another. */
+    private void followUp(NodeIdentity member) {
+        long asked = greatestVersion;
+        awaitMembers(Set.of(member)).onSuccess(late -> {
+            if (late.isEmpty()) {
+                unresponsive.remove(member);
+                unconfirmed.computeIfPresent(member, (same, missed) -> missed > asked ? missed : null);
+            }
+            if (unconfirmed.containsKey(member)) {
+                followUp(member);
+            }
         });
     }
 }
