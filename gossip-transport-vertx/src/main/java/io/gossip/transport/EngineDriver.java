@@ -169,7 +169,8 @@ final class EngineDriver {
             announce(ReservedKeys.LITE, "");
         }
         String abilities = engine.config().abilities();
-        announce(ReservedKeys.CAN, abilities.isEmpty() ? Member.RESUME : abilities + "," + Member.RESUME);
+        String always = Member.RESUME + "," + Member.ARCHIVE;
+        announce(ReservedKeys.CAN, abilities.isEmpty() ? always : abilities + "," + always);
         announce(ReservedKeys.PROTOCOL, ProtocolVersion.codes());
         String zone = options.getZone();
         if (zone != null) {

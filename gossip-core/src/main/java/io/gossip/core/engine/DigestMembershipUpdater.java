@@ -208,7 +208,11 @@ final class DigestMembershipUpdater {
                 isAtSource && ((ordinary && isSmallRise(slot, heartbeat)) || isSender(members.index.at(slot), context));
         cameFromLiveMember |= isDirect && ordinary;
         if (!ordinary) {
-            updateOrigin(members.index.at(slot), isAtSource, context.level());
+            TrackedMember member = members.index.at(slot);
+            updateOrigin(member, isAtSource, context.level());
+            if (member.isArchived()) {
+                members.departed.listedByPeer(member);
+            }
         }
         if (!isDirect && !needsValidation(slot, ordinary, heartbeat, context.level())) {
             return;

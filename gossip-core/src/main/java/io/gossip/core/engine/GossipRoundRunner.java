@@ -168,6 +168,7 @@ final class GossipRoundRunner {
         }
         evaluateLiveness(nowNanos);
         probeSuspects(targets, nowNanos);
+        members.departed.roundEnds(versions.version() == ProtocolVersion.V2, nowNanos);
         admission.sweep(nowNanos);
         limiter.roundEnds();
         liveNodes.check();
@@ -392,7 +393,9 @@ final class GossipRoundRunner {
             GossipAddress address = member.identity().gossipAddress();
             if (members.isPeerAddress(address) && !member.isUnlisted()) {
                 known.add(address);
-                (member.isLive() ? live : dead).add(address);
+                if (!member.isArchived() || seedNodes.contains(address)) {
+                    (member.isLive() ? live : dead).add(address);
+                }
             }
         }
         dead.removeAll(live); // a predecessor at a live member's address needs no SYN of its own

@@ -60,6 +60,7 @@ final class JoinAnnouncementTargetSelector {
             if (next.size() < MAX_PER_ROUND
                     && !member.wasContactedOnJoin()
                     && !member.isUnlisted()
+                    && !member.isLeaving()
                     && members.isPeerAddress(address)) {
                 member.markContactedOnJoin();
                 next.add(address);

@@ -177,6 +177,7 @@ final class CompactHandshakeDigestFactory {
             builder.addNumbers(peer.otherVersions);
             builder.addNames(byName);
         }
+        listArchived(fullEntries, builder);
         wasTruncated = builder.isTruncated();
         return builder.finish(asksBack);
     }
@@ -192,6 +193,20 @@ final class CompactHandshakeDigestFactory {
         TrackedMember sender = members.sender.listedFirstIn(peer);
         if (sender != null && !sender.isScheduledForDeletion()) {
             builder.introduce(sender.node);
+        }
+    }
+
+    /** Lists the archived members whose end the peer has missed. It would otherwise relay them as silent ones for hours. */
+    private void listArchived(Digest peer, CompactDigestBuilder builder) {
+        for (int i = 0; i < peer.size(); i++) {
+            TrackedMember member = members.find(peer.identity(i));
+            if (member != null
+                    && member.isArchived()
+                    && !member.isScheduledForDeletion()
+                    && Long.compareUnsigned(member.node.maxVersion(), peer.maxVersion(i)) > 0
+                    && !builder.introduce(member.node)) {
+                return;
+            }
         }
     }
 

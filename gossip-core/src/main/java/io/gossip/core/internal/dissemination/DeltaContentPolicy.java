@@ -12,8 +12,10 @@ import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.reconcile.DeltaPolicy;
+import io.gossip.core.reconcile.Digest;
 import io.gossip.core.state.NodeState;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which members a delta may contain, and which keys it must omit.
@@ -30,6 +32,7 @@ public final class DeltaContentPolicy implements DeltaPolicy {
     private final boolean protectsRustPeers;
     private GossipAddress target;
     private boolean mentionedOnly;
+    private @Nullable Digest digest;
 
     DeltaContentPolicy(MemberLifecycleRegistry members, EffectBuffer effects, EngineCounters counters) {
         this.members = members;
@@ -48,7 +51,26 @@ public final class DeltaContentPolicy implements DeltaPolicy {
     DeltaContentPolicy towards(GossipAddress address, boolean mentionedOnly) {
         target = address;
         this.mentionedOnly = mentionedOnly;
+        digest = null;
         return this;
+    }
+
+    /**
+     * Admits the archived members that the digest of the same message lists. The keys must not overtake the last heartbeat, which
+     * would later seem to disprove the leave.
+     */
+    DeltaContentPolicy after(@Nullable Digest own) {
+        digest = own;
+        return this;
+    }
+
+    private boolean isRelayed(TrackedMember member) {
+        for (int i = 0; member.isArchived() && digest != null && i < digest.size(); i++) {
+            if (digest.identity(i).equals(member.identity())) {
+                return true;
+            }
+        }
+        return member.isInDigest();
     }
 
     @Override
@@ -60,7 +82,7 @@ public final class DeltaContentPolicy implements DeltaPolicy {
         // A member is never sent its own state, because a chitchat peer would overwrite its own with it. The receiver
         // is identified by its address, because a SYN does not say which of its entries is the sender.
         if ((mentionedOnly && !members.index.isMentioned(member))
-                || !member.isInDigest()
+                || !isRelayed(member)
                 || member.isRetired()
                 || member.isEvicted()
                 || member.isUnlisted()

@@ -242,8 +242,11 @@ public final class OutgoingMessageEncoder {
             writer.compactDigest(own);
         }
         partialDigest = own != null && compact.wasTruncated();
-        Delta delta =
-                deltas.build(compact.stale(peer), beginDelta(target, maxBytes), policy.towards(target, false), random);
+        Delta delta = deltas.build(
+                compact.stale(peer),
+                beginDelta(target, maxBytes),
+                policy.towards(target, false).after(own),
+                random);
         endDelta(delta, target, maxBytes);
         return writer.finish();
     }

@@ -88,6 +88,9 @@ public final class MemberAdmissionPolicy {
                 return null;
             }
         }
+        if (isDirect && level != SourceAddressTrustTracker.Level.UNVERIFIED && !members.departed.makeRoom(nowNanos)) {
+            members.departed.removePredecessorOf(identity);
+        }
         if (level == SourceAddressTrustTracker.Level.TRUSTED) {
             return admit(identity, TrackedMember.Origin.VERIFIED, heartbeat, nowNanos);
         }
@@ -120,7 +123,7 @@ public final class MemberAdmissionPolicy {
     private @Nullable TrackedMember admit(
             NodeIdentity identity, TrackedMember.Origin origin, long heartbeat, long nowNanos) {
         boolean verified = origin == TrackedMember.Origin.VERIFIED;
-        if (members.isFull() && !(verified ? evictUnverified() : evictWithinRate(nowNanos))) {
+        if (!members.departed.makeRoom(nowNanos) && !(verified ? evictUnverified() : evictWithinRate(nowNanos))) {
             counters.increment(EngineCounter.MEMBERS_CAPPED);
             reportLimit();
             return null;

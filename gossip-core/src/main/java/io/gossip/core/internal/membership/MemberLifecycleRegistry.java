@@ -40,6 +40,7 @@ public final class MemberLifecycleRegistry {
     public final PhiAccrualDetector detector;
     public final ValidatedHeartbeatTable heartbeats;
     public final NonLiveMemberKeyEvictor evicted = new NonLiveMemberKeyEvictor(this);
+    public final DepartedMembers departed = new DepartedMembers(this);
     public final DigestSenderIdentifier sender;
 
     private Hearing hearing;
@@ -136,7 +137,7 @@ public final class MemberLifecycleRegistry {
     }
 
     /**
-     * Returns a number that increases whenever a member is added, removed, unlisted or relisted, or its liveness
+     * Returns a number that increases whenever a member is added, removed, unlisted, relisted or archived, or its liveness
      * changes.
      */
     public long peersVersion() {
@@ -194,6 +195,7 @@ public final class MemberLifecycleRegistry {
         member.markLive();
         livenessVersion++;
         setScheduledForDeletion(member, false);
+        setArchived(member, false);
         revivals += first ? 0 : 1;
 
         if (member.origin() == TrackedMember.Origin.SELF_ANNOUNCED
@@ -312,6 +314,10 @@ public final class MemberLifecycleRegistry {
         if (!member.isEvicted()) { // a member that has left stays left without its keys
             applyAnnouncedInterval(member);
             applyLeave(member, nowNanos);
+            if (!member.isLite() && member.shown().value(ReservedKeys.LITE).isPresent()) {
+                member.markLite();
+                index.update(member);
+            }
         }
     }
 
@@ -382,11 +388,12 @@ public final class MemberLifecycleRegistry {
         effects.show(new ClusterEvent.KeysChanged(member.identity(), true, now.maxVersion(), now.lastGcVersion(), all));
     }
 
-    /** Removes a member, and remembers only its identity and last heartbeat. */
-    void remove(TrackedMember member) {
+    /** Removes a member, and remembers only its identity and last heartbeat, plus a margin. */
+    void remove(TrackedMember member, long margin) {
         long heartbeat = heartbeats.accepted(member.slot());
         forget(member);
-        deadNodes.remember(member.identity(), heartbeat);
+        boolean overflows = Long.compareUnsigned(heartbeat + margin, heartbeat) < 0;
+        deadNodes.remember(member.identity(), overflows ? heartbeat : heartbeat + margin);
     }
 
     /**
@@ -425,6 +432,16 @@ public final class MemberLifecycleRegistry {
             }
             index.update(member);
             digestVersion++;
+        }
+    }
+
+    void setArchived(TrackedMember member, boolean archived) {
+        boolean changes = member.isArchived() != archived;
+        member.setArchived(archived);
+        if (changes) {
+            index.update(member);
+            digestVersion++;
+            listingVersion++;
         }
     }
 

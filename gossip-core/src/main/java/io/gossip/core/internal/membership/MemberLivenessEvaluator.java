@@ -63,7 +63,7 @@ public final class MemberLivenessEvaluator {
                 successorOfSelf |= IdentitySuccessionRule.hasTakenNodeId(identity, self);
             }
         }
-        expired.forEach(members::remove);
+        expired.forEach(member -> members.remove(member, 0));
         expired.clear();
         noticeSuccessor(successorOfSelf);
     }

@@ -70,6 +70,10 @@ public final class TrackedMember {
     private long goneSinceNanos;
     private boolean unreachable;
     private boolean scheduledForDeletion;
+    private boolean lite;
+    private boolean replaced;
+    private boolean archived;
+    private boolean listedByPeer;
 
     private Origin origin;
     private boolean relayable;
@@ -143,7 +147,7 @@ public final class TrackedMember {
     }
 
     public boolean isInDigest() {
-        return relayable && !scheduledForDeletion;
+        return relayable && !scheduledForDeletion && !archived;
     }
 
     // Lifecycle
@@ -168,6 +172,7 @@ public final class TrackedMember {
     void markLive() {
         state = MemberState.LIVE;
         everLive = true;
+        replaced = false;
     }
 
     /** Changes the state to dead or left. */
@@ -275,6 +280,45 @@ public final class TrackedMember {
 
     void cancelDeletion() {
         scheduledForDeletion = false;
+    }
+
+    // Departure
+
+    /** Returns whether the member has announced that it holds no data. That outlasts an eviction of its keys. */
+    boolean isLite() {
+        return lite;
+    }
+
+    void markLite() {
+        lite = true;
+    }
+
+    /** Returns whether {@link DepartedMembers} has found a successor since the member was last live. */
+    boolean wasReplaced() {
+        return replaced;
+    }
+
+    void markReplaced() {
+        replaced = true;
+    }
+
+    /** Returns whether the member is one of the {@link DepartedMembers} that are listed, but not relayed. */
+    public boolean isArchived() {
+        return archived;
+    }
+
+    void setArchived(boolean isArchived) {
+        archived = isArchived;
+        listedByPeer = false;
+    }
+
+    /** Returns whether a digest has listed the archived member since its last review. */
+    boolean isListedByPeer() {
+        return listedByPeer;
+    }
+
+    void markListedByPeer() {
+        listedByPeer = true;
     }
 
     // Admission

@@ -29,7 +29,7 @@ class SlotReuseTest {
         members.index.mention(slot);
         members.becomeLive(first, 5 * SECOND);
         members.becomeDead(first, 60 * SECOND);
-        members.remove(first);
+        members.remove(first, 0);
 
         TrackedMember second = members.admit(identity("b", 3), TrackedMember.Origin.VERIFIED, 7, 61 * SECOND);
 
