@@ -83,6 +83,11 @@ jobs:
               for hold in seeds members; do mvn -pl testing/explorer -am test -Dtest=RolloutSweepTest -Dsurefire.failIfNoSpecifiedTests=false
               -Dgossip.rollouts=all -Dgossip.rollouts.hold=$hold -Dgossip.randomSeed=$RANDOM_SEED || exit; done
             minutes: 60
+          - name: autoscaling
+            command: >-
+              mvn -pl testing/explorer -am test -Dtest=AutoscalingTest -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.autoscaling=long -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 20
           - name: random-raft-simulation
             command: >-
               mvn -Pkills -pl gossip-consistent -am test -Dtest=GroupSimulationTest
