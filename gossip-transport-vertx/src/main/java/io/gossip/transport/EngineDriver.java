@@ -231,7 +231,14 @@ final class EngineDriver {
         if (liveness != null) {
             liveness.datagramReceived(datagram.source());
         }
-        for (GossipAddress foreign : engine.takeForeignAddresses()) {
+        List<GossipAddress> foreign = engine.takeForeignAddresses();
+        if (!foreign.isEmpty()) {
+            checkForeign(foreign);
+        }
+    }
+
+    private void checkForeign(List<GossipAddress> addresses) {
+        for (GossipAddress foreign : addresses) {
             seeds.confirm(foreign);
             if (liveness != null) {
                 members.at(foreign).toList().forEach(member -> liveness.mayBeReplaced(member.identity()));
@@ -370,14 +377,23 @@ final class EngineDriver {
 
     /** Local discovery contacts every cluster on the machine, so another cluster id is no fault unless a seed has it. */
     private List<Effect> withoutNeighbourNotice(List<Effect> effects, GossipAddress source) {
-        if (effects.stream().noneMatch(EngineDriver::isOtherCluster)
-                || !LocalPorts.isNeighbour(source, localRange, options.getSeedNodes())) {
+        if (!hasOtherCluster(effects) || !LocalPorts.isNeighbour(source, localRange, options.getSeedNodes())) {
             return effects;
         }
         logger.log(
                 Level.INFO,
                 "The member at " + source + " on this machine has another cluster id, so the two stay apart");
         return effects.stream().filter(effect -> !isOtherCluster(effect)).toList();
+    }
+
+    /** This runs for each datagram, where a stream is too costly. */
+    private static boolean hasOtherCluster(List<Effect> effects) {
+        for (int i = 0; i < effects.size(); i++) {
+            if (isOtherCluster(effects.get(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isOtherCluster(Effect effect) {

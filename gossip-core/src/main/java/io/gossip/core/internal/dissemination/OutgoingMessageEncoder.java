@@ -59,6 +59,9 @@ public final class OutgoingMessageEncoder {
     private boolean partialDigest;
     private boolean wasDeltaEmpty;
 
+    /** The total for all peers, which spares most datagrams a lookup. */
+    private int deltasInRound;
+
     /** Creates an encoder. {@code describeKey} formats a key for a warning. */
     public OutgoingMessageEncoder(
             MemberLifecycleRegistry members,
@@ -78,12 +81,13 @@ public final class OutgoingMessageEncoder {
     }
 
     public void roundBegins() {
+        deltasInRound = 0;
         paths.roundBegins();
     }
 
     /** Returns whether a peer has fetched more deltas in this round than it could with full datagrams. */
     public boolean isStreamingTo(GossipAddress peer) {
-        return paths.deltasInRound(peer) >= STREAMING_DELTAS;
+        return deltasInRound >= STREAMING_DELTAS && paths.deltasInRound(peer) >= STREAMING_DELTAS;
     }
 
     /** Encodes a SYN for one receiver. */
@@ -366,7 +370,7 @@ public final class OutgoingMessageEncoder {
 
     /** Treats a V2 digest as the acknowledgement of the deltas in flight, as far as it shows versions. */
     private void acknowledge(ResolvedCompactDigest peer, GossipAddress source) {
-        if (paths.hasInFlight(source) && peer.showsVersions()) {
+        if (peer.showsVersions() && paths.hasInFlight(source)) {
             Digest fullEntries = peer.fullEntries();
             Map<NodeState, NodeDigest> stale = compact.stale(peer);
             paths.acknowledge(source, ProtocolVersion.V2, owner -> {
@@ -400,6 +404,7 @@ public final class OutgoingMessageEncoder {
                 : deltas.buildFrom(entry, writer.beginDelta(deltaBytes(entry)), policy.towards(target, false));
         writer.endDelta();
         wasDeltaEmpty = delta.isEmpty();
+        deltasInRound += wasDeltaEmpty ? 0 : 1;
         count(delta);
         paths.sent(target, delta, writer.length(), deltas.wasCut(), entry != null);
     }

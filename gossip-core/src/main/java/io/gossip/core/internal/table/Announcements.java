@@ -40,6 +40,9 @@ final class Announcements {
 
     private final List<Entry> entries = new ArrayList<>(0);
 
+    /** Spares the changes of application keys a pass over the entries. */
+    private boolean wasEverOutdated;
+
     @Nullable
     Entry find(String key) {
         for (Entry entry : entries) {
@@ -52,6 +55,9 @@ final class Announcements {
 
     /** {@return the keys that were set or dropped} */
     List<String> apply(ClusterEvent.KeysChanged keys) {
+        if (!wasEverOutdated && !keys.reset() && !ReservedKeys.anyIn(keys.changes())) {
+            return List.of();
+        }
         List<String> changed = new ArrayList<>();
         if (keys.reset()) {
             outdate();
@@ -75,6 +81,7 @@ final class Announcements {
     }
 
     void outdate() {
+        wasEverOutdated = true;
         entries.forEach(entry -> entry.isOutdated = true);
     }
 

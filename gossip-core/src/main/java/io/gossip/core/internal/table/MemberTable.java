@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * ended when its successor stops too. It is withdrawn only if the member becomes live.
  *
  * <p>The table has the members that the engine lists, and the {@value #MAX_REMOVED} that it removed last, because one of
- * those may still be a Raft voter. A change of keys costs a binary search. A change of membership also visits the members
- * with the same node id or address. Sorted lists serve as indexes, because they take a tenth of the memory of hash maps.
+ * those may still be a Raft voter. A change of keys costs a hash lookup. A change of membership also visits the members
+ * with the same node id or address. Sorted lists are the other indexes, because they take a tenth of the memory of hash maps.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
@@ -55,6 +55,7 @@ public final class MemberTable {
 
     private final List<Member> byAddress = new ArrayList<>();
     private final List<Member> listed = new ArrayList<>();
+    private final Map<NodeIdentity, Member> listedByIdentity = new HashMap<>();
     private final Set<Member> removed = new LinkedHashSet<>();
     private final Map<String, Set<Member>> reporters = new HashMap<>();
     private final Set<String> changedIds = new LinkedHashSet<>();
@@ -103,8 +104,7 @@ public final class MemberTable {
 
     /** {@return a listed member, or null} */
     public @Nullable Member find(NodeIdentity identity) {
-        int at = indexOf(listed, identity);
-        return at < 0 ? null : listed.get(at);
+        return listedByIdentity.get(identity);
     }
 
     /** {@return the listed or recently removed member with a {@linkplain Member#name name}, or null} */
@@ -315,6 +315,7 @@ public final class MemberTable {
         }
         Member member = new Member(identity, nowNanos);
         listed.add(-indexOf(listed, identity) - 1, member);
+        listedByIdentity.put(identity, member);
         byIdentity.add(-indexOf(byIdentity, identity) - 1, member);
         // The latest generation comes first, so that a search for a later one ends early.
         byAddress.add(
@@ -332,6 +333,7 @@ public final class MemberTable {
         member.announcements.outdate();
         setReport(member, null);
         listed.remove(indexOf(listed, member.identity()));
+        listedByIdentity.remove(member.identity());
         removed.add(member);
         if (removed.size() > MAX_REMOVED) {
             forget(removed.iterator().next());
