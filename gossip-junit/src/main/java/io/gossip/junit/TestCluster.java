@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The cluster of one {@link ClusterTest} or {@link RandomFaultTest}: real members, each with its own clustered Vert.x, on a simulated
  * network. Do not implement this interface, because it may gain methods.
  *
- * <p>Time passes, and members run, only inside the methods that <em>wait</em>: {@link #start}, {@link #addMember}, {@code deploy},
+ * <p>Time passes, and members run, only inside the methods that <em>wait</em>: {@link #start}, {@link #addMember}, {@link #addLiteMember}, {@code deploy},
  * {@link #addStandIn}, {@link #heal}, {@link #runFor}, {@code await} and {@link #awaitFailure}. Only the test method may call them, and not a handler or a
  * condition. They throw {@link AssertionError} if they have waited in vain for ten virtual minutes, or if an assertion has failed in a
  * handler of a member.
@@ -48,6 +48,14 @@ public interface TestCluster {
 
     /** {@return one more member, on a new host} Waits until it has started and has deployed the verticles. */
     TestMember addMember();
+
+    /**
+     * {@return one more member like {@link #addMember}, but a {@linkplain GossipNodeOptions#setLiteMember lite} one} It keeps that role
+     * when it restarts. To give it other verticles, ask {@link TestMember#isLite} in the function that you pass to {@code deploy}.
+     */
+    default TestMember addLiteMember() {
+        throw new UnsupportedOperationException("This cluster has no lite members");
+    }
 
     /** {@return a snapshot of all members in the order of their creation, including those that are not running} */
     List<TestMember> members();

@@ -19,6 +19,11 @@ public interface TestMember {
     /** {@return the IP address on the simulated network} Every member can listen on the same ports. */
     String address();
 
+    /** {@return whether the member was added with {@link TestCluster#addLiteMember}} */
+    default boolean isLite() {
+        return false;
+    }
+
     /** {@return whether the member has started, has deployed the verticles, and is not stopping} A paused member counts as running. */
     boolean isRunning();
 

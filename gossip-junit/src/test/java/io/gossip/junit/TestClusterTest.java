@@ -90,6 +90,20 @@ class TestClusterTest {
     }
 
     @ClusterTest
+    void aLiteMemberKeepsItsRoleWhenItRestarts(TestCluster cluster) {
+        TestMember data = start(cluster).get(0);
+        cluster.deploy(Echo::new);
+        TestMember worker = cluster.addLiteMember();
+
+        cluster.await(worker.restart());
+
+        assertThat(cluster.members()).filteredOn(TestMember::isLite).containsExactly(worker);
+        assertThat(cluster.await(ask(data, worker))).isEqualTo("member-4");
+        assertThat(cluster.awaitFailure(worker.vertx().sharedData().getAsyncMap("vertx-web.sessions")))
+                .isInstanceOf(UnsupportedOperationException.class);
+    }
+
+    @ClusterTest
     void aPartitionSeparatesMembersButNotTheClient(TestCluster cluster) {
         List<TestMember> members = start(cluster);
         cluster.deploy(Echo::new);

@@ -131,7 +131,7 @@ final class SimulatedCluster implements TestCluster {
             throw new IllegalStateException("The cluster has already been started. Use addMember or restart");
         }
         for (int i = 0; i < plan.members(); i++) {
-            newMember();
+            newMember(false);
         }
         client = simulation().addHost("client").startVertx();
         outsiders.add(client.host());
@@ -149,24 +149,40 @@ final class SimulatedCluster implements TestCluster {
 
     @Override
     public TestMember addMember() {
+        return add(false);
+    }
+
+    @Override
+    public TestMember addLiteMember() {
+        return add(true);
+    }
+
+    private TestMember add(boolean isLite) {
         requireStarted();
-        SimulatedMember member = newMember();
+        SimulatedMember member = newMember(isLite);
         awaitStart(member.name(), member.started());
         return member;
     }
 
-    private SimulatedMember newMember() {
-        SimulatedMember member = new SimulatedMember(this, simulation().addHost("member-" + (members.size() + 1)));
+    private SimulatedMember newMember(boolean isLite) {
+        if (options.isLiteMember()) {
+            throw new IllegalStateException(
+                    "The options apply to all members, so they must not set liteMember. Use addLiteMember instead");
+        }
+        SimulatedMember member =
+                new SimulatedMember(this, simulation().addHost("member-" + (members.size() + 1)), isLite);
         members.add(member);
         simulation().nameServer().publish(member.host());
         return member;
     }
 
     /** Starts a process with the current settings. */
-    Member launch(String name, Host host) {
-        GossipNodeOptions own =
-                new GossipNodeOptions(options).setNodeId(name).setSeedNodes(List.of(SEED_NAME + ":7280"));
-        boolean isFirst = members.stream().noneMatch(SimulatedMember::hasProcess);
+    Member launch(String name, Host host, boolean isLite) {
+        GossipNodeOptions own = new GossipNodeOptions(options)
+                .setNodeId(name)
+                .setLiteMember(isLite)
+                .setSeedNodes(List.of(SEED_NAME + ":7280"));
+        boolean isFirst = !isLite && members.stream().noneMatch(SimulatedMember::hasProcess);
         if (isFirst && Objects.equals(own.getExpectedMembers(), 1)) {
             // Only a member without seed nodes bootstraps a group alone.
             own.setSeedNodes(List.of()).setListenAddress(host.gossipAddress());
@@ -218,12 +234,14 @@ final class SimulatedCluster implements TestCluster {
         List<Future<GroupStatus>> statuses = running.stream()
                 .flatMap(member -> member.groupStatus().stream())
                 .toList();
+        long candidates =
+                statuses.size() - running.stream().filter(TestMember::isLite).count();
         return Future.all(statuses)
                 .map(all -> statuses.stream()
                         .map(Future::result)
                         .allMatch(status -> status.leader() != null
                                 && status.trouble() == null
-                                && status.voters().size() >= Math.min(MAX_VOTERS, statuses.size())
+                                && status.voters().size() >= Math.min(MAX_VOTERS, candidates)
                                 && names.containsAll(status.voters())));
     }
 

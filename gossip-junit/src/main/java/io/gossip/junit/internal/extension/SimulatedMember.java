@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedMember implements TestMember {
     private final SimulatedCluster cluster;
     private final String name;
+    private final boolean isLite;
     private Host host;
     private int moves;
     private Member process;
@@ -35,11 +36,12 @@ final class SimulatedMember implements TestMember {
     /** The process that a restart waits for. */
     private @Nullable Member replaced;
 
-    SimulatedMember(SimulatedCluster cluster, Host host) {
+    SimulatedMember(SimulatedCluster cluster, Host host, boolean isLite) {
         this.cluster = cluster;
         this.host = host;
         this.name = host.toString();
-        this.process = cluster.launch(name, host);
+        this.isLite = isLite;
+        this.process = cluster.launch(name, host, isLite);
         this.started = deployWhenReady();
     }
 
@@ -95,6 +97,11 @@ final class SimulatedMember implements TestMember {
     @Override
     public String address() {
         return host.address();
+    }
+
+    @Override
+    public boolean isLite() {
+        return isLite;
     }
 
     @Override
@@ -159,7 +166,7 @@ final class SimulatedMember implements TestMember {
             started = next.future();
             // As an event of its own, so that no process starts when the end of the simulation kills this one.
             stop().onComplete(ended -> cluster.simulation().after(Duration.ZERO, () -> {
-                process = cluster.launch(name, host);
+                process = cluster.launch(name, host, isLite);
                 deployWhenReady().onComplete(next);
             }));
         }
