@@ -144,8 +144,12 @@ class HealthTest {
                 cluster.simulation.sleep(ofSeconds(2));
                 yield cluster.join(cluster.simulation.addHost("new"), patient);
             }
-            case NO_DATA_MEMBERS ->
-                cluster.start(2, options -> options.setLiteMember(true)).member(0);
+            case NO_DATA_MEMBERS -> {
+                Member data = cluster.start(1).member(0);
+                Member lite = cluster.join(cluster.simulation.addHost("lite"), options -> options.setLiteMember(true));
+                data.stop();
+                yield lite;
+            }
             case LITE_UNSUPPORTED -> {
                 GossipNode old =
                         Objects.requireNonNull(cluster.start(1).member(0).node());

@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,6 +85,10 @@ final class Rollout {
     private final Simulation simulation;
     private final Plan plan;
     private final StartHold hold;
+    private final int workerCount;
+
+    /** Lite members, which stay. In a partition between the old and the new hosts, every second one is on each side. */
+    private final List<Member> workers = new ArrayList<>();
 
     /** The old ones, and then the new ones. */
     private final List<Host> hosts = new ArrayList<>();
@@ -96,10 +101,11 @@ final class Rollout {
     private boolean hasRepeated;
     private boolean hasFaultEnded;
 
-    Rollout(Simulation simulation, Plan plan, StartHold hold) {
+    Rollout(Simulation simulation, Plan plan, StartHold hold, int workerCount) {
         this.simulation = simulation;
         this.plan = plan;
         this.hold = hold;
+        this.workerCount = workerCount;
     }
 
     Result run() {
@@ -129,11 +135,14 @@ final class Rollout {
                 .nameServer()
                 .put(
                         "members.test",
-                        () -> members.stream()
+                        () -> Stream.concat(members.stream(), workers.stream())
                                 .filter(member -> !member.hasEnded())
                                 .map(Member::host)
                                 .toList());
         hosts.subList(0, MEMBERS).forEach(host -> members.add(launch(host)));
+        for (int i = 0; i < workerCount; i++) {
+            workers.add(simulation.addHost("worker-" + i).start(options().setLiteMember(true)));
+        }
         simulation.sleep(ofSeconds(8));
         Member first = members.get(0);
         for (int i = 0; i < SESSIONS; i++) {
@@ -145,10 +154,14 @@ final class Rollout {
     }
 
     private Member launch(Host host) {
-        return host.start(new GossipNodeOptions()
+        return host.start(options());
+    }
+
+    private GossipNodeOptions options() {
+        return new GossipNodeOptions()
                 .setStartHold(hold)
                 .setExpectedMembers(MEMBERS)
-                .addSeedNode("members.test:7280"));
+                .addSeedNode("members.test:7280");
     }
 
     private void start(int step) {
@@ -212,7 +225,7 @@ final class Rollout {
             case CUT_NEXT -> cutOff(hosts.get(leaving + 1));
             case CUT_OTHER -> cutOff(hosts.get(leaving + 2));
             case CUT_NEW -> cutOff(hosts.get(leaving + MEMBERS));
-            case CUT_OLD_FROM_NEW -> List.of(simulation.network().partition(hosts.subList(0, MEMBERS)));
+            case CUT_OLD_FROM_NEW -> List.of(simulation.network().partition(oldSide()));
             case MUTE_OTHER -> mute(hosts.get(leaving + 2));
             case PAUSE_LEAVING -> pause(members.get(leaving));
             case PAUSE_OTHER -> pause(members.get(leaving + 2));
@@ -224,12 +237,20 @@ final class Rollout {
         });
     }
 
+    private List<Host> oldSide() {
+        List<Host> side = new ArrayList<>(hosts.subList(0, MEMBERS));
+        for (int i = 0; i < workers.size(); i += 2) {
+            side.add(workers.get(i).host());
+        }
+        return side;
+    }
+
     private List<Fault> cutOff(Host victim) {
         return List.of(simulation.network().partition(List.of(victim)));
     }
 
     private List<Fault> mute(Host victim) {
-        return hosts.stream()
+        return Stream.concat(hosts.stream(), workers.stream().map(Member::host))
                 .filter(other -> !other.equals(victim))
                 .map(other -> simulation.network().cut(victim, other))
                 .toList();
@@ -251,6 +272,9 @@ final class Rollout {
                     lineages.add(group.substring(group.lastIndexOf('-') + 1));
                 }
             });
+        }
+        if (!workers.isEmpty()) {
+            takeNumber(workers.get(turn % workers.size()));
         }
         simulation.after(ofSeconds(1), () -> load(turn + 1));
     }
@@ -276,6 +300,9 @@ final class Rollout {
             if (sessions != SESSIONS) {
                 return Result.SESSIONS_LOST;
             }
+        }
+        for (Member member :
+                Stream.concat(members.stream().skip(MEMBERS), workers.stream()).toList()) {
             Future<Long> number = takeNumber(member);
             simulation.await(number::isComplete);
             if (lineages.size() > 1) {

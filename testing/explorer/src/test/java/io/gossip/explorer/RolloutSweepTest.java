@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *   <li>{@code gossip.rollouts}: {@code all}, or the numbers of plans, separated by commas. A single plan prints its timeline.
  *   <li>{@code gossip.rollouts.hold}: the level of {@code start-hold}, by default {@code seeds}. With {@code members}, a rollout may
  *       fail if new members are cut off from all old ones, which they cannot tell from a first start.
+ *   <li>{@code gossip.rollouts.workers}: the number of lite members beside them, by default none.
  *   <li>{@code gossip.randomSeed}: chooses the timing.
  * </ul>
  */
@@ -65,8 +66,9 @@ class RolloutSweepTest {
     @ParameterizedTest
     @MethodSource("selectedPlans")
     void finishesWithItsDataAndOneGroup(Plan plan) {
+        int workers = Integer.getInteger("gossip.rollouts.workers", 0);
         Result result = Simulation.call(10_000 * RANDOM_SEED + plan.number(), simulation -> {
-            Result reached = new Rollout(simulation, plan, HOLD).run();
+            Result reached = new Rollout(simulation, plan, HOLD, workers).run();
             if (SELECTED.equals(Integer.toString(plan.number()))) {
                 System.out.println(simulation.timeline());
             }
@@ -80,17 +82,26 @@ class RolloutSweepTest {
         if (!mayFail) {
             assertThat(result)
                     .as(
-                            "-Dgossip.rollouts=%s -Dgossip.rollouts.hold=%s -Dgossip.randomSeed=%s",
-                            plan.number(), HOLD, RANDOM_SEED)
+                            "-Dgossip.rollouts=%s -Dgossip.rollouts.hold=%s -Dgossip.rollouts.workers=%s -Dgossip.randomSeed=%s",
+                            plan.number(), HOLD, workers, RANDOM_SEED)
                     .isEqualTo(Result.PASSED);
         }
+    }
+
+    @Test
+    void workersOnTheNewHostsDoNotCountAsServing() {
+        Plan plan = new Plan(0, Style.SURGE, Kind.CUT_OLD_FROM_NEW, Moment.BEFORE_START, 0, 100);
+
+        Result result = Simulation.call(1, simulation -> new Rollout(simulation, plan, StartHold.SEEDS, 2).run());
+
+        assertThat(result).isEqualTo(Result.PASSED);
     }
 
     @Test
     void losesTheSessionsOnUnreachableHostsWithoutAHold() {
         Plan plan = new Plan(0, Style.SURGE, Kind.CUT_OLD_FROM_NEW, Moment.BEFORE_START, 0, 100);
 
-        Result result = Simulation.call(1, simulation -> new Rollout(simulation, plan, StartHold.OFF).run());
+        Result result = Simulation.call(1, simulation -> new Rollout(simulation, plan, StartHold.OFF, 0).run());
 
         assertThat(result).isEqualTo(Result.SESSIONS_LOST);
     }
