@@ -168,7 +168,7 @@
             <exclude>**/*$*</exclude>
             <exclude>${gossip.leftOut}</exclude>
             <!-- These need root or the jars of a release, or take long, so `.ci/sessions` runs them. -->
-            <exclude>LossyNetworkIT, FallbackIT, LeavingIT, MixedReleasesIT, SlowJoinIT</exclude>
+            <exclude>LossyNetworkIT, FallbackIT, LeavingIT, LiteBesideReleaseIT, MixedReleasesIT, SlowJoinIT</exclude>
             <!-- These need root and Go, so `.ci/consistent` runs them. -->
             <exclude>io/gossip/cluster/consistent/*</exclude>
           </excludes>
