@@ -9,10 +9,13 @@ WORKDIR /source
 COPY . .
 RUN mvn -B -ntp -Dmaven.test.skip=true -pl gossip-cli -am package
 # The class data sharing (CDS) archive records the path of the jar, so it is built at the final location.
+# The copied files have the permissions of the checkout, which may exclude the user of the image.
 WORKDIR /opt/gossip
-RUN mkdir lib && cp /source/gossip-cli/target/gossip.jar lib/ \
+RUN mkdir bin lib && cp /source/gossip-cli/target/gossip.jar lib/ \
  && /source/deploy/docker/build-runtime /opt/gossip/lib/gossip.jar /opt/gossip/runtime \
  && cp /source/deploy/docker/healthcheck /source/deploy/docker/entrypoint . \
+ && ln -s ../entrypoint bin/gossip \
+ && chmod -R a+rX . \
  && mkdir /data
 
 FROM ${BASE_IMAGE}
@@ -28,6 +31,7 @@ ENV JDK_JAVA_OPTIONS="-XX:MaxRAMPercentage=50 -XX:+UseSerialGC -XX:+ExitOnOutOfM
 # This makes glibc return the memory that the JIT compiler has freed to the operating system.
 ENV MALLOC_MMAP_THRESHOLD_=30000
 ENV LC_ALL=C.UTF-8
+ENV PATH=/opt/gossip/bin:$PATH
 USER 10001:10001
 VOLUME /var/lib/gossip
 EXPOSE 8080/tcp 7280/udp

@@ -28,6 +28,10 @@ advertiseAddress: "$(POD_IP):7280"
 # With extra seeds, the network policy admits gossip from any source and allows all outgoing UDP and TCP, so set gossipSecret too.
 extraSeeds: []
 
+# Whether the pods use the network of their nodes, for members outside Kubernetes that cannot reach pod IPs. Default: false. It allows
+# one member per node and needs the pod security level "privileged". Network policies do not apply, so set gossipSecret and tokenSecret.
+hostNetwork: false
+
 # Additional host names that HTTP clients may use, such as that of an Ingress. Default: none. The names of the chart's Services and
 # of the pod are always allowed. Other names are rejected with status 403, which prevents DNS rebinding.
 extraAllowedHosts: []

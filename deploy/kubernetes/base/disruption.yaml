@@ -7,6 +7,8 @@ metadata:
   name: gossip
 spec:
   maxUnavailable: 1
+  # The pods of the Helm chart have the same name label, and a pod that two budgets select cannot be evicted.
   selector:
     matchLabels:
       app.kubernetes.io/name: gossip
+    matchExpressions: [{key: helm.sh/chart, operator: DoesNotExist}]

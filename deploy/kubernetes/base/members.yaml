@@ -29,6 +29,7 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: gossip
+            matchExpressions: [{key: helm.sh/chart, operator: DoesNotExist}]
       containers:
         # Renamed in the output: see container-name/kustomization.yaml.
         - name: gossip
@@ -84,7 +85,8 @@ spec:
               port: http
             periodSeconds: 1
             timeoutSeconds: 3
-            failureThreshold: 60
+            # On a full node, a member gets only the CPU that it requests, and then needs over a minute.
+            failureThreshold: 300
           livenessProbe:
             httpGet:
               path: /health/live

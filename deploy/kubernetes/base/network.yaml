@@ -9,12 +9,14 @@ spec:
   podSelector:
     matchLabels:
       app.kubernetes.io/name: gossip
+    matchExpressions: [{key: helm.sh/chart, operator: DoesNotExist}]
   policyTypes: [Ingress, Egress]
   ingress:
     - from:
         - podSelector:
             matchLabels:
               app.kubernetes.io/name: gossip
+            matchExpressions: [{key: helm.sh/chart, operator: DoesNotExist}]
       ports:
         - port: 7280
           protocol: UDP
@@ -32,6 +34,7 @@ spec:
         - podSelector:
             matchLabels:
               app.kubernetes.io/name: gossip
+            matchExpressions: [{key: helm.sh/chart, operator: DoesNotExist}]
       ports:
         - port: 7280
           protocol: UDP

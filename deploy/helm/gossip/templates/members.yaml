@@ -21,6 +21,10 @@ spec:
       automountServiceAccountToken: false
       # Service link variables would start with GOSSIP_, like the member's own settings.
       enableServiceLinks: false
+      {{- if .Values.hostNetwork }}
+      hostNetwork: true
+      dnsPolicy: ClusterFirstWithHostNet
+      {{- end }}
       {{- /* With "helm upgrade --reuse-values" from 0.3.0 or earlier, the value is missing. */}}
       {{- $stopDelay := hasKey .Values "stopDelaySeconds" | ternary .Values.stopDelaySeconds 5 | int }}
       terminationGracePeriodSeconds: {{ add $stopDelay 25 }}
@@ -117,7 +121,8 @@ spec:
               port: http
             periodSeconds: 1
             timeoutSeconds: 3
-            failureThreshold: 60
+            # On a full node, a member gets only the CPU that it requests, and then needs over a minute.
+            failureThreshold: 300
           livenessProbe:
             httpGet:
               path: /health/live

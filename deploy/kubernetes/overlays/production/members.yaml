@@ -10,9 +10,12 @@ spec:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: DoNotSchedule
+          # Otherwise, a tainted node counts as empty, and no other node gets a second member.
+          nodeTaintsPolicy: Honor
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: gossip
+            matchExpressions: [{key: helm.sh/chart, operator: DoesNotExist}]
       containers:
         - name: gossip
           env:
