@@ -197,9 +197,9 @@ jobs:
             build: -DskipTests package
             command: .ci/small-datagrams
             minutes: 30
-          - name: kubernetes
-            command: .ci/kubernetes
-            minutes: 30
+          - name: containers
+            command: .ci/containers
+            minutes: 45
           - name: alerts
             command: .ci/alerts
             minutes: 10
@@ -237,10 +237,11 @@ jobs:
           # .ci/discovery runs in a user namespace, where root has no special access to the runner's home directory.
           chmod o+x "$HOME"
 
-      - name: Install micromamba, with which .ci/kubernetes installs its tools
-        if: matrix.name == 'kubernetes'
+      - name: Install podman, and micromamba, with which .ci/containers installs Kubernetes
+        if: matrix.name == 'containers'
         timeout-minutes: 5
         run: |
+          sudo apt-get -qq -y install --no-install-recommends podman runc netavark aardvark-dns iptables debootstrap debian-archive-keyring
           "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
           echo "$RUNNER_TEMP/micromamba/bin" >>"$GITHUB_PATH"
 

@@ -1,75 +1,29 @@
-#!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash
 #
-# Tests the manifests and the Helm chart against a real Kubernetes API server: installation, an upgrade from each release and a
-# rollback, with client-side and server-side apply, in namespaces that enforce the "restricted" pod security level.
-#
-# The script starts etcd and kube-apiserver on the loopback and uses its own kubeconfig. There is no kubelet, so pods are admitted
-# but do not run, and network policies are evaluated here instead of being enforced.
-#
-# It needs etcd, kube-apiserver, kubectl, Helm 4, jq and openssl. If one is missing, micromamba installs them in target/kubernetes.
-# The short form is ChartTest and ManifestsTest in the module "distribution".
-#
-#   KUBERNETES_TEST_PORT=21700   the first of three free TCP ports
-set -euo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")/.."
+# The part "kubernetes" of .ci/containers. Nodes and volumes are only API objects, so pods are admitted and scheduled but do not
+# run, and network policies are evaluated here instead of being enforced.
 
-readonly PORT=${KUBERNETES_TEST_PORT:-21700}
-readonly TOOLS=$PWD/target/kubernetes
-readonly CURRENT=$PWD/deploy
-WORK=$(mktemp -d)
-SERVERS=()
+readonly PORT=21700 TOOLS=$CACHE/kubernetes CURRENT=$PWD/deploy
 NAMESPACE=""
 SCENARIOS=0
 
-fail() {
-  printf 'FAILED: %s\n' "$*" >&2
-  exit 1
-}
-
-clean_up() {
-  local pid
-  for pid in "${SERVERS[@]}"; do
-    kill -KILL "$pid" 2>/dev/null || true
-    wait "$pid" 2>/dev/null || true
-  done
-  rm -rf "$WORK"
-}
-
 have_tools() {
   local tool
-  for tool in etcd kube-apiserver kubectl helm jq openssl; do
+  for tool in etcd kube-{apiserver,scheduler,controller-manager} kubectl helm jq openssl; do
     command -v "$tool" >/dev/null || return 1
   done
   [[ $(helm version --short) != v[23].* ]]
 }
 
-find_or_install_tools() {
+prepare_kubernetes() {
   have_tools && return
   PATH=$TOOLS/bin:$PATH
   have_tools && return
-  command -v micromamba >/dev/null || fail "put etcd, kube-apiserver, kubectl, Helm 4, jq and openssl on the PATH, or micromamba"
+  command -v micromamba >/dev/null || fail "put etcd, the Kubernetes servers, kubectl, Helm 4, jq and openssl on the PATH, or micromamba"
   micromamba create -y -q -p "$TOOLS" -c conda-forge etcd kubernetes-server kubernetes-client 'kubernetes-helm>=4' jq openssl
   hash -r
   have_tools || fail "micromamba did not install the tools in $TOOLS"
-}
-
-# No variable of the caller may point kubectl or Helm at another cluster.
-isolate_clients() {
-  unset "${!HELM_@}" "${!ETCD_@}" KUBERNETES_SERVICE_HOST KUBERNETES_SERVICE_PORT KUBERNETES_MASTER
-  export KUBECONFIG=$WORK/kubeconfig KUBECACHEDIR=$WORK/cache KUBERC=off
-  export HELM_CACHE_HOME=$WORK/helm HELM_CONFIG_HOME=$WORK/helm HELM_DATA_HOME=$WORK/helm
-}
-
-await_log() { # PID LOG TEXT
-  local deadline=$((SECONDS + 180))
-  until grep -qs "$3" "$2"; do
-    if ! kill -0 "$1" 2>/dev/null || ((SECONDS > deadline)); then
-      tail -n 20 "$2" >&2
-      fail "a server did not start. If ports $PORT to $((PORT + 2)) are in use, set KUBERNETES_TEST_PORT"
-    fi
-    sleep 0.2
-  done
 }
 
 start_servers() {
@@ -78,30 +32,24 @@ start_servers() {
   printf '%s,admin,1,system:masters\n' "$token" >"$WORK/tokens.csv"
   openssl genrsa -out "$WORK/accounts.key" 2048 2>/dev/null
 
-  etcd --data-dir "$WORK/etcd" --unsafe-no-fsync --listen-client-urls "$etcd" --advertise-client-urls "$etcd" \
-    --listen-peer-urls "$etcd_peer" --initial-advertise-peer-urls "$etcd_peer" --initial-cluster "default=$etcd_peer" \
-    >"$WORK/etcd.log" 2>&1 &
-  SERVERS+=($!)
-  await_log $! "$WORK/etcd.log" 'ready to serve client requests'
+  launch etcd local etcd --data-dir "$WORK/etcd" --unsafe-no-fsync --listen-client-urls "$etcd" --advertise-client-urls "$etcd" \
+    --listen-peer-urls "$etcd_peer" --initial-advertise-peer-urls "$etcd_peer" --initial-cluster "default=$etcd_peer"
+  await etcd 'ready to serve client requests'
 
-  kube-apiserver --etcd-servers "$etcd" --bind-address 127.0.0.1 --advertise-address 127.0.0.1 --secure-port "$PORT" \
+  launch api local kube-apiserver --etcd-servers "$etcd" --bind-address 127.0.0.1 --advertise-address 127.0.0.1 --secure-port "$PORT" \
     --endpoint-reconciler-type none --cert-dir "$WORK/certs" --token-auth-file "$WORK/tokens.csv" --authorization-mode RBAC \
     --service-account-key-file "$WORK/accounts.key" --service-account-signing-key-file "$WORK/accounts.key" \
-    --service-account-issuer "$api" --service-cluster-ip-range 10.96.0.0/16 >"$WORK/api.log" 2>&1 &
-  SERVERS+=($!)
-  await_log $! "$WORK/api.log" 'Serving securely'
+    --service-account-issuer "$api" --service-cluster-ip-range 10.96.0.0/16 --disable-admission-plugins TaintNodesByCondition
+  await api 'Serving securely'
 
+  export KUBECONFIG=$WORK/kubeconfig
   {
     kubectl config set-cluster test --server "$api" --certificate-authority "$WORK/certs/apiserver.crt"
     kubectl config set-credentials test --token "$token"
     kubectl config set-context test --cluster test --user test
     kubectl config use-context test
   } >/dev/null
-  local deadline=$((SECONDS + 180))
-  until kubectl get --raw /readyz >/dev/null 2>&1; do
-    ((SECONDS < deadline)) || fail "the API server did not become ready: $(tail -n 20 "$WORK/api.log")"
-    sleep 0.5
-  done
+  eventually "the API server did not become ready" silently kubectl get --raw /readyz
   printf '%s, Helm %s\n' "$(kube-apiserver --version)" "$(helm version --short)"
 }
 
@@ -218,32 +166,35 @@ test_notes() {
   printf 'the notes of the chart\n'
   expect_notes '*Set tokenSecret*neither encrypted*networkPolicy is off*' networkPolicy.enabled=false
   expect_notes '*neither encrypted*extraSeeds opens*' 'extraSeeds={192.0.2.7:7280}'
+  expect_notes '*neither encrypted*hostNetwork bypasses*' hostNetwork=true
   expect_notes '*/members' networkPolicy.enabled=false,gossipSecret=s,tokenSecret=t
   expect_notes '*/members' 'networkPolicy.enabled=false,env.GOSSIP_SECRET_FILE=/s,extraArgs={--write-token-file=/t}'
   expect_notes '*accept unencrypted*' networkPolicy.enabled=false,gossipSecret=s,env.GOSSIP_PLAIN=accept
 }
 
-trap clean_up EXIT
-trap 'exit 130' INT
-trap 'exit 143' TERM
-
-isolate_clients
-find_or_install_tools
-start_servers
-test_installation
-test_notes
-mapfile -t releases < <(.ci/baseline --list)
-for release in "${releases[@]}"; do
-  read -r version commit <<<"$release"
-  mkdir "$WORK/$version"
-  git archive "$commit" deploy | tar -xf - -C "$WORK/$version"
-  for mode in --server-side=false --server-side=true; do
-    test_manifests "$version" base "$mode"
-    test_manifests "$version" overlays/production "$mode"
-    test_chart "$version" "$mode" --reuse-values
-    test_chart "$version" "$mode" --reset-then-reuse-values
+test_upgrades() {
+  local releases release version commit mode
+  mapfile -t releases < <(.ci/baseline --list)
+  for release in "${releases[@]}"; do
+    read -r version commit <<<"$release"
+    mkdir "$WORK/$version"
+    git archive "$commit" deploy | tar -xf - -C "$WORK/$version"
+    for mode in --server-side=false --server-side=true; do
+      test_manifests "$version" base "$mode"
+      test_manifests "$version" overlays/production "$mode"
+      test_chart "$version" "$mode" --reuse-values
+      test_chart "$version" "$mode" --reset-then-reuse-values
+    done
+    test_old_overlay "$version"
   done
-  test_old_overlay "$version"
-done
-test_damaged_installation
-printf 'passed: %s scenarios in %s s\n' "$SCENARIOS" "$SECONDS"
+}
+
+test_kubernetes() {
+  start_servers
+  test_scheduling
+  test_installation
+  test_notes
+  test_upgrades
+  test_damaged_installation
+  stop_all
+}
