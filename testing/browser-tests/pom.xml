@@ -55,6 +55,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-cli</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
       <scope>test</scope>
@@ -112,6 +117,9 @@
                     <include>io.gossip:gossip-cluster-manager</include>
                     <include>io.gossip:gossip-eventbus</include>
                     <include>io.gossip:gossip-web</include>
+                    <include>io.gossip:gossip-persistence</include>
+                    <include>io.gossip:gossip-simulator</include>
+                    <include>io.gossip:gossip-cli</include>
                   </includes>
                 </bannedDependencies>
               </rules>

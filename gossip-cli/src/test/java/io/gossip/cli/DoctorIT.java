@@ -75,8 +75,8 @@ final class DoctorIT {
         LocalNode.await("the peer is queried", () -> one.run("doctor").out().contains("no peer could be queried"));
 
         assertThat(one.run("doctor").out())
-                .contains(
-                        "failed: 401: the member at " + two.url() + " requires a bearer token. Advice: run the doctor")
+                .contains("failed: 401: the member at " + two.url()
+                        + " requires a bearer token\n  advice: run the doctor")
                 .doesNotContain("--token-file");
     }
 
@@ -90,11 +90,11 @@ final class DoctorIT {
                 new ClusterManagerStatus(problems, List.of(), 0, 0, List.of(), List.of(), 0, Map.of());
         NodeInternals.of(started).attach(ClusterManagerStatusSupplier.class, () -> status);
 
-        assertThat(one.run("doctor").out()).contains("note: the member is degraded (map_full): The maps are full");
+        assertFinds(one.run("doctor"), "problem: the maps are full");
 
         NodeInternals.of(started).health().loop().add(-60_000); // long overdue, and never beats
 
-        assertFinds(one.run("doctor"), "problem: the member is down (loop_");
+        assertFinds(one.run("doctor"), "problem: the event loop of the node");
     }
 
     @Test
@@ -178,7 +178,7 @@ final class DoctorIT {
             return access.setReserved(ReservedKeys.MESSAGES, Optional.of("{\"address\":\"" + closed + "\"}"));
         }));
         one.awaitLive("two");
-        LocalNode.await("all are known", () -> one.run("doctor").out().lines().count() == 3);
+        LocalNode.await("all are known", () -> one.run("doctor").out().lines().count() == 6);
 
         assertFinds(
                 one.run("doctor"),

@@ -70,6 +70,23 @@ final class RaftGroupCommandIT {
         return client.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
     }
 
+    private static String doctor(String at) {
+        return CommandResult.of("doctor", "--timeout", "60s", "--url", at).out();
+    }
+
+    /** {@return the URL of a proxy that lacks the route of the findings, as earlier releases do} */
+    private String withoutFindings() {
+        return "http://127.0.0.1:"
+                + await(vertx.createHttpServer()
+                                .requestHandler(request -> vertx.executeBlocking(
+                                                () -> send("GET", request.uri().replace("findings", "absent"), url))
+                                        .onSuccess(response -> request.response()
+                                                .setStatusCode(response.statusCode())
+                                                .end(response.body())))
+                                .listen(0, "127.0.0.1"))
+                        .actualPort();
+    }
+
     private static long add(GossipNode node, long amount) {
         return await(await(ConsistentData.join(node)).counter("c").addAndGet(amount));
     }
@@ -93,8 +110,17 @@ final class RaftGroupCommandIT {
         await(two.abort());
         await("it fails", () -> group("status").err().contains("no majority"));
         assertThat(group("counters").err()).contains("may be out of date", "no majority");
-        assertThat(CommandResult.of("doctor", "--url", url).out())
-                .contains("consistent data is unavailable", "no majority");
+        await("it names the live voter", () -> group("status").out().contains("live:    one\n"));
+        await("the doctor does too", () -> doctor(url).contains("(live voters: one; missing: two)"));
+        String released = withoutFindings();
+        for (String at : List.of(url, released)) {
+            assertThat(doctor(at))
+                    .contains(
+                            "one is a data member",
+                            "problem: the Raft group has no quorum",
+                            "missing: two",
+                            "'gossip group restart --url " + at + " --node one'");
+        }
         assertThat(send("GET", "/health/group", url).statusCode()).isEqualTo(503);
         assertThat(send("GET", "/health/ready", url).statusCode()).isEqualTo(200);
         String restart = "/api/v1/group/restart?node_id=one";

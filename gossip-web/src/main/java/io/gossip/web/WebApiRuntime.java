@@ -12,6 +12,7 @@ import io.gossip.web.internal.api.ConfigReloadResource;
 import io.gossip.web.internal.api.ConsistentDataResources;
 import io.gossip.web.internal.api.EventBusTopologyResource;
 import io.gossip.web.internal.api.FailureDetectorStatusResource;
+import io.gossip.web.internal.api.FindingsResource;
 import io.gossip.web.internal.api.KeyResources;
 import io.gossip.web.internal.api.LeaveResource;
 import io.gossip.web.internal.api.MapStatusResource;
@@ -161,6 +162,8 @@ final class WebApiRuntime implements LocalNodeViewListener {
         }
         new DashboardResources().addTo(resources, policy.omitted());
         health.addTo(resources);
+        new FindingsResource(vertx, service, cluster, constraints.maxDatagramBytes(), STATUS_MAX_AGE, System::nanoTime)
+                .addTo(resources);
         CachedNodeQuery<Optional<GroupStatus>> groups =
                 new CachedNodeQuery<>(service::group, STATUS_MAX_AGE, System::nanoTime);
         health.addGroupTo(resources, groups);

@@ -168,6 +168,7 @@ public final class FakeNode {
                 announcements.add(Objects.toString(Objects.requireNonNull(arguments)[0], ""));
                 yield Future.succeededFuture();
             }
+            case "singletons" -> later(List::of);
             case "bus" -> later(() -> bus);
             case "group", "clusterManagerStatus" -> later(Optional::empty);
             case "problems" -> {

@@ -72,7 +72,12 @@ public final class NodeHttpClient {
 
     /** Like {@link #get} without parameters, but returns empty if the member does not have the route. */
     public Optional<JsonNode> find(String path) {
-        HttpRequest.Builder request = request(path, Map.of(), timeout)
+        return find(path, Map.of());
+    }
+
+    /** Like {@link #find(String)}, with query parameters. */
+    public Optional<JsonNode> find(String path, Map<String, String> parameters) {
+        HttpRequest.Builder request = request(path, parameters, timeout)
                 .header("Accept", "application/json")
                 .GET();
         HttpResponse<String> response = exchange(request.build(), BodyHandlers.ofString());

@@ -1,27 +1,23 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.doctor;
 
-import io.gossip.cli.doctor.Finding.Level;
+import io.gossip.web.internal.diagnosis.Finding;
+import io.gossip.web.internal.diagnosis.Finding.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Runs the checks on the evidence and collects their findings. Missing evidence does not cause a finding. */
+/** Runs the checks of the network and the peers, which a member cannot make itself. Missing evidence does not cause a finding. */
 public final class DiagnosticCheckRunner {
     private static final List<BiConsumer<DiagnosticEvidence, DiagnosticCheckRunner>> CHECKS = List.of(
-            ExaminedNodeChecks::health,
             ExaminedNodeChecks::addressKind,
             ExaminedNodeChecks::ownAddress,
             PeerConnectivityAnalyzer::peerViews,
             PeerConnectivityAnalyzer::seedNodes,
             PeerConnectivityAnalyzer::reachability,
             PeerConnectivityAnalyzer::fragments,
-            MemberStateSignatureCheck::run,
-            ExaminedNodeChecks::duplicates,
             ClockSkewCheck::run,
-            ExaminedNodeChecks::digest,
-            ProtocolVersionCheck::run,
-            ExaminedNodeChecks::deadMembers);
+            ProtocolVersionCheck::run);
 
     private final List<Finding> findings = new ArrayList<>();
 
@@ -35,14 +31,14 @@ public final class DiagnosticCheckRunner {
     }
 
     void note(String text, String advice) {
-        findings.add(new Finding(Level.NOTE, text, advice));
+        findings.add(new Finding("network", Level.NOTE, text, advice));
     }
 
     void warning(String text, String advice) {
-        findings.add(new Finding(Level.WARNING, text, advice));
+        findings.add(new Finding("network", Level.WARNING, text, advice));
     }
 
     void problem(String text, String advice) {
-        findings.add(new Finding(Level.PROBLEM, text, advice));
+        findings.add(new Finding("network", Level.PROBLEM, text, advice));
     }
 }

@@ -3,11 +3,12 @@ package io.gossip.cli.doctor;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import java.time.Instant;
+import io.gossip.web.internal.diagnosis.Facts.DigestSize;
+import io.gossip.web.internal.diagnosis.Facts.Health;
+import io.gossip.web.internal.diagnosis.Facts.ListedMember;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The immutable data that the doctor has collected.
@@ -76,58 +77,6 @@ public record DiagnosticEvidence(
     public record ClockOffset(long aheadMillis, long uncertaintyMillis) {}
 
     /**
-     * The size of a member's digest.
-     *
-     * @param bytes the size in bytes
-     * @param limit the maximum datagram size in bytes
-     * @param partial the number of messages sent so far with a partial digest
-     */
-    public record DigestSize(int bytes, int limit, long partial) {}
-
-    /**
-     * The health of a member.
-     *
-     * @param socketState the state of its UDP socket, normally {@code open}
-     * @param socketError the socket's latest error
-     * @param ready whether it is ready
-     * @param readiness the reason that it is or is not ready
-     * @param answered whether any peer has ever responded to it
-     * @param superseded whether a live member has the same node id and a higher generation
-     * @param badClusterResponses the number of responses that rejected its cluster id
-     * @param storeError the reason that its keys cannot be persisted; empty if persistence works or is disabled
-     */
-    public record Health(
-            String socketState,
-            Optional<String> socketError,
-            boolean ready,
-            String readiness,
-            boolean answered,
-            boolean superseded,
-            long badClusterResponses,
-            Optional<String> storeError) {}
-
-    /**
-     * An entry of a member list.
-     *
-     * @param identity the member's identity
-     * @param state {@code live}, {@code dead} or {@code left}
-     * @param since when the owner of the list observed that state; empty if not reported
-     * @param http the member's advertised HTTP address
-     * @param protocolVersions the protocol versions that it supports; empty if it announces none
-     */
-    public record ListedMember(
-            NodeIdentity identity,
-            String state,
-            Optional<Instant> since,
-            Optional<String> http,
-            Optional<Set<String>> protocolVersions) {
-        /** {@return whether the member is live} */
-        public boolean isLive() {
-            return state.equals("live");
-        }
-    }
-
-    /**
      * The result of querying a peer over HTTP.
      *
      * @param member the peer
@@ -192,5 +141,20 @@ public record DiagnosticEvidence(
     /** Returns the result for an address, if it was probed. */
     Optional<ProbeResult> probe(GossipAddress address) {
         return Optional.ofNullable(probes.get(address));
+    }
+
+    /** {@return the role of the examined member, if it has one} */
+    public Optional<String> role() {
+        return members.stream()
+                .filter(member -> member.identity().equals(node.self()))
+                .findFirst()
+                .flatMap(ListedMember::role);
+    }
+
+    /** {@return the number of live members with a role} */
+    public long live(String role) {
+        return members.stream()
+                .filter(member -> member.isLive() && member.role().equals(Optional.of(role)))
+                .count();
     }
 }

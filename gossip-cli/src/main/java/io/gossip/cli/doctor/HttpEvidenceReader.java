@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gossip.cli.client.NodeHttpClient;
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.doctor.DiagnosticEvidence.ClockOffset;
-import io.gossip.cli.doctor.DiagnosticEvidence.DigestSize;
-import io.gossip.cli.doctor.DiagnosticEvidence.Health;
-import io.gossip.cli.doctor.DiagnosticEvidence.ListedMember;
 import io.gossip.cli.doctor.DiagnosticEvidence.NodeReport;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.web.internal.diagnosis.Facts.DigestSize;
+import io.gossip.web.internal.diagnosis.Facts.Health;
+import io.gossip.web.internal.diagnosis.Facts.ListedMember;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -108,6 +108,7 @@ final class HttpEvidenceReader {
     }
 
     private static ListedMember member(JsonNode member) {
+        JsonNode service = member.path("service");
         JsonNode versions = member.path("protocol_versions");
         Set<String> understood = new TreeSet<>();
         versions.forEach(version -> understood.add(version.asText()));
@@ -119,7 +120,13 @@ final class HttpEvidenceReader {
                                 Instant.ofEpochMilli(member.path("since_ms").asLong()))
                         : Optional.empty(),
                 text(member.path("http")),
-                versions.isArray() ? Optional.of(understood) : Optional.empty());
+                versions.isArray() ? Optional.of(understood) : Optional.empty(),
+                text(service.path("type"))
+                        .map(type -> type
+                                + (service.path("sharded").asBoolean()
+                                        ? "/" + service.path("shard").asText()
+                                        : "")),
+                text(member.path("role")));
     }
 
     private static Optional<String> text(JsonNode value) {

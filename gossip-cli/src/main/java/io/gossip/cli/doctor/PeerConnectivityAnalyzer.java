@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.doctor;
 
-import io.gossip.cli.doctor.DiagnosticEvidence.ListedMember;
 import io.gossip.cli.doctor.DiagnosticEvidence.PeerReport;
 import io.gossip.cli.doctor.DiagnosticEvidence.ProbeResult;
 import io.gossip.cli.doctor.DiagnosticEvidence.Tcp;
 import io.gossip.cli.doctor.DiagnosticEvidence.Udp;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.web.internal.diagnosis.Facts;
+import io.gossip.web.internal.diagnosis.Facts.ListedMember;
+import io.gossip.web.internal.diagnosis.Finding;
 import java.util.List;
 import java.util.Optional;
 
@@ -95,7 +97,7 @@ final class PeerConnectivityAnalyzer {
                 seedNode(clusterId, seedNode, probe.get(), diagnosis);
             }
         }
-        DiagnosticEvidence.Health health = evidence.node().health();
+        Facts.Health health = evidence.node().health();
         if (!health.answered() && health.badClusterResponses() > 0) {
             diagnosis.problem(
                     "a peer that this member contacted belongs to a cluster other than '" + clusterId

@@ -5,15 +5,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.gossip.cli.client.NodeHttpClient;
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.doctor.DiagnosticEvidence.ListedMember;
 import io.gossip.cli.doctor.DiagnosticEvidence.Tcp;
 import io.gossip.cli.doctor.DiagnosticEvidence.Udp;
-import io.gossip.cli.doctor.Finding.Level;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.transport.HostPort;
+import io.gossip.web.internal.diagnosis.Facts.ListedMember;
+import io.gossip.web.internal.diagnosis.Finding;
+import io.gossip.web.internal.diagnosis.Finding.Level;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -118,6 +120,7 @@ public final class PortReachabilityChecks {
         unreadable.stream()
                 .findFirst()
                 .ifPresent(why -> findings.add(new Finding(
+                        "ports_untested",
                         Level.NOTE,
                         "some ports were not tested, because the member did not list them: " + why,
                         "run the doctor again. If the member runs release 0.1.0, which does not list"
@@ -125,6 +128,7 @@ public final class PortReachabilityChecks {
         long live = evidence.members().stream().filter(ListedMember::isLive).count();
         if (live > members.size()) {
             findings.add(new Finding(
+                    "ports_untested",
                     Level.NOTE,
                     "only the ports of " + members.size() + " of " + live + " live members were tested",
                     "no action is needed. To test the ports of a particular member, point --url at it"));
@@ -145,6 +149,7 @@ public final class PortReachabilityChecks {
                 .filter(probe -> probe.udp() == Udp.SILENT || probe.udp() == Udp.REFUSED)
                 .filter(probe -> !isPeer || probe.tcp() != Tcp.CONNECTS)
                 .map(probe -> new Finding(
+                        "gossip_port",
                         Level.PROBLEM,
                         "the gossip port of " + member.identity().nodeId() + " does not respond at " + address
                                 + " (UDP)",
@@ -160,6 +165,7 @@ public final class PortReachabilityChecks {
         return result == Tcp.CONNECTS
                 ? Optional.empty()
                 : Optional.of(new Finding(
+                        port.kind().name().toLowerCase(Locale.ROOT) + "_port",
                         port.kind().level,
                         "the " + port.kind().label + " of " + port.nodeId()
                                 + (result == Tcp.REFUSED ? " refuses connections" : " does not respond") + " at "
@@ -177,7 +183,11 @@ public final class PortReachabilityChecks {
             String value = entry.path("value").asText();
             if (key.equals(ReservedKeys.MESSAGES)) {
                 messageAddress(value).forEach(address -> ports.add(new Port(nodeId, Kind.MESSAGES, address)));
-            } else if (List.of(ReservedKeys.LIFE_LINE, ReservedKeys.PEER_PORT, ReservedKeys.GROUP)
+            } else if (List.of(
+                            ReservedKeys.LIFE_LINE,
+                            ReservedKeys.PEER_PORT,
+                            ReservedKeys.GROUP,
+                            ReservedKeys.GROUP_CLIENT)
                     .contains(key)) { // each value starts with the port
                 address(host, value.split(" ", 2)[0])
                         .forEach(address -> ports.add(new Port(nodeId, Kind.PEER, address)));

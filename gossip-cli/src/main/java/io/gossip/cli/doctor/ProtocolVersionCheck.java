@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.doctor;
 
-import io.gossip.cli.doctor.DiagnosticEvidence.ListedMember;
 import io.gossip.cli.doctor.DiagnosticEvidence.PeerReport;
+import io.gossip.web.internal.diagnosis.Facts.ListedMember;
+import io.gossip.web.internal.diagnosis.Finding;
 import java.util.stream.Stream;
 
 /** Checks that all members support the examined member's protocol version, and that the peers use the same one. */

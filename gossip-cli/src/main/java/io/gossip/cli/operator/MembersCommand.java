@@ -61,9 +61,20 @@ public final class MembersCommand extends AbstractHttpApiCommand {
     }
 
     private static String table(JsonNode response) {
-        // The zone comes last, and only if there is one, so that scripts find the other columns where they were.
+        // The zone and the role come last, and only if there are any, so that scripts find the other columns where they
+        // were.
         boolean hasZones = response.path("members").findValue("zone") != null;
-        String[] headings = {"NODE", "STATE", "GENERATION", "ADDRESS", "SERVICE", "KEYS", "HTTP", hasZones ? "ZONE" : ""
+        boolean hasRoles = response.path("members").findValue("role") != null;
+        String[] headings = {
+            "NODE",
+            "STATE",
+            "GENERATION",
+            "ADDRESS",
+            "SERVICE",
+            "KEYS",
+            "HTTP",
+            hasZones ? "ZONE" : "",
+            hasRoles ? "ROLE" : ""
         };
         TextTable table = new TextTable(headings);
         for (JsonNode member : response.path("members")) {
@@ -76,7 +87,8 @@ public final class MembersCommand extends AbstractHttpApiCommand {
                     service(member.path("service")),
                     member.path("keys").asText(),
                     member.path("http").asText("-"),
-                    hasZones ? member.path("zone").asText("-") : "");
+                    hasZones ? member.path("zone").asText("-") : "",
+                    hasRoles ? member.path("role").asText("-") : "");
         }
         return table.toString();
     }

@@ -65,12 +65,19 @@ public final class RaftGroupCommand {
             show(
                     response,
                     "group:   " + text(group.path("group")) + "\nleader:  " + text(group.path("leader")) + "\nvoters:  "
-                            + voters + "\nrefused: " + text(group.path("refused")) + "\n" + zones(group)
+                            + voters + liveVoters(group) + "\nrefused: " + text(group.path("refused")) + "\n"
+                            + zones(group)
                             + warnings(group));
             if (group.hasNonNull("trouble")) {
                 throw new CommandException(text(group.path("trouble")));
             }
             return DONE;
+        }
+
+        private static String liveVoters(JsonNode group) {
+            StringJoiner live = new StringJoiner(", ").setEmptyValue("none");
+            group.path("live_voters").forEach(voter -> live.add(text(voter)));
+            return group.has("live_voters") ? "\nlive:    " + live : "";
         }
 
         private static String zones(JsonNode group) {

@@ -4,9 +4,6 @@ package io.gossip.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cli.doctor.DiagnosticEvidence.ClockOffset;
-import io.gossip.cli.doctor.DiagnosticEvidence.DigestSize;
-import io.gossip.cli.doctor.DiagnosticEvidence.Health;
-import io.gossip.cli.doctor.DiagnosticEvidence.ListedMember;
 import io.gossip.cli.doctor.DiagnosticEvidence.NodeReport;
 import io.gossip.cli.doctor.DiagnosticEvidence.PeerReport;
 import io.gossip.cli.doctor.DiagnosticEvidence.ProbeResult;
@@ -14,6 +11,12 @@ import io.gossip.cli.doctor.DiagnosticEvidence.Tcp;
 import io.gossip.cli.doctor.DiagnosticEvidence.Udp;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.web.internal.diagnosis.Diagnosis;
+import io.gossip.web.internal.diagnosis.Facts;
+import io.gossip.web.internal.diagnosis.Facts.DigestSize;
+import io.gossip.web.internal.diagnosis.Facts.Health;
+import io.gossip.web.internal.diagnosis.Facts.ListedMember;
+import io.gossip.web.internal.diagnosis.Finding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,7 +58,14 @@ final class DiagnosticCheckRunnerTest {
     }
 
     private static ListedMember listed(NodeIdentity identity, String state) {
-        return new ListedMember(identity, state, Optional.of(SINCE), Optional.of("10.0.0.1:80"), Optional.of(BOTH));
+        return new ListedMember(
+                identity,
+                state,
+                Optional.of(SINCE),
+                Optional.of("10.0.0.1:80"),
+                Optional.of(BOTH),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static ListedMember member(String name, String address, String state) {
@@ -76,9 +86,17 @@ final class DiagnosticCheckRunnerTest {
                 List.of(examinedMemberEntries));
     }
 
+    private List<Finding> findings(DiagnosticEvidence evidence) {
+        Facts facts = new Facts(
+                self, health, evidence.node().protocolVersion(), digest, evidence.members(), Map.of(), Facts.Data.NONE);
+        List<Finding> all = new ArrayList<>(
+                Diagnosis.of(List.of(), Optional.of(facts), "http://one").findings());
+        all.addAll(DiagnosticCheckRunner.of(evidence));
+        return all;
+    }
+
     private void assertFinds(Finding.Level level, String text, String advice) {
-        assertThat(DiagnosticCheckRunner.of(
-                        new DiagnosticEvidence(report(self, 0, protocol), members, peers, probes, Map.of())))
+        assertThat(findings(new DiagnosticEvidence(report(self, 0, protocol), members, peers, probes, Map.of())))
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.level()).isEqualTo(level);
@@ -89,14 +107,13 @@ final class DiagnosticCheckRunnerTest {
 
     @Test
     void findsNothingInHealthyCluster() {
-        assertThat(DiagnosticCheckRunner.of(
-                        new DiagnosticEvidence(report(self, 0, protocol), members, peers, probes, Map.of())))
+        assertThat(findings(new DiagnosticEvidence(report(self, 0, protocol), members, peers, probes, Map.of())))
                 .isEmpty();
     }
 
     @Test
     void ignoresMissingEvidence() {
-        assertThat(DiagnosticCheckRunner.of(
+        assertThat(findings(
                         new DiagnosticEvidence(report(self, 0, protocol), List.of(), List.of(), Map.of(), Map.of())))
                 .isEmpty();
     }
@@ -104,7 +121,7 @@ final class DiagnosticCheckRunnerTest {
     @Test
     void ignoresPartialDigestsWithProtocolV2() {
         digest = new DigestSize(1_100, 1_232, 40);
-        assertThat(DiagnosticCheckRunner.of(new DiagnosticEvidence(
+        assertThat(findings(new DiagnosticEvidence(
                         report(self, 0, "v2"), List.of(listed(self, "live")), List.of(), Map.of(), Map.of())))
                 .isEmpty();
     }
@@ -148,8 +165,7 @@ final class DiagnosticCheckRunnerTest {
     @Test
     void doesNotReportStoppedPeerAsBlocked() {
         probes.put(two.identity().gossipAddress(), new ProbeResult(Udp.SILENT, Tcp.SILENT));
-        assertThat(DiagnosticCheckRunner.of(
-                        new DiagnosticEvidence(report(self, 0, protocol), members, peers, probes, Map.of())))
+        assertThat(findings(new DiagnosticEvidence(report(self, 0, protocol), members, peers, probes, Map.of())))
                 .isEmpty();
     }
 
@@ -216,7 +232,14 @@ final class DiagnosticCheckRunnerTest {
     @Test
     void reportsUnsupportedProtocolVersion() {
         protocol = "v1";
-        ListedMember old = new ListedMember(two.identity(), "live", two.since(), two.http(), Optional.of(Set.of("v0")));
+        ListedMember old = new ListedMember(
+                two.identity(),
+                "live",
+                two.since(),
+                two.http(),
+                Optional.of(Set.of("v0")),
+                Optional.empty(),
+                Optional.empty());
         members.set(1, old);
         peers.clear();
         assertFinds(Finding.Level.PROBLEM, "protocol v1, which two cannot read", "--protocol");
@@ -276,11 +299,14 @@ final class DiagnosticCheckRunnerTest {
     @Test
     void notesDeadMembers() {
         members.add(member("three", "10.0.0.3:7000", "dead"));
-        assertFinds(Finding.Level.NOTE, "three has been dead since 2026-11-21T12:00:07Z", "gossip remove NODE");
+        assertFinds(
+                Finding.Level.NOTE,
+                "three has been dead since 2026-11-21T12:00:07Z",
+                "gossip remove three --url http://one");
         for (int i = 0; i < 6; i++) {
             members.add(member("more-" + i, "10.0.1." + i + ":7000", "dead"));
         }
-        assertFinds(Finding.Level.NOTE, " and 2 more", "restart the members");
+        assertFinds(Finding.Level.NOTE, " and 4 more", "restart the members");
     }
 
     @Test
@@ -290,10 +316,10 @@ final class DiagnosticCheckRunnerTest {
     }
 
     @Test
-    void warnsIfMostMembersAreDeadOrLeft() {
+    void notesThatMostMembersAreDeadOrLeft() {
         for (int i = 0; i < 10; i++) {
             members.add(member("gone-" + i, "10.0.1." + i + ":7000", "left"));
         }
-        assertFinds(Finding.Level.WARNING, "10 of 12 listed members", "gossip remove NODE");
+        assertFinds(Finding.Level.NOTE, "10 of 12 listed members", "gossip remove NODE");
     }
 }

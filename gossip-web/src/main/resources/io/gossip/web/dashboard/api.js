@@ -82,8 +82,8 @@ export const api = {
   /** One page of the locks, maps or counters, starting after a given name. */
   consistentPage: (kind, prefix, after) => json(`consistent/${kind}?${new URLSearchParams(after === undefined ? { prefix } : { prefix, after })}`),
   singletons: () => json('singletons'),
-  /** The problems of this member. */
-  problems: () => json('problems'),
+  /** The diagnosis of this member, with commands for the URL of this page. */
+  findings: () => json(`findings?${new URLSearchParams({ url: BASE.origin + BASE.pathname.replace(/\/api\/v1\/$/, '') })}`),
   /** The cluster manager's largest maps. */
   maps: () => json('maps'),
   /** The clustered event bus, with the first thousand addresses that begin with a prefix. */

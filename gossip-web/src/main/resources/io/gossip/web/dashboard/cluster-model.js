@@ -37,6 +37,7 @@ class Member {
     this.since = null;
     this.zone = null;
     this.host = null;
+    this.role = null;
     this.http = null;
     this.service = null;
     this.keys = 0;
@@ -78,6 +79,7 @@ export class ClusterModel {
       member.since = shown.since_ms ?? null;
       member.zone = shown.zone ?? null;
       member.host = shown.host_name ?? null;
+      member.role = shown.role ?? null;
       member.http = shown.http;
       member.service = shown.service;
       member.keys = shown.keys;

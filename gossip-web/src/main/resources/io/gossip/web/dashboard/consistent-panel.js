@@ -8,7 +8,6 @@ import { nameOf, withNames } from './names.js';
 
 const PERIOD_MILLIS = 2_000;
 const IDLE_PERIOD_MILLIS = 5_000; // while this member does not use consistent data
-const ALMOST_FULL = 0.8; // as in the alert GossipConsistentDataAlmostFull
 const SILENT_MILLIS = 2_000;
 
 /** The heading, the class and the text of each column after the name. */
@@ -26,7 +25,6 @@ const COLUMNS = {
 };
 
 export class ConsistentPanel {
-  #report;
   #group = { takes_part: false };
   #announcedVoters = [];
   #cursors = []; // one for each page before the current one
@@ -34,9 +32,7 @@ export class ConsistentPanel {
   #latestRequest = 0;
   #shown = new Map();
 
-  /** @param {(findings: import('./problem-list.js').Finding[]) => void} report */
-  constructor(report) {
-    this.#report = report;
+  constructor() {
     const rewind = () => this.#turnTo([]);
     let prefix = byId('consistent-prefix').value;
     const search = () => {
@@ -74,7 +70,6 @@ export class ConsistentPanel {
     const [response] = this.#group.voters?.length ? await Promise.all([api.consistent().catch(ignore), this.#loadPage()]) : [];
     const summary = response?.takes_part ? response : undefined;
     this.#drawSummary(summary);
-    this.#report(findings(this.#group, summary));
   }
 
   #turnTo(cursors) {
@@ -154,25 +149,17 @@ function progress({ votes, lag, silence_ms: silence }) {
   return `${votes ? 'voter' : 'learner'}, ${behind}${silence < SILENT_MILLIS ? '' : `, silent for ${duration(silence)}`}`;
 }
 
-function findings({ trouble }, summary) {
-  const found = trouble ? [{ kind: 'group_unavailable', message: `Locks, counters and consistent maps are unavailable: ${trouble}` }] : [];
-  if (summary && summary.bytes > ALMOST_FULL * summary.limit_bytes) {
-    const remedy = 'At the limit, writes that add data fail. Remove entries, or raise max-consistent-bytes on every member';
-    found.push({ kind: 'consistent_full', message: `The consistent maps and counters hold ${usage(summary)}. ${remedy}` });
-  }
-  return found;
-}
-
-function ownGroup({ group, leader, voters, voter_zones: zones, refused, trouble }) {
-  const names = voters.map((voter) => nameOf(voter) + (Object.hasOwn(zones, voter) ? ` (${zones[voter]})` : '')).sort();
-  const state = trouble ? `Consistent data is unavailable: ${trouble}.` : `Consistent data is available. Leader: ${leader}.`;
+function ownGroup({ group, leader, voters, live_voters: live, voter_zones: zones, durable, refused, trouble }) {
+  const about = (voter) => [Object.hasOwn(zones, voter) && zones[voter], live.includes(voter) ? trouble && 'live' : 'missing'].filter(Boolean).join(', ');
+  const names = voters.map((voter) => nameOf(voter) + (about(voter) && ` (${about(voter)})`)).sort();
+  const state = trouble ? 'Consistent data is unavailable; the top of the page says why.' : `Consistent data is available, ${durable ? 'and durable' : 'but not durable'}. Leader: ${leader}.`;
   const details = group ? ` Group ${group}, voters: ${names.join(', ') || 'none'}.` : '';
   return `${state}${details} ${plural(refused, 'operation')} rejected at this member.`;
 }
 
 function announcedGroup(voters) {
   const groups = new Set(voters.map((voter) => voter.group)).size;
-  if (groups > 1) return `${groups} Raft groups exist, so all operations are rejected. Restart one of them.`;
+  if (groups > 1) return `${groups} Raft groups exist.`;
   const leader = voters.find((voter) => voter.leads);
   const names = voters.map((voter) => voter.node_id).join(', ');
   return `The voters are ${names}; ${leader ? `the leader is ${leader.node_id}` : 'there is no leader'}. Their dashboards list the locks, maps and counters.`;

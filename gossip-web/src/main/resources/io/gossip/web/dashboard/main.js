@@ -111,9 +111,9 @@ function onPublication(type, body) {
 /** Starts the panels that poll. They wait for the first list of members, which has the names that they show. */
 function startPolling() {
   polling = true;
-  const consistent = new ConsistentPanel(problems.reporter());
+  const consistent = new ConsistentPanel();
   new BusPanel((voters) => consistent.setAnnouncedVoters(voters));
-  new SingletonsPanel(problems.reporter());
+  new SingletonsPanel();
   new MapsPanel();
 }
 
@@ -139,6 +139,7 @@ async function load() {
     model.setMembers(await api.members());
     learnNames(model.members.values());
     log.refresh();
+    problems.draw();
     if (!polling) startPolling();
     firstSequence ??= model.sequence;
     for (const [type, body] of waiting) model.apply(type, body);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The size of the cluster manager's eventually consistent maps. Hidden without a cluster manager. */
+/** The size of the cluster manager's eventually consistent maps. Hidden without a cluster manager, and at a lite member. */
 
 import { ApiError, api } from './api.js';
 import { byId, el, setAttribute, setName, setText } from './dom.js';
@@ -33,8 +33,8 @@ export class MapsPanel {
   }
 
   #draw(status) {
-    byId('maps').hidden = byId('maps-link').hidden = !status.cluster_manager;
-    if (!status.cluster_manager) return;
+    byId('maps').hidden = byId('maps-link').hidden = !status.limit_bytes;
+    if (!status.limit_bytes) return;
     const { maps, more, entries, bytes } = status;
     this.#limitBytes = status.limit_bytes;
     const listed = more ? `largest ${plural(maps.length, 'map')} shown` : plural(maps.length, 'map');

@@ -79,7 +79,7 @@ export class MembersPanel {
 
   #isFoundBy(member, text) {
     const { node_id: nodeId, gossip_advertise_addr: address } = member.id;
-    return `${nodeId} ${nameOf(nodeId)} ${member.host ?? ''} ${address} ${member.zone ?? ''} ${serviceText(member.service)}`.toLowerCase().includes(text);
+    return `${nodeId} ${nameOf(nodeId)} ${member.host ?? ''} ${address} ${member.zone ?? ''} ${member.role ?? ''} ${serviceText(member.service)}`.toLowerCase().includes(text);
   }
 
   #order(members) {
@@ -136,11 +136,11 @@ export class MembersPanel {
     setAttribute(choose, 'aria-current', byId('key-member').value === id.node_id ? 'true' : null);
     setAttribute(choose, 'title', `Show the keys of ${id.node_id}, generation ${id.generation_id}`);
     const generation = this.#repeated.has(id.node_id) ? ` · generation ${id.generation_id}` : '';
-    const zone = member.zone ? `${member.zone} · ` : ''; // first, because a narrow cell cuts off the end
+    const tags = [member.role, member.zone].map((tag) => (tag ? `${tag} · ` : '')).join(''); // first, because a narrow cell cuts off the end
     // A generated node id contains the address, and commands need it.
     const host = member.host && member.host !== id.node_id ? `${member.host} · ` : '';
     const place = shownName === id.node_id ? host + id.gossip_advertise_addr : id.node_id;
-    setText(address, zone + place + generation + (self ? ' · this member' : ''));
+    setText(address, tags + place + generation + (self ? ' · this member' : ''));
     setAttribute(page, 'href', self ? null : pageOf(member.http));
     setAttribute(page, 'aria-label', `dashboard of ${shownName}`);
     page.hidden = !page.hasAttribute('href');

@@ -20,7 +20,8 @@ export class OverviewPanel {
     const totals = this.#model.totals();
     const listed = this.#model.members.size;
     setText(byId('live-count'), count(totals.live));
-    setText(byId('live-note'), `of ${plural(listed, 'member')} listed`);
+    const live = (role) => [...this.#model.members.values()].filter((member) => member.state === 'live' && member.role === role).length;
+    setText(byId('live-note'), live('lite') ? `${count(live('data'))} data, ${count(live('lite'))} lite` : `of ${plural(listed, 'member')} listed`);
     setText(byId('dead-count'), count(totals.dead));
     setText(byId('left-count'), count(totals.left));
     for (const state of ['live', 'dead', 'left']) setAttribute(byId(`${state}-tile`), 'data-tone', totals[state] ? state : '');

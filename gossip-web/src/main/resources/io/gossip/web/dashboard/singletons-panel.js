@@ -3,12 +3,11 @@
 
 import { ApiError, api } from './api.js';
 import { byId, el, setAttribute, setName, setText } from './dom.js';
-import { count, plural, shorten } from './format.js';
+import { count, plural } from './format.js';
 import { nameOf } from './names.js';
 import { VirtualTable } from './virtual-table.js';
 
 const PERIOD_MILLIS = 2_000;
-const MAX_NAMED = 3; // on the top line
 
 export class SingletonsPanel {
   #table = new VirtualTable(byId('singletons-view'), {
@@ -16,11 +15,8 @@ export class SingletonsPanel {
     create: () => el('tr', {}, el('td', { class: 'c-what mono' }), el('td', { class: 'c-number' }), el('td', { class: 'mono' })),
     update: updateRow,
   });
-  #report;
 
-  /** @param {(findings: import('./problem-list.js').Finding[]) => void} report */
-  constructor(report) {
-    this.#report = report;
+  constructor() {
     this.#follow();
   }
 
@@ -39,19 +35,7 @@ export class SingletonsPanel {
     const running = singletons.filter(({ owner }) => owner !== null).length;
     setText(byId('singletons-tally'), `${plural(singletons.length, 'singleton')}, ${count(running)} running`);
     this.#table.show(singletons);
-    const stopped = singletons.filter(({ owner }) => owner === null);
-    const findings = stopped.slice(0, MAX_NAMED).map(finding);
-    if (stopped.length > MAX_NAMED) findings.push({ kind: 'singletons', message: `Singletons lists ${count(stopped.length - MAX_NAMED)} more that run nowhere` });
-    this.#report(findings);
   }
-}
-
-function finding({ name, candidates, failed }) {
-  const some = (nodeIds) => nodeIds.slice(0, MAX_NAMED).map(nameOf).join(', ') + (nodeIds.length > MAX_NAMED ? ' and others' : '');
-  const remedy = failed.length
-    ? `It has failed at ${some(failed)}. Look for the cause in the log there`
-    : `Check that consistent data is available, and look in the log of ${some(candidates)} for a start that does not finish`;
-  return { kind: `singleton ${name}`, message: `The singleton “${shorten(name, 80)}” runs nowhere. ${remedy}` };
 }
 
 function updateRow(row, { name, owner, token, candidates, failed }) {

@@ -119,9 +119,40 @@ class ApplicationsIT {
 
         await(Future.all(members.get(1).node().abort(), members.get(2).node().abort()));
 
-        awaitOnFirstScreen("lost-quorum", "has no quorum", "gossip group restart");
+        browser.awaitText("#problems", "live voters: shop-0; missing: ");
+        browser.awaitText("#problems li", "effect: the singleton 'reports' runs nowhere");
+        awaitOnFirstScreen(
+                "lost-quorum",
+                "has no quorum",
+                "gossip group restart --url " + browser.run("return location.origin") + " --node "
+                        + first.node().self().nodeId());
+        Doctor.awaitAgreement(browser);
+        browser.awaitText("#group-state", "shop-0 (live), shop-1 (missing), shop-2 (missing)");
+        browser.resize(375, 740);
+        browser.screenshot("lost-quorum-phone");
+        assertThat(browser.run("return document.documentElement.scrollWidth <= 375"))
+                .isEqualTo(true);
         browser.awaitText("#consistent-tally", "as shop-0 last knew them");
         assertThat(browser.text("#consistent-rows")).contains("invoices/2026-12");
+    }
+
+    @Test
+    void namesRolesAndEscapesControlCharacters() {
+        Member data = startConsistent();
+        Member lite = applications.start(
+                options -> options.setExpectedMembers(1).setLiteMember(true).setNodeId("worker"), data);
+        await(lite.data().lock("door" + (char) 0x202e + "cba", TIMEOUT));
+
+        lite.openDashboard(browser);
+
+        browser.awaitText("#live-note", "1 data, 1 lite");
+        browser.awaitText("#member-view", "lite · ");
+        browser.awaitText("#group-state", "not durable");
+        browser.awaitText("#consistent-rows", "door\\u202ecba");
+        browser.awaitText("#verdict", "no problems");
+        browser.screenshot("lite");
+        assertThat(browser.find("#maps").isDisplayed()).isFalse();
+        assertThat(Doctor.run(browser)).startsWith("worker is a lite member (live: 1 data, 1 lite)\n");
     }
 
     @Test
@@ -135,6 +166,7 @@ class ApplicationsIT {
         one.openDashboard(browser);
 
         awaitOnFirstScreen("two-groups", "the cluster has two groups", "gossip group restart");
+        Doctor.awaitAgreement(browser);
     }
 
     @Test
@@ -164,6 +196,7 @@ class ApplicationsIT {
 
         fill(sessions);
         awaitOnFirstScreen("full-map", "writes that add data fail", "raise max-map-bytes");
+        Doctor.awaitAgreement(browser);
     }
 
     private static void fill(AsyncMap<String, String> map) {
@@ -189,12 +222,13 @@ class ApplicationsIT {
         alone.openDashboard(browser);
 
         awaitOnFirstScreen(
-                "singleton", "“<i>reports</i>” runs nowhere", "failed at shop-0. Look for the cause in the log");
+                "singleton", "'<i>reports</i>' runs nowhere", "failed at shop-0. Look for the cause in the log");
         awaitOnFirstScreen("full-consistent-map", "consistent maps and counters hold", "raise max-consistent-bytes");
+        Doctor.awaitAgreement(browser);
 
         await(alone.vertx().undeploy(singleton));
         await(alone.data().map("orders").clear());
-        browser.awaitNoText("#problems", "Cluster: ");
+        browser.awaitText("#verdict", "no problems");
     }
 
     @Test

@@ -53,8 +53,8 @@ class MapsPanelIT {
             assertThat(browser.text("#maps-usage")).isEqualTo("48.0 MiB of 64.0 MiB (75.0 %)");
             assertThat(browser.text("#maps-lagging")).isEqualTo("<i>shop-3</i>");
             assertThat(browser.text("#maps-facts")).contains("shop-4", "17", "write 2");
-            browser.awaitText("#problems", "Down: ");
-            assertThat(browser.text("#problems")).contains("Down: The transfer", "Degraded: <i>shop-3</i>");
+            browser.awaitText("#problems", "problem: ");
+            assertThat(browser.text("#problems")).contains("problem: the transfer", "warning: <i>shop-3</i>");
             assertThat(browser.run("return document.querySelectorAll(':is(#maps, #problems) :is(img, i)').length"))
                     .isEqualTo(0L);
             assertThat(browser.accessibilityViolations()).isEmpty();
@@ -64,7 +64,7 @@ class MapsPanelIT {
             NodeInternals.of(cluster.member(0).server().node()).attach(ClusterManagerStatusSupplier.class, () -> EMPTY);
 
             browser.awaitNoText("#maps-view", MARKUP);
-            browser.awaitNoText("#problems", "Down: ");
+            browser.awaitNoText("#problems", "problem: ");
             assertThat(browser.text("#problems")).isEmpty();
             assertThat(browser.find("#maps-empty").isDisplayed()).isTrue();
             assertThat(browser.consoleErrors()).isEmpty();

@@ -6,6 +6,8 @@ import io.gossip.core.event.MemberState;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.web.internal.diagnosis.Facts.ListedMember;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.MemberFragmentCache;
@@ -16,7 +18,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /**
  * Renders the bodies of {@code GET /api/v1/members} and {@code GET /api/v1/members/{nodeId}}. The list is built from
@@ -76,23 +78,48 @@ final class MemberSummaryRenderer {
         JsonObject json = member.summary().toJson();
         member.since().ifPresent(since -> json.put("since_ms", since.toEpochMilli()));
         member.zone().ifPresent(zone -> json.put("zone", zone));
-        if (member.isLite()) {
-            json.put("lite", true);
-        }
+
         HostNames.of(member).ifPresent(host -> json.put("host_name", host));
-        Optional<String> http =
-                member.value(ReservedKeys.HTTP).flatMap(HttpAddress::parse).map(HttpAddress::toString);
-        return json.put("http", http.orElse(null))
-                .put("protocol_versions", protocolVersions(member.value(ReservedKeys.PROTOCOL)));
+        role(member).ifPresent(role -> json.put("role", role));
+        return json.put("http", http(member).orElse(null))
+                .put(
+                        "protocol_versions",
+                        protocolVersions(member).map(JsonArray::new).orElse(null));
+    }
+
+    /** {@return the same values for the rules of the diagnosis} */
+    static ListedMember listed(MemberPicture member) {
+        return new ListedMember(
+                member.identity(),
+                JsonFieldCodec.enumName(member.state()),
+                member.since(),
+                http(member),
+                protocolVersions(member).map(Set::copyOf),
+                member.service()
+                        .map(service -> service.type()
+                                + (service.sharded() ? "/" + Long.toUnsignedString(service.shard()) : "")),
+                role(member));
+    }
+
+    private static Optional<String> role(MemberPicture member) {
+        if (member.isLite()) {
+            return Optional.of("lite");
+        }
+        return member.value(ReservedKeys.BUS)
+                .or(() -> member.value(ReservedKeys.GROUP))
+                .map(announced -> "data");
+    }
+
+    private static Optional<String> http(MemberPicture member) {
+        return member.value(ReservedKeys.HTTP).flatMap(HttpAddress::parse).map(HttpAddress::toString);
     }
 
     // The value is untrusted, and newer members may list versions that this one does not know.
-    private static @Nullable JsonArray protocolVersions(Optional<String> announced) {
-        return announced
+    private static Optional<List<String>> protocolVersions(MemberPicture member) {
+        return member.value(ReservedKeys.PROTOCOL)
                 .filter(text -> text.matches("[0-9]{1,3}(,[0-9]{1,3}){0,9}"))
-                .map(text -> new JsonArray(Arrays.stream(text.split(",", -1))
+                .map(text -> Arrays.stream(text.split(",", -1))
                         .map(number -> "v" + number)
-                        .toList()))
-                .orElse(null);
+                        .toList());
     }
 }

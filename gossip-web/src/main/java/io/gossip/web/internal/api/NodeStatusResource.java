@@ -50,7 +50,6 @@ public final class NodeStatusResource {
 
     private JsonObject render(NodeStatus status) {
         EngineStats stats = status.stats();
-        EngineStats.Traffic rejections = stats.received().get(EngineStats.DatagramType.BAD_CLUSTER);
         TransportHealth transport = status.transport();
         StoreHealth store = status.store();
         return NodeStatusJsonWriter.header(status)
@@ -78,8 +77,13 @@ public final class NodeStatusResource {
                                 .put("partial", stats.digestsPartial()))
                 .put("rounds", stats.rounds())
                 .put("bad_clusters", stats.badClusters())
-                .put("bad_cluster_answers", rejections == null ? 0 : rejections.datagrams())
+                .put("bad_cluster_answers", badClusterResponses(stats))
                 .put("answered", stats.answered())
                 .put("superseded", stats.superseded());
+    }
+
+    static long badClusterResponses(EngineStats stats) {
+        EngineStats.Traffic rejections = stats.received().get(EngineStats.DatagramType.BAD_CLUSTER);
+        return rejections == null ? 0 : rejections.datagrams();
     }
 }

@@ -7,6 +7,7 @@ import io.gossip.eventbus.MemberPicture;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
 import io.gossip.web.internal.cluster.LocalNodeViewTracker;
+import io.gossip.web.internal.diagnosis.Facts;
 import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpProblemException;
@@ -17,6 +18,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -54,12 +56,17 @@ public final class RaftGroupResources {
                 .put("group", status.group())
                 .put("leader", status.leader())
                 .put("voters", new JsonArray(status.voters()))
+                .put("live_voters", new JsonArray(liveVoters(status)))
                 .put("voter_zones", voterZones(status))
                 .put("votes", status.isVoter())
                 .put("split", status.isSplit())
                 .put("refused", status.refused())
                 .put("trouble", status.trouble())
                 .put("warnings", new JsonArray(status.warnings()));
+    }
+
+    private List<String> liveVoters(GroupStatus status) {
+        return Facts.liveVoters(status, cluster.current().liveMembers().stream().map(MemberPicture::identity));
     }
 
     private JsonObject voterZones(GroupStatus status) {

@@ -252,6 +252,7 @@ class AdminServerIT {
                         "/metrics",
                         "/api/v1/members",
                         "/api/v1/problems",
+                        "/api/v1/findings",
                         "/api/v1/consistent",
                         "/api/v1/consistent/locks",
                         "/api/v1/consistent/maps",

@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.eventbus.BusPicture.Voter;
+import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.group.SingletonStatus;
+import io.gossip.web.internal.diagnosis.Facts.ListedMember;
+import io.gossip.web.internal.diagnosis.Facts.Usage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests the rules about shared data, at a worker in a cluster of three data members and 97 lite ones. */
+class DiagnosisTest {
+    private static final String NO_QUORUM = "no quorum. Run 'gossip group restart --url URL --node ID'";
+
+    private final List<ListedMember> members =
+            IntStream.range(0, 100).mapToObj(i -> member(i, "live")).collect(Collectors.toCollection(ArrayList::new));
+    private final List<SingletonStatus> singletons = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
+
+    private static ListedMember member(int i, String state) {
+        return new ListedMember(
+                new NodeIdentity("m" + i, 1, GossipAddress.parse("10.0.0." + i + ":7280")),
+                state,
+                Optional.empty(),
+                Optional.of("10.0.0." + i + ":7380"),
+                Optional.empty(),
+                Optional.of(i < 3 ? "shop" : "jobs"),
+                Optional.of(i < 3 ? "data" : "lite"));
+    }
+
+    private List<Finding> findings(Facts.Data data) {
+        Facts facts = new Facts(
+                members.get(99).identity(),
+                new Facts.Health("open", Optional.empty(), true, "", true, false, 0, Optional.empty()),
+                "v2",
+                new Facts.DigestSize(0, 65_507, 0),
+                members,
+                Map.of(),
+                data);
+        return Diagnosis.of(problems, Optional.of(facts), "http://worker").findings();
+    }
+
+    private List<Finding> withTrouble(boolean isSplit) {
+        GroupStatus group = new GroupStatus("g", null, List.of("m0", "m1", "m2"), false, isSplit, 0, NO_QUORUM);
+        return findings(new Facts.Data(Optional.of(group), List.of(), singletons, Usage.NONE, Usage.NONE, 0));
+    }
+
+    @Test
+    void groupsTheConsequencesOfALostQuorumAndAddressesTheRestartToALiveVoter() {
+        members.set(0, member(0, "left"));
+        members.set(1, member(1, "left"));
+        problems.add(new Problem(Kind.GROUP_UNAVAILABLE, NO_QUORUM));
+        Stream.of("a", "b", "c")
+                .forEach(name -> singletons.add(new SingletonStatus(name, null, 0, List.of("m2"), List.of())));
+
+        assertThat(withTrouble(false)).singleElement().satisfies(finding -> {
+            assertThat(finding.text()).isEqualTo("no quorum (live voters: m2; missing: m0, m1)");
+            assertThat(finding.advice()).isEqualTo("run 'gossip group restart --url 10.0.0.2:7380 --node m2'");
+            assertThat(finding.consequences()).hasSize(4).contains("the singleton 'c' runs nowhere");
+        });
+    }
+
+    @Test
+    void leavesTheChoiceOfTheSurvivingDataToTheOperator() {
+        for (boolean isSplit : List.of(true, false)) {
+            assertThat(withTrouble(isSplit).get(0).advice())
+                    .containsSubsequence("--node ID", "For example", "--node m0", "a voter of g");
+        }
+    }
+
+    @Test
+    void putsNothingIntoACommandThatAShellWouldInterpret() {
+        assertThat(List.of("a;b", "$(b)", "`b`", "a'b", "a\"b", "a\nb", "--allow-empty", ""))
+                .allSatisfy(name -> assertThat(Commands.restart(name, name)).isEqualTo(Commands.RESTART));
+        assertThat(Commands.at("http://[::1]:80", "'gossip doctor'"))
+                .isEqualTo("'gossip doctor --url \"http://[::1]:80\"'");
+    }
+
+    @Test
+    void staysShortWithAHundredMembers() {
+        for (int i = 0; i < 99; i++) {
+            problems.add(new Problem(Kind.CLOCK_SKEW, "The clock of m" + i + " differs. Synchronize it"));
+            members.set(i, member(i, "dead"));
+        }
+
+        assertThat(findings(Facts.Data.NONE))
+                .extracting(Finding::text)
+                .hasSize(7)
+                .contains("96 more findings are like the previous one", "no live member provides shop")
+                .allMatch(text -> text.length() < 100);
+    }
+
+    @Test
+    void warnsAboveFourFifthsOfALimit() {
+        Usage below = new Usage(80, 100);
+        Usage above = new Usage(81, 100);
+
+        assertThat(findings(new Facts.Data(Optional.empty(), List.of(), List.of(), below, below, 0)))
+                .isEmpty();
+        assertThat(findings(new Facts.Data(Optional.empty(), List.of(), List.of(), above, above, 1)))
+                .extracting(Finding::kind)
+                .containsExactly("state_incomplete", "maps_almost_full", "consistent_almost_full");
+    }
+
+    @Test
+    void aMemberWithoutConsistentDataReportsTwoGroups() {
+        List<Voter> voters = List.of(
+                new Voter(members.get(0).identity(), "g", true),
+                new Voter(members.get(1).identity(), "h", true));
+
+        assertThat(findings(new Facts.Data(Optional.empty(), voters, List.of(), Usage.NONE, Usage.NONE, 0)))
+                .extracting(Finding::text)
+                .containsExactly("the cluster has 2 Raft groups (live voters: m0, m1)");
+    }
+}
