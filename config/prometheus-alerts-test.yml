@@ -88,6 +88,38 @@ tests:
       - expr: *firing
         eval_time: 1h
         exp_samples: []
+  - name: GossipDiskFailed fires
+    interval: 1m
+    input_series:
+      - {series: 'gossip_consistent_disk_failed', values: 1x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipDiskFailed"}', value: 1}]
+  - name: GossipDiskFailed stays quiet
+    interval: 1m
+    input_series:
+      - {series: 'gossip_consistent_disk_failed', values: 0x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
+  - name: GossipDiskSlow fires
+    interval: 1m
+    input_series:
+      - {series: 'gossip_consistent_flush_seconds', values: 0.2x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipDiskSlow"}', value: 1}]
+  - name: GossipDiskSlow stays quiet
+    interval: 1m
+    input_series:
+      - {series: 'gossip_consistent_flush_seconds', values: 0.01x58 0.2 0.2}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
   - name: GossipVoterMissing fires
     interval: 1m
     input_series:

@@ -35,6 +35,18 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Locks, counters and consistent maps fail on {{ $labels.instance }}. Run gossip group status, and check the peer port."
+      - alert: GossipDiskFailed
+        expr: gossip_consistent_disk_failed == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use its consistent-data-dir and does not vote. Enlarge or repair the volume, keep its files, and restart the member."
+      - alert: GossipDiskSlow
+        expr: gossip_consistent_flush_seconds > 0.1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Flushes of the Raft log take more than 100 ms on {{ $labels.instance }}. Move other load off the disk, or use a faster one."
       - alert: GossipVoterMissing
         expr: max by (namespace, job, cluster) (gossip_consistent_voters) < 3 and count by (namespace, job, cluster) (gossip_consistent_voters) >= 3
         for: 10m

@@ -16,17 +16,22 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands, HTTP routes, health checks and meters for consistent data against real members. */
 @Timeout(600)
@@ -106,6 +111,8 @@ final class RaftGroupCommandIT {
         add(one, 7);
         add(one, 0); // a follower applies an entry when it receives the next one
         assertThat(group("status").out()).contains("voters:  one, two\n", "refused: 0\n");
+        assertThat(group("status").out()).contains("durable: no\n");
+        assertThat(group("backup").err()).contains("no consistent-data-dir");
 
         await(two.abort());
         await("it fails", () -> group("status").err().contains("no majority"));
@@ -165,6 +172,52 @@ final class RaftGroupCommandIT {
 
         assertThat(group("restart --node one --allow-empty").out())
                 .isEqualTo("restarted the Raft group on one, empty\n");
+    }
+
+    @Test
+    void backsUpAndRestoresOnlyWithinItsDirectory(@TempDir Path parent) throws IOException {
+        Path directory = parent.resolve("data");
+        GossipNode one = await(GossipNode.start(
+                vertx,
+                new LocalNode(vertx, "one").node.setExpectedMembers(1).setConsistentDataDir(directory.toString())));
+        await(ConsistentData.join(one));
+        serve(one);
+        awaitGroup(one);
+        add(one, 7);
+        assertThat(group("status").out()).contains("durable: yes\n").containsPattern("stored:  term \\d+, index \\d+");
+        await(
+                "it is measured",
+                () -> meters.get("gossip.consistent.durable").gauge().value() == 1);
+
+        Path backup = Path.of(group("backup").out().strip());
+        assertThat(backup).hasParent(directory);
+        add(one, 100);
+        byte[] content = Files.readAllBytes(backup);
+        Files.write(parent.resolve("backup"), content);
+        Files.write(directory.resolve("backup-short"), Arrays.copyOf(content, content.length - 1));
+        String restore = "restart --node one --from ";
+        for (String other : List.of("../backup", "backup/../../backup", "lock", "raft.log")) {
+            assertThat(group(restore + other).err()).contains("must be a file in this member's");
+        }
+        assertThat(group(restore + "backup-none").err()).contains("no such file");
+        assertThat(group(restore + "backup-short").err()).contains("Cannot restore");
+        assertThat(send("POST", "/api/v1/group/backup", "http://elsewhere.example")
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(add(one, 0)).isEqualTo(107);
+
+        assertThat(group(restore + backup.getFileName()).out())
+                .startsWith("restarted the Raft group on one, from backup-");
+        assertThat(add(one, 0)).isEqualTo(7);
+
+        try (Stream<Path> files = Files.list(directory)) {
+            Path former = files.map(Path::getFileName)
+                    .filter(name -> name.toString().startsWith("raft.log.retired"))
+                    .findAny()
+                    .orElseThrow();
+            assertThat(group(restore + former).status()).isZero();
+        }
+        assertThat(add(one, 0)).isEqualTo(107);
     }
 
     @Test

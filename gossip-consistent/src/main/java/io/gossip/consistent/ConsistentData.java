@@ -4,10 +4,12 @@ package io.gossip.consistent;
 import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.common.internal.status.ConsistentBytes;
 import io.gossip.common.internal.status.LockHealth;
+import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.common.internal.status.VoterReadiness;
 import io.gossip.common.status.ConsistentDirectory;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.RaftGroupMember;
+import io.gossip.consistent.internal.node.Backups;
 import io.gossip.consistent.internal.node.GossipRaftMemberEnvironment;
 import io.gossip.consistent.internal.node.SingletonGossipAdapter;
 import io.gossip.consistent.internal.singleton.SingletonInstance;
@@ -29,6 +31,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -89,6 +92,7 @@ public final class ConsistentData implements GroupPart {
     private final SingletonGossipAdapter singletons;
     private final SingletonDirectory singletonDirectory;
     private final ConsistentDirectory directory;
+    private final Backups backups;
     private final Duration singletonMaxBlockedTime;
 
     private ConsistentData(GossipNode node, RaftMemberSettings settings, GossipRaftMemberEnvironment environment) {
@@ -103,6 +107,7 @@ public final class ConsistentData implements GroupPart {
         this.locks = new Locks(environment, operations, callbacks, settings.leaseMillis());
         this.member = environment.member();
         this.directory = new RaftDirectory(environment, operations);
+        this.backups = new Backups(node, environment);
     }
 
     /**
@@ -188,6 +193,8 @@ public final class ConsistentData implements GroupPart {
             NodeInternals.of(node).attach(ConsistentDirectory.class, data.directory);
             NodeInternals.of(node).attach(LockHealth.class, data.locks.orphans());
             NodeInternals.of(node)
+                    .attach(StorageAdmin.class, new RaftStorageAdmin(joined.monitor(), data.backups, data.operations));
+            NodeInternals.of(node)
                     .attach(
                             ConsistentBytes.class,
                             () -> data.operations.run(
@@ -251,6 +258,30 @@ public final class ConsistentData implements GroupPart {
     /** {@return the directory that lists the held locks, the maps, the counters and the voters of the cluster} */
     public ConsistentDirectory directory() {
         return directory;
+    }
+
+    /**
+     * Writes a backup of all maps and counters, while the group keeps working. It has every write that was acknowledged
+     * before this call. Move the file to another machine: it is never deleted automatically.
+     *
+     * @return the new file in this member's {@code consistent-data-dir}. Fails with {@link IllegalStateException} if this
+     *     member has no such directory or is not a voter, if there is no quorum, or if the file cannot be written
+     */
+    public Future<Path> backup() {
+        return operations.run(backups::write);
+    }
+
+    /**
+     * Replaces all maps and counters by those of a backup, in a new group that all members join. Unlike {@link #restart}, it also
+     * replaces a group that works. Counters go back, holders lose their locks, and fencing tokens keep growing.
+     *
+     * @param file a {@linkplain #backup backup} or a retired Raft log, of this cluster or another one; not null
+     * @return completes when this member has stored the new group. Fails with {@link IllegalStateException}, and changes nothing,
+     *     if the file cannot be read, or if this member is not a voter while one is live
+     */
+    public Future<Void> restore(Path file) {
+        Objects.requireNonNull(file, "file");
+        return operations.run(() -> backups.restore(file));
     }
 
     Locks locks() {

@@ -376,6 +376,7 @@ public class GossipVerticle extends VerticleBase {
         });
         node.termination().onComplete(ended -> member.leave()); // also if the node is closed from outside
         member.setSecurity(node.connectionSecurity());
+        member.setNode(node);
         member.setService(service);
         // Publishing runs the application's interceptors, which must stay off the event loop of a cluster manager's
         // node.

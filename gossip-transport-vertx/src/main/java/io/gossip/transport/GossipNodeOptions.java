@@ -1139,7 +1139,7 @@ public class GossipNodeOptions {
 
     /**
      * Sets the directory in which this member stores locks, counters and consistent maps. If every member that can vote has
-     * one, an acknowledged operation is on the disks of a majority of the voters. It needs {@code gossip-persistence}.
+     * one, an acknowledged operation is on the disks of a majority of the voters.
      * The start fails without {@linkplain #setExpectedMembers expected members}, and with {@link QuorumRecovery#AVAILABLE}.
      *
      * @param value a directory that no other member uses, which is created if it is missing; null (the default) for none

@@ -565,7 +565,7 @@ public final class NodeOptionTable {
             .description("The directory in which this member stores locks, counters and consistent maps,"
                     + " so that they survive a restart of all members.")
             .guidance("Set it on every member that can vote, each with a directory of its own. It needs"
-                    + " `expected-members` and the dependency `gossip-persistence`, and cannot be combined with"
+                    + " `expected-members`, and cannot be combined with"
                     + " `quorum-recovery=available`.")
             .fixed();
 

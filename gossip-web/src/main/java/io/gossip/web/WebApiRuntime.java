@@ -22,6 +22,7 @@ import io.gossip.web.internal.api.NodeStatusResource;
 import io.gossip.web.internal.api.RaftGroupResources;
 import io.gossip.web.internal.api.ServiceKeyOwnersResource;
 import io.gossip.web.internal.api.SingletonsResource;
+import io.gossip.web.internal.api.StorageAccess;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
 import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
 import io.gossip.web.internal.cluster.HeartbeatSnapshot;
@@ -167,7 +168,8 @@ final class WebApiRuntime implements LocalNodeViewListener {
         CachedNodeQuery<Optional<GroupStatus>> groups =
                 new CachedNodeQuery<>(service::group, STATUS_MAX_AGE, System::nanoTime);
         health.addGroupTo(resources, groups);
-        new RaftGroupResources(service, cluster, groups).addTo(resources);
+        new RaftGroupResources(service, cluster, groups, new StorageAccess(vertx, options.getAddressPrefix()))
+                .addTo(resources);
         new ConsistentDataResources(service).addTo(resources);
         new SingletonsResource(new CachedNodeQuery<>(service::singletons, STATUS_MAX_AGE, System::nanoTime))
                 .addTo(resources);

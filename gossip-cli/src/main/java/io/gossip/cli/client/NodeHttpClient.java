@@ -61,6 +61,11 @@ public final class NodeHttpClient {
         return new NodeHttpClient(url, other, token, http);
     }
 
+    /** {@return this client with a longer timeout for responses} */
+    public NodeHttpClient withExtraTime(Duration extra) {
+        return withTimeout(timeout.plus(extra));
+    }
+
     public NodeUrl url() {
         return url;
     }

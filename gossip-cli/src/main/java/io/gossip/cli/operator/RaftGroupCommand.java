@@ -6,19 +6,24 @@ import io.gossip.cli.client.NodeHttpClient;
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.TextTable;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code gossip group}: inspects or restarts the Raft group. */
+/** {@code gossip group}: inspects, backs up or restarts the Raft group. */
 @Command(
         name = "group",
-        description = "Inspect or restart the Raft group that stores locks, counters and consistent maps.",
+        description = "Inspect, back up or restart the Raft group that stores locks, counters and consistent maps.",
         mixinStandardHelpOptions = true)
 public final class RaftGroupCommand {
+    /** The time that a member gets to write or read all data, in addition to {@code --timeout}. */
+    private static final Duration DISK_TIME = Duration.ofMinutes(2);
+
     private RaftGroupCommand() {}
 
     /** {@return the command with its subcommands} */
@@ -29,6 +34,7 @@ public final class RaftGroupCommand {
                 .addSubcommand(new ConsistentListCommand.Locks(streams))
                 .addSubcommand(new ConsistentListCommand.Maps(streams))
                 .addSubcommand(new ConsistentListCommand.Counters(streams))
+                .addSubcommand(new Backup(streams))
                 .addSubcommand(new Restart(streams));
     }
 
@@ -48,7 +54,7 @@ public final class RaftGroupCommand {
             description = {
                 "Show the status of the Raft group.",
                 "Prints the group id, the leader, the voters and their zones, the number of rejected"
-                        + " operations, and warnings. Exits with status 1 if consistent operations are failing on"
+                        + " operations, the stored log, and warnings. Exits with status 1 if consistent operations are failing on"
                         + " the contacted member."
             })
     static final class Status extends AbstractHttpApiCommand {
@@ -67,7 +73,8 @@ public final class RaftGroupCommand {
                     "group:   " + text(group.path("group")) + "\nleader:  " + text(group.path("leader")) + "\nvoters:  "
                             + voters + liveVoters(group) + "\nrefused: " + text(group.path("refused")) + "\n"
                             + zones(group)
-                            + warnings(group));
+                            + durability(group) + warnings(group.path("warnings"))
+                            + warnings(group.at("/storage/problems")));
             if (group.hasNonNull("trouble")) {
                 throw new CommandException(text(group.path("trouble")));
             }
@@ -88,11 +95,28 @@ public final class RaftGroupCommand {
             return line.toString();
         }
 
-        private static String warnings(JsonNode group) {
+        private static String durability(JsonNode group) {
+            StringBuilder lines =
+                    new StringBuilder("durable: " + (group.path("durable").asBoolean() ? "yes" : "no") + "\n");
+            JsonNode log = group.at("/storage/log");
+            if (log.isObject()) {
+                lines.append("stored:  term %s, index %s of group %s (%s) in %s\n"
+                        .formatted(
+                                text(log.path("term")),
+                                text(log.path("index")),
+                                text(log.path("group")),
+                                text(log.path("state")),
+                                text(group.at("/storage/directory"))));
+            }
+            StringJoiner awaited = new StringJoiner(", ", "awaited: ", "\n").setEmptyValue("");
+            group.path("awaited_voters").forEach(voter -> awaited.add(text(voter)));
+            return lines.append(awaited).toString();
+        }
+
+        private static String warnings(JsonNode warnings) {
             StringBuilder lines = new StringBuilder();
-            group.path("warnings")
-                    .forEach(warning ->
-                            lines.append("warning: ").append(text(warning)).append('\n'));
+            warnings.forEach(
+                    warning -> lines.append("warning: ").append(text(warning)).append('\n'));
             return lines.toString();
         }
 
@@ -137,10 +161,30 @@ public final class RaftGroupCommand {
     }
 
     @Command(
+            name = "backup",
+            description = {
+                "Write a backup of the consistent maps and counters, and print its path.",
+                "Contact a voter. The file is created in that member's consistent-data-dir while the group keeps"
+                        + " working. Move it to another machine."
+            })
+    static final class Backup extends AbstractHttpApiCommand {
+        Backup(CommandStreams streams) {
+            super(streams);
+        }
+
+        @Override
+        int run(NodeHttpClient node) {
+            NodeHttpClient.Response response =
+                    node.withExtraTime(DISK_TIME).send("POST", "/api/v1/group/backup", Map.of());
+            return show(response, Status.text(response.json().path("file")) + "\n");
+        }
+    }
+
+    @Command(
             name = "restart",
             description = {
-                "Start a new Raft group from the data of the contacted member.",
-                "Use this only if the quorum is permanently lost or the cluster has two groups. All"
+                "Start a new Raft group from the data of the contacted member, or from a backup.",
+                "Without --from, use this only if the quorum is permanently lost or the cluster has two groups. All"
                         + " locks are released, and the most recent acknowledged writes may be lost. Never run it"
                         + " while the lost voters might still be running."
             })
@@ -159,17 +203,27 @@ public final class RaftGroupCommand {
                         + " counters are lost.")
         boolean allowEmpty;
 
+        @Option(
+                names = "--from",
+                paramLabel = "FILE",
+                description = "Name of a backup in the contacted member's consistent-data-dir. Its maps and counters"
+                        + " replace the current ones, even if the group works.")
+        @Nullable
+        String file;
+
         Restart(CommandStreams streams) {
             super(streams);
         }
 
         @Override
         int run(NodeHttpClient node) {
-            NodeHttpClient.Response response = node.send(
-                    "POST",
-                    "/api/v1/group/restart",
-                    Map.of("node_id", nodeId, "allow_empty", String.valueOf(allowEmpty)));
-            String data = response.json().path("data_kept").asBoolean() ? "with its maps and counters" : "empty";
+            NodeHttpClient.Response response = node.withExtraTime(DISK_TIME)
+                    .send(
+                            "POST",
+                            "/api/v1/group/restart",
+                            parameters("node_id", nodeId, "allow_empty", String.valueOf(allowEmpty), "from", file));
+            String own = response.json().path("data_kept").asBoolean() ? "with its maps and counters" : "empty";
+            String data = file == null ? own : "from " + TextTable.visible(file);
             return show(response, "restarted the Raft group on " + TextTable.visible(nodeId) + ", " + data + "\n");
         }
     }

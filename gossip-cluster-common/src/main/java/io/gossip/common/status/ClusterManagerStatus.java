@@ -141,7 +141,17 @@ public record ClusterManagerStatus(
         /** This lite member reaches no member that holds data. Its event bus still works. */
         NO_DATA_MEMBERS(Severity.DEGRADED),
         /** A cluster manager that does not support lite members has appeared, and exchanges no messages with this lite member. */
-        LITE_UNSUPPORTED(Severity.DEGRADED);
+        LITE_UNSUPPORTED(Severity.DEGRADED),
+        /** This member cannot use its {@code consistent-data-dir}, so it does not vote. Its operations go to the other voters. */
+        DISK_FAILED(Severity.DEGRADED),
+        /** Flushes in this member's {@code consistent-data-dir} take more than 100 ms. */
+        DISK_SLOW(Severity.DEGRADED),
+        /** This member found its Raft log damaged at the start, and has set it aside. */
+        LOG_DAMAGED(Severity.DEGRADED),
+        /** This member's stored replica does not vote beside a rival group, until an operator chooses one of the two. */
+        LOG_PARKED(Severity.DEGRADED),
+        /** This member has a {@code consistent-data-dir}, but some voters have none. */
+        NOT_DURABLE(Severity.DEGRADED);
 
         private enum Severity {
             DEGRADED,

@@ -102,6 +102,8 @@ class HealthTest {
         UnaryOperator<GossipNodeOptions> patient = options -> options.setPhiThreshold(1_000);
         UnaryOperator<GossipNodeOptions> small = options -> options.setMaxMapBytes(1L << 20);
         UnaryOperator<GossipNodeOptions> consistent = options -> options.setExpectedMembers(3);
+        UnaryOperator<GossipNodeOptions> durable =
+                options -> consistent.apply(options).setConsistentDataDir("/data");
         return switch (kind) {
             case LOOP_BLOCKED, LOOP_STOPPED -> cluster.start(1).and(Member::stallNode);
             case ADDRESS_LOST -> cluster.start(2).and(member -> member.host().replaceAddress());
@@ -127,6 +129,31 @@ class HealthTest {
                             member.stallApplication().endAfter(ofSeconds(10));
                             cluster.simulation.sleep(ofSeconds(10));
                         });
+            case DISK_FAILED, DISK_SLOW ->
+                cluster.start(3, durable).and(member -> {
+                    if (kind == Kind.DISK_FAILED) {
+                        member.host().disk().fail();
+                    } else {
+                        member.host().disk().slow(ofMillis(150));
+                    }
+                    for (int i = 0; i < 20; i++) {
+                        cluster.simulation.await(member.call(
+                                vertx -> ConsistentData.of(vertx).counter("c").incrementAndGet()));
+                        cluster.simulation.sleep(ofMillis(200));
+                    }
+                });
+            case LOG_DAMAGED -> {
+                Host host = cluster.start(3, durable).and(Member::kill).host();
+                host.disk().write("/data/raft.log", Arrays.copyOf(host.disk().read("/data/raft.log"), 100));
+                yield cluster.join(host, durable);
+            }
+            case LOG_PARKED -> {
+                cluster.start(3, durable).members.forEach(Member::kill);
+                cluster.members.subList(1, 3).forEach(member -> Cluster.launch(member.host(), consistent));
+                cluster.simulation.sleep(ofSeconds(90));
+                yield cluster.join(cluster.member(0).host(), durable);
+            }
+            case NOT_DURABLE -> cluster.start(3, consistent).join(cluster.simulation.addHost("new"), durable);
             case SEEDS_SILENT -> {
                 cluster.start(1).and(cluster::isolate);
                 yield cluster.join(cluster.simulation.addHost("new"), options -> options);

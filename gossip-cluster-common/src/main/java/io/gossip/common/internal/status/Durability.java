@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.common.internal.status;
 
+import io.gossip.transport.group.GroupStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,11 @@ public record Durability(
         @Nullable String failure,
         @Nullable String damage,
         long flushMicros) {
+    /** {@return whether this member knows voters, and all of them store their replica} */
+    public boolean isDurable(GroupStatus status) {
+        return memoryVoters.isEmpty() && !(status.voters().isEmpty() && awaitedVoters.isEmpty());
+    }
+
     /** A stored log, with the term and the index of its last entry and the size of its file. */
     public record Log(Use use, String group, long term, long index, long bytes) {}
 

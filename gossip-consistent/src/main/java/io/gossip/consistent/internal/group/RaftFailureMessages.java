@@ -16,6 +16,8 @@ public final class RaftFailureMessages {
                     + " group was restarted. The operation may or may not have been applied, so retry it only"
                     + " if it is idempotent";
     private static final String NOT_BOOTSTRAPPED = "the Raft group is not bootstrapped yet: ";
+    private static final String OTHER_GROUP =
+            ". The other group's logs stay in any consistent-data-dir, but data that is only in memory is lost";
     private static final String QUORUM_LOST =
             "the Raft group has no quorum, because no majority of its voters is reachable";
     public static final String REMEDY =
@@ -52,8 +54,7 @@ public final class RaftFailureMessages {
                 + ", so its replica does not vote. Stop no member until you have chosen a group. To continue with the stored"
                 + " data, run 'gossip group restart --url URL --node ID' at this member. To continue with the data of "
                 + rival
-                + ", run it at the leader of that group. The logs of the other group stay in their directories, but data"
-                + " that is only in memory is lost";
+                + ", run it at the leader of that group" + OTHER_GROUP;
     }
 
     public static String damaged(String cause) {
@@ -101,28 +102,24 @@ public final class RaftFailureMessages {
         return "the cluster has two groups, " + one + " and " + other
                 + " (split brain), and both have a quorum."
                 + " Choose a voter of the group whose data you want to keep, and run"
-                + " 'gossip group restart --url URL --node ID' with its URL and node id (or call ConsistentData.restart there)."
-                + " The other group's data is lost";
+                + " 'gossip group restart --url URL --node ID' with its URL and node id (or call ConsistentData.restart there)"
+                + OTHER_GROUP;
     }
 
-    public static String stranded(String own, String working, boolean isStored) {
+    public static String stranded(String own, String working) {
         return "this member has the data of the Raft group " + own
-                + ", which has no quorum, and other members work in the"
-                + " group " + working
-                + ". To discard this member's data, "
-                + (isStored ? "run 'gossip group restart' at the leader of " + working : "restart its process")
-                + ". To keep it and discard the"
-                + " data of " + working + " instead, run 'gossip group restart --url URL --node ID' at a voter of "
-                + own;
+                + ", which has no quorum, and other members work in the group " + working
+                + ". Stop no member until you have chosen a group. To continue with this member's data, run"
+                + " 'gossip group restart --url URL --node ID' at a voter of " + own
+                + ". To continue with the data of " + working + ", run it at the leader of that group" + OTHER_GROUP;
     }
 
-    public static String idleRival(String rival, List<String> voters, boolean isStored) {
+    public static String idleRival(String rival, List<String> voters) {
         return "Live members belong to another Raft group, " + rival
                 + ", which has no quorum, so their operations fail."
                 + (voters.isEmpty() ? "" : " Its data is at " + String.join(", ", voters) + ".")
-                + (isStored
-                        ? " Choose the data to continue with: run 'gossip group restart' at one of those members, or at the leader of this group"
-                        : " To discard that data, restart those members, or run 'gossip group restart' at the leader of this group");
+                + " Choose the data to continue with: run 'gossip group restart' at one of those members, or at the"
+                + " leader of this group" + OTHER_GROUP;
     }
 
     public static RejectedOperationException overloaded(String cause) {

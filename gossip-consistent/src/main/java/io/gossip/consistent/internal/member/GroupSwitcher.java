@@ -109,7 +109,7 @@ final class GroupSwitcher {
         Journal journal = opened.journal();
         storage.open(opened, this::publish);
         journal.onFailure(failure -> withdraw("its consistent-data-dir has failed: " + failure.getMessage()
-                + ". Repair the disk, or free space on it"));
+                + ". Repair or enlarge the disk, and keep its files"));
         StoredGroup stored = journal.group();
         if (stored == null) {
             return;
@@ -268,7 +268,7 @@ final class GroupSwitcher {
         }
         return groups.hasLeader()
                 ? RaftFailureMessages.twoGroups(group, otherGroup)
-                : RaftFailureMessages.stranded(group, otherGroup, storage.isDurable());
+                : RaftFailureMessages.stranded(group, otherGroup);
     }
 
     /** Joins a group if it is the first, or replaces the current one. */

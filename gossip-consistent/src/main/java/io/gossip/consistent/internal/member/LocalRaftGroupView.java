@@ -48,7 +48,7 @@ public record LocalRaftGroupView(
             }
             if (!self.equals(leader)) {
                 throw new IllegalStateException("The Raft group is available, and only its leader is sure to have the"
-                        + " latest writes. To discard the data of the other group, send the restart to " + leader);
+                        + " latest writes. To continue with this group, send the restart to " + leader);
             }
             return;
         }

@@ -392,7 +392,7 @@ public final class RaftStateMachine {
         locks.snapshot(all::add);
     }
 
-    private static List<List<StateMachineSnapshotEntry>> chunks(List<StateMachineSnapshotEntry> all) {
+    static List<List<StateMachineSnapshotEntry>> chunks(List<StateMachineSnapshotEntry> all) {
         List<List<StateMachineSnapshotEntry>> chunks = new ArrayList<>();
         int begin = 0;
         int length = 0;

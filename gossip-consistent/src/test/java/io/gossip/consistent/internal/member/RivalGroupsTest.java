@@ -115,7 +115,7 @@ class RivalGroupsTest extends SimulatedGroupTestBase {
         assertThat(held.lost()).isNotDone();
         assertThat(get(later.get(1), "owner")).isEqualTo("later");
         assertThat(later.get(0).member.warnings()).singleElement().asString().contains(straggler.name);
-        assertThatThrownBy(() -> increment(straggler)).hasMessageContaining("restart its process");
+        assertThatThrownBy(() -> increment(straggler)).hasMessageContaining("until you have chosen a group");
         assertThat(world.errors).isEmpty();
         (choice.equals("earlier") ? straggler : leaderOf(later)).member.restart(false);
         assertAllHaveTheDataOf(choice);

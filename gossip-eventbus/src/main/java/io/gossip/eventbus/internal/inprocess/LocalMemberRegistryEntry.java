@@ -3,6 +3,7 @@ package io.gossip.eventbus.internal.inprocess;
 
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipService;
+import io.gossip.transport.GossipNode;
 import io.gossip.transport.StreamTransport;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Vertx;
@@ -21,6 +22,7 @@ public final class LocalMemberRegistryEntry implements Shareable {
     private volatile @Nullable GossipService service;
     private volatile ConnectionSecurity security = ConnectionSecurity.NONE;
     private volatile @Nullable StreamTransport streams;
+    private volatile @Nullable GossipNode node;
     private volatile boolean hasLeft;
 
     LocalMemberRegistryEntry(Vertx vertx, GossipAddresses addresses) {
@@ -36,6 +38,11 @@ public final class LocalMemberRegistryEntry implements Shareable {
     /** Sets the service that handles calls to this member. */
     public void setService(GossipService value) {
         service = value;
+    }
+
+    /** Sets the node, for the operations that its service does not offer. */
+    public void setNode(GossipNode value) {
+        node = value;
     }
 
     /** Sets the security of connections to other members. Call this before the first snapshot. */
@@ -74,5 +81,10 @@ public final class LocalMemberRegistryEntry implements Shareable {
     @Nullable
     StreamTransport streamTransport() {
         return streams;
+    }
+
+    @Nullable
+    GossipNode node() {
+        return node;
     }
 }

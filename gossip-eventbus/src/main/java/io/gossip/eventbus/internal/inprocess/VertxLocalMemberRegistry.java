@@ -3,6 +3,7 @@ package io.gossip.eventbus.internal.inprocess;
 
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipService;
+import io.gossip.transport.GossipNode;
 import io.gossip.transport.StreamTransport;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Vertx;
@@ -67,6 +68,11 @@ public final class VertxLocalMemberRegistry {
         return find(vertx, addresses)
                 .filter(member -> !member.hasLeft())
                 .flatMap(member -> member.snapshots().currentUpdate());
+    }
+
+    /** Returns the node of the member with a prefix, or empty if there is none. */
+    public static Optional<GossipNode> node(Vertx vertx, GossipAddresses addresses) {
+        return find(vertx, addresses).map(LocalMemberRegistryEntry::node);
     }
 
     /** Returns the connection security of the member with a prefix, or none if no local member has the prefix. */

@@ -5,7 +5,9 @@ import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.common.internal.status.BusUsage;
 import io.gossip.common.internal.status.ClusterManagerMeters;
 import io.gossip.common.internal.status.ConsistentBytes;
+import io.gossip.common.internal.status.Durability;
 import io.gossip.common.internal.status.Health;
+import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.engine.EngineStats;
@@ -71,6 +73,7 @@ public final class NodeMeters {
     private volatile Sample sample;
     private volatile long refusedOperations;
     private volatile boolean groupAvailable;
+    private volatile boolean groupDurable;
     private volatile long consistentBytes;
 
     /**
@@ -226,6 +229,7 @@ public final class NodeMeters {
         }
         if (node.options().getExpectedMembers() != null) {
             group();
+            durability();
         }
         gauge("gossip.ready", "1 if the node is ready, else 0", null, it -> it.isReady() ? 1 : 0);
         sampleManager();
@@ -243,6 +247,9 @@ public final class NodeMeters {
     private void updateGroupStatus(GroupStatus status) {
         refusedOperations = status.refused();
         groupAvailable = status.trouble() == null;
+        groupDurable = StorageAdmin.of(node)
+                .filter(storage -> storage.latest().isDurable(status))
+                .isPresent();
     }
 
     private void group() {
@@ -281,6 +288,40 @@ public final class NodeMeters {
                 it -> it.sample.group().stream()
                         .filter(RaftGroupMembershipAnnouncement::leads)
                         .count());
+    }
+
+    private void durability() {
+        gauge(
+                "gossip.consistent.durable",
+                "1 if all Raft voters store their replica on disk, else 0",
+                null,
+                it -> it.groupDurable ? 1 : 0);
+        storageGauge(
+                "gossip.consistent.disk.failed",
+                "1 if this member cannot use its consistent-data-dir, else 0",
+                null,
+                facts -> facts.failure() == null ? 0 : 1);
+        storageGauge(
+                "gossip.consistent.flush.seconds",
+                "Recent duration of a flush of the Raft log",
+                "seconds",
+                facts -> facts.flushMicros() / 1e6);
+        storageGauge(
+                "gossip.consistent.log.bytes",
+                "Size of the stored Raft log",
+                BYTES,
+                facts -> facts.log() == null ? 0 : facts.log().bytes());
+    }
+
+    private void storageGauge(
+            String name, String description, @Nullable String unit, ToDoubleFunction<Durability> value) {
+        gauge(
+                name,
+                description,
+                unit,
+                it -> StorageAdmin.of(it.node)
+                        .map(storage -> value.applyAsDouble(storage.latest()))
+                        .orElse(0.0));
     }
 
     private void store() {

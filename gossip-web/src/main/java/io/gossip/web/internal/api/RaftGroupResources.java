@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
+import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.MemberPicture;
@@ -22,8 +23,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Serves {@code GET /api/v1/group} and {@code POST /api/v1/group/restart?node_id=ID}: the status and the recovery of
- * the Raft group.
+ * Serves {@code GET /api/v1/group}, {@code POST /api/v1/group/backup} and {@code POST /api/v1/group/restart?node_id=ID}:
+ * the status and the recovery of the Raft group.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -31,16 +32,22 @@ public final class RaftGroupResources {
     private final GossipService service;
     private final LocalNodeViewTracker cluster;
     private final CachedNodeQuery<Optional<GroupStatus>> statuses;
+    private final StorageAccess storage;
 
     public RaftGroupResources(
-            GossipService service, LocalNodeViewTracker cluster, CachedNodeQuery<Optional<GroupStatus>> statuses) {
+            GossipService service,
+            LocalNodeViewTracker cluster,
+            CachedNodeQuery<Optional<GroupStatus>> statuses,
+            StorageAccess storage) {
         this.service = service;
         this.cluster = cluster;
         this.statuses = statuses;
+        this.storage = storage;
     }
 
     public void addTo(ResourceRouter resources) {
         resources.add(HttpResource.json("/api/v1/group").read(this::show));
+        resources.add(HttpResource.json("/api/v1/group/backup").write(HttpMethod.POST, this::backup));
         resources.add(HttpResource.json("/api/v1/group/restart").write(HttpMethod.POST, this::restart));
     }
 
@@ -62,7 +69,8 @@ public final class RaftGroupResources {
                 .put("split", status.isSplit())
                 .put("refused", status.refused())
                 .put("trouble", status.trouble())
-                .put("warnings", new JsonArray(status.warnings()));
+                .put("warnings", new JsonArray(status.warnings()))
+                .mergeIn(storage.fields(status));
     }
 
     private List<String> liveVoters(GroupStatus status) {
@@ -78,11 +86,21 @@ public final class RaftGroupResources {
         return zones;
     }
 
+    // The file stays at the member, so that no token gives access to values.
+    private void backup(RoutingContext context) {
+        RequestParameters.of(context);
+        service.status()
+                .compose(status -> storage.call(StorageAdmin::backup)
+                        .map(file -> JsonObject.of("node_id", status.self().nodeId(), "file", file.toString())))
+                .onComplete(body -> UncachedJsonResponder.send(context, body), FailureResponder.to(context));
+    }
+
     // Requiring node_id ensures that the operator, not a load balancer, chooses whose data survives.
     private void restart(RoutingContext context) {
-        RequestParameters parameters = RequestParameters.of(context, "node_id", "allow_empty");
+        RequestParameters parameters = RequestParameters.of(context, "node_id", "allow_empty", "from");
         String requestedNodeId = parameters.required("node_id");
         boolean allowEmpty = parameters.flag("allow_empty");
+        String file = parameters.get("from").orElse(null);
         service.status()
                 .compose(status -> {
                     String self = status.self().nodeId();
@@ -93,7 +111,9 @@ public final class RaftGroupResources {
                                         + ", which does not match 'node_id'; send the request to the member"
                                         + " whose data the new group should keep (--url), with that member's id in 'node_id' (--node)");
                     }
-                    return service.restartGroup(allowEmpty);
+                    return file == null
+                            ? service.restartGroup(allowEmpty)
+                            : storage.call(own -> own.restore(file)).map(true);
                 })
                 .onComplete(
                         kept -> UncachedJsonResponder.send(context, JsonObject.of("data_kept", kept)),

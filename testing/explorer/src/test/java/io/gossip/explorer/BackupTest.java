@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.consistent.ConsistentData;
+import io.gossip.consistent.GossipLock;
+import io.gossip.junit.ClusterTest;
+import io.gossip.junit.Fault;
+import io.gossip.junit.TestCluster;
+import io.gossip.junit.TestMember;
+import io.vertx.core.Future;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+
+@Tag("slow")
+class BackupTest {
+    private static List<TestMember> start(TestCluster cluster) {
+        cluster.options().setConsistentDataDir("/data");
+        List<TestMember> members = cluster.start();
+        cluster.runFor(ofSeconds(5));
+        return members;
+    }
+
+    private static ConsistentData data(TestMember member) {
+        return ConsistentData.of(member.vertx());
+    }
+
+    private static long add(TestCluster cluster, TestMember member, long amount) {
+        return cluster.await(data(member).counter("c").addAndGet(amount));
+    }
+
+    @ClusterTest
+    void theBackupOfALaggingVoterHasEveryAcknowledgedWrite(TestCluster cluster) {
+        List<TestMember> members = start(cluster);
+        for (int i = 0; i < members.size(); i++) {
+            TestMember voter = members.get(i);
+            TestMember writer = members.get((i + 1) % members.size());
+            Fault partition = cluster.partition(voter);
+            cluster.await(Future.all(IntStream.range(0, 10)
+                    .mapToObj(key -> data(writer).map("m").put(key, "x".repeat(100_000)))
+                    .toList()));
+            long acknowledged = add(cluster, writer, 1);
+            Future<Path> backup = data(voter).backup();
+            partition.end();
+            Path file = cluster.await(backup);
+            add(cluster, writer, 100);
+
+            cluster.await(data(voter).restore(file));
+            members.forEach(TestMember::powerOff);
+            cluster.await(Future.all(members.stream().map(TestMember::restart).toList()));
+            cluster.runFor(ofSeconds(15));
+
+            assertThat(add(cluster, writer, 0)).isEqualTo(acknowledged);
+        }
+    }
+
+    @ClusterTest
+    void aRestoreKeepsLocksExclusiveAndTheRemainingTimeToLive(TestCluster cluster) {
+        List<TestMember> members = start(cluster);
+        ConsistentData data = data(members.get(0));
+        cluster.await(data.map("m").put("key", "value", 30_000));
+        Path file = cluster.await(data.backup());
+        cluster.runFor(ofSeconds(40));
+        GossipLock held = cluster.await(data(members.get(1)).lock("lock", Duration.ZERO));
+        Future<Void> lost = held.lost();
+        cluster.runFor(ofSeconds(1));
+        cluster.partition(members.get(1));
+
+        cluster.await(data.restore(file));
+
+        assertThat(cluster.await(data.lock("lock", ofSeconds(20))).token()).isGreaterThan(held.token());
+        assertThat(lost.isComplete()).isTrue();
+        assertThat(cluster.await(data.map("m").get("key"))).isEqualTo("value");
+        cluster.runFor(ofSeconds(30));
+        assertThat(cluster.await(data.map("m").size())).isZero();
+    }
+
+    @ClusterTest
+    void aBackupFailsWithItsCause(TestCluster cluster) {
+        TestMember voter = start(cluster).get(0);
+        TestMember client = cluster.addMember();
+        cluster.runFor(ofSeconds(5));
+        assertThat(cluster.awaitFailure(data(client).backup())).hasMessageContaining("not a voter");
+
+        Fault full = voter.disk().fill();
+        assertThat(cluster.awaitFailure(data(voter).backup())).hasMessageContaining("space");
+        full.end();
+
+        TestMember other = cluster.members().get(1);
+        cluster.partition(other);
+        Future<Path> first = data(other).backup();
+        assertThat(cluster.awaitFailure(data(other).backup())).hasMessageContaining("is running");
+        assertThat(cluster.awaitFailure(first)).hasMessageContaining("no quorum");
+    }
+}
