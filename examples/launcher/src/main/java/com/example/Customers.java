@@ -6,7 +6,10 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.shareddata.Counter;
 
-/** The singleton. It numbers the orders with a shared counter, so the next instance continues where this one stops. */
+/**
+ * The singleton. It numbers the orders with a shared counter, so the next instance continues where this one stops.
+ * Start each member with a {@code GOSSIP_CONSISTENT_DATA_DIR} of its own, or the numbers begin again when all have stopped.
+ */
 class Customers extends VerticleBase {
     private final KeyedBus orders;
 
