@@ -212,6 +212,12 @@ final class MemberHandle extends MemberJvm {
                 status.getString("trouble"));
     }
 
+    /** Executes one of the {@link DurabilityCommands}, which must succeed. */
+    String durability(DurabilityCommands.Action action, String argument) {
+        return call("durability", JsonObject.of("action", action.name(), "argument", argument))
+                .getString("value");
+    }
+
     long heapMibAfterGc() {
         return call("heap", new JsonObject()).getLong("bytes") >> 20;
     }

@@ -37,11 +37,13 @@ public final class MemberProcess {
     private final Vertx vertx;
     private final Context context;
     private final ConsistentData data;
+    private final GossipNode node;
     private final Map<String, Runnable> releases = new HashMap<>();
     private final Map<String, Future<String>> singletons = new HashMap<>();
     private final Random random = new Random(0);
 
-    private MemberProcess(Vertx vertx, ConsistentData data) {
+    private MemberProcess(Vertx vertx, GossipNode node, ConsistentData data) {
+        this.node = node;
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
         this.data = data;
@@ -58,7 +60,7 @@ public final class MemberProcess {
         Vertx vertx = MemberProgram.join(manager);
         GossipNode node = Objects.requireNonNull(manager.node());
         MemberProcess process =
-                new MemberProcess(vertx, ConsistentData.join(node).await());
+                new MemberProcess(vertx, node, ConsistentData.join(node).await());
         process.context.runOnContext(
                 now -> PauseDetector.start(vertx, pause -> MemberProgram.reportEvent(JsonObject.of("pause", pause))));
         process.reportLeadership(node.self().nodeId());
@@ -97,6 +99,9 @@ public final class MemberProcess {
                         .compose(vertx::undeploy)
                         .map(new JsonObject());
             case "status" -> data.status().map(MemberProcess::encode);
+            case "durability" ->
+                DurabilityCommands.execute(vertx, node, command)
+                        .map(value -> JsonObject.of("value", String.valueOf(value)));
             case "heap" -> vertx.executeBlocking(() -> JsonObject.of("bytes", heapBytesAfterGc()));
             default -> Future.failedFuture("Unknown command: " + command);
         };

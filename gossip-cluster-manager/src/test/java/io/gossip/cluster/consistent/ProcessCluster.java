@@ -41,6 +41,7 @@ final class ProcessCluster extends Cluster<MemberHandle> {
     private final IntFunction<List<String>> jvmOptionsByHost;
     private final Network network = Network.routed();
     private final long startNanos = System.nanoTime();
+    private List<String> wrapper = List.of();
 
     ProcessCluster(String name, int expectedMembers, String... jvmOptions) {
         this(name, expectedMembers, host -> List.of(jvmOptions));
@@ -68,6 +69,11 @@ final class ProcessCluster extends Cluster<MemberHandle> {
 
     MemberHandle start(int host) {
         return start(List.of(host)).get(0);
+    }
+
+    /** Sets a command through which later members are started. It must keep its process id. */
+    void setWrapper(List<String> command) {
+        wrapper = command;
     }
 
     Network network() {
@@ -162,8 +168,9 @@ final class ProcessCluster extends Cluster<MemberHandle> {
                 "-Dgossip.seed=" + seeds,
                 "-Dgossip.expected-members=" + expectedMembers));
         options.addAll(jvmOptionsByHost.apply(host));
-        List<String> command =
-                MemberJvm.command(options, System.getProperty("java.class.path"), MemberProcess.class, List.of());
+        List<String> command = new ArrayList<>(wrapper);
+        command.addAll(
+                MemberJvm.command(options, System.getProperty("java.class.path"), MemberProcess.class, List.of()));
         return add(member, log -> new MemberHandle(member, host, network.at(host, command), log));
     }
 

@@ -1,0 +1,223 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.consistent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.cluster.consistent.DurabilityCommands.Action;
+import io.gossip.cluster.sessions.Await;
+import io.gossip.testkit.RandomSeed;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Three members with {@code consistent-data-dir} under load. Hosts whose numbers differ by three share a directory, as a pod and its
+ * replacement share a volume. A kill keeps the page cache, so only the simulation tests flushing.
+ */
+class DurabilityIT {
+    private static final List<Integer> HOSTS = List.of(1, 2, 3);
+    private static final List<List<Integer>> ORDERS =
+            List.of(HOSTS, List.of(1, 3, 2), List.of(2, 1, 3), List.of(2, 3, 1), List.of(3, 1, 2), List.of(3, 2, 1));
+    private static final Path RELEASE = Path.of("..", "target", "baseline", "cluster-manager-0.4.0");
+
+    private final Random random = new Random(RandomSeed.get());
+    private final Set<Integer> releasedHosts = new HashSet<>();
+    private final ProcessCluster cluster = new ProcessCluster("durability", 3, this::options);
+    private String volumes = "data";
+
+    /** Checks every acknowledged operation, and that the group is never replaced. */
+    private final class Load {
+        private final String group = cluster.bootstrap().group();
+        private final Workload workload = new Workload(cluster, random.nextLong());
+        private final BulkLoad bulk = new BulkLoad(cluster, 500, Duration.ofMillis(400));
+
+        /** Starts members together, and waits until they are ready. */
+        void start(List<Integer> hosts) {
+            List<MemberHandle> started = cluster.start(hosts);
+            started.forEach(workload::add);
+            started.forEach(bulk::add);
+            started.forEach(MemberHandle::nodeId);
+        }
+
+        void awaitProgress() {
+            assertThat(cluster.awaitGroup().group()).isEqualTo(group);
+            bulk.awaitWrites();
+        }
+
+        void stopAndCheck() {
+            bulk.stopAndCheck();
+            workload.stopAndCheck();
+        }
+    }
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    @Test
+    void survivesKillsOfAllMembers() {
+        Load load = new Load();
+        String staying = any().durability(Action.LOG_IN, "alice");
+        String leaving = any().durability(Action.LOG_IN, "bob");
+        any().durability(Action.LOG_OUT, leaving);
+        load.awaitProgress();
+        for (int kill = 0; kill < Scale.of("kills", 1, 30); kill++) {
+            long token = any().acquire("before-" + kill);
+            Timing.pass(Duration.ofMillis(random.nextInt(400)));
+            killAll();
+            long killedNanos = System.nanoTime();
+            int shift = 3 * (1 + kill / 2); // new addresses after every other kill
+            load.start(HOSTS.stream().map(host -> host + shift).toList());
+            assertThat(any().acquire("after-" + kill)).isGreaterThan(token);
+            cluster.reportTime("kill " + (kill + 1) + ": the group works", killedNanos);
+            load.awaitProgress();
+        }
+        Await.until(() -> assertThat(any().durability(Action.USER, staying)).isEqualTo("alice"));
+        assertThat(any().durability(Action.USER, leaving)).isEmpty();
+        load.stopAndCheck();
+    }
+
+    @Test
+    void startsInEachOrderAfterGracefulStops() {
+        Load load = new Load();
+        load.awaitProgress();
+        for (List<Integer> order : ORDERS.subList(0, Scale.of("orders", 1, ORDERS.size()))) {
+            HOSTS.forEach(host -> stop(List.of(host)));
+            order.forEach(host -> load.start(List.of(host)));
+            load.awaitProgress();
+            cluster.report("stopped in the order " + HOSTS + ", and started in the order " + order);
+        }
+        stop(HOSTS);
+        load.start(HOSTS);
+        load.awaitProgress();
+        load.stopAndCheck();
+    }
+
+    @Test
+    void continuesWhenTheDiskOfTheLeaderIsFull() {
+        try (SmallDisks disks = new SmallDisks()) {
+            HOSTS.forEach(host -> disks.mount(directory(host)));
+            cluster.setWrapper(disks.wrapper());
+            Load load = new Load();
+            MemberHandle leader = cluster.awaitGroup().leader();
+
+            Await.until(() -> {
+                disks.fill(directory(leader.host())); // repeatedly, because a checkpoint frees space
+                Timing.pass(Duration.ofSeconds(1));
+                assertThat(leader.durability(Action.PROBLEMS, "")).contains("degraded (disk_failed)");
+            });
+            cluster.report(leader.durability(Action.PROBLEMS, ""));
+            Await.until(() -> leader.call(Operation.Kind.ADD, "probe", 1));
+            load.bulk.awaitWrites();
+            assertThat(leader.status().isVoter()).isFalse();
+
+            killAll();
+            disks.free(directory(leader.host()));
+            load.start(HOSTS);
+            load.awaitProgress();
+            load.stopAndCheck();
+        }
+    }
+
+    @Test
+    void restoresABackupIntoANewCluster() throws IOException {
+        Load load = new Load();
+        load.awaitProgress();
+        ProcessCluster.Roles roles = cluster.awaitGroup();
+        roles.leader().call(Operation.Kind.ADD, "invoices", 41);
+        Path backup = Path.of(roles.followers().get(0).durability(Action.BACKUP, ""));
+        roles.leader().call(Operation.Kind.ADD, "invoices", 100);
+        long token = any().acquire("lock");
+        load.stopAndCheck();
+        killAll();
+
+        volumes = "new";
+        String empty = cluster.bootstrap().group();
+        any().call(Operation.Kind.PUT, "replaced", 1);
+        Files.copy(backup, directory(any().host()).resolve("backup-copy"));
+        any().durability(Action.RESTORE, "backup-copy");
+        killAll(); // the response promises that the new group is on disk
+
+        cluster.start(HOSTS);
+        cluster.awaitGroup(now -> assertThat(now.group()).isNotEqualTo(empty));
+        assertThat(any().call(Operation.Kind.ADD, "invoices", 1)).isEqualTo(42);
+        assertThat(any().call(Operation.Kind.GET, "replaced", 0)).isZero();
+        assertThat(any().size()).isEqualTo(500);
+        assertThat(any().acquire("lock")).isGreaterThan(token);
+    }
+
+    @Test
+    void becomesDurableInARollingUpdateAndRollsBack() {
+        assertThat(RELEASE).as("the jars that .ci/baseline builds").isDirectory();
+        releasedHosts.addAll(HOSTS);
+        Load load = new Load();
+        for (int host : HOSTS) {
+            releasedHosts.remove(host);
+            replace(load, host);
+            Await.until(() -> assertThat(at(host).durability(Action.IS_DURABLE, ""))
+                    .isEqualTo(String.valueOf(releasedHosts.isEmpty())));
+        }
+        killAll();
+        load.start(HOSTS);
+        load.awaitProgress();
+        for (int host : HOSTS) {
+            releasedHosts.add(host);
+            replace(load, host);
+        }
+        load.stopAndCheck();
+    }
+
+    private void replace(Load load, int host) {
+        stop(List.of(host));
+        load.start(List.of(host));
+        load.awaitProgress();
+    }
+
+    private void stop(List<Integer> hosts) {
+        List<MemberHandle> members = hosts.stream().map(this::at).toList();
+        members.forEach(MemberHandle::leave);
+        members.forEach(MemberHandle::awaitEnd);
+    }
+
+    private void killAll() {
+        cluster.running().forEach(MemberHandle::cpuTime);
+        cluster.running().forEach(member -> member.handle().destroyForcibly());
+        cluster.running().forEach(MemberHandle::kill);
+    }
+
+    private MemberHandle any() {
+        return cluster.running().get(0);
+    }
+
+    private MemberHandle at(int host) {
+        return cluster.running().stream()
+                .filter(member -> member.host() == host)
+                .findAny()
+                .orElseThrow();
+    }
+
+    private Path directory(int host) {
+        return cluster.directory().toAbsolutePath().resolve(volumes + "-" + host % HOSTS.size());
+    }
+
+    private List<String> options(int host) {
+        if (!releasedHosts.contains(host)) {
+            return List.of("-Dgossip.consistent-data-dir=" + directory(host));
+        }
+        List<String> classPath =
+                new ArrayList<>(List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)));
+        classPath.removeIf(entry -> !entry.contains("test-classes") && !entry.contains("test-kit"));
+        classPath.add(RELEASE + "/*");
+        return List.of("-cp", String.join(File.pathSeparator, classPath));
+    }
+}
