@@ -14,6 +14,7 @@ import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -71,8 +72,17 @@ public final class ClusterViewDiffCalculator {
             MemberSummary member = MemberSummary.fromJson((JsonObject) element);
             remote.put(member.identity(), new MemberVersion(member));
         }
+        dropDeparted(local, remote);
+        dropDeparted(remote, local);
         return compare(
                 local, remote, id -> new JsonObject().put("id", JsonFieldCodec.identity(id)), MemberVersion::toJson);
+    }
+
+    /** A member that joins later learns of only a few departed ones, so views never converge on those. */
+    private static void dropDeparted(Map<NodeIdentity, MemberVersion> view, Map<NodeIdentity, MemberVersion> other) {
+        view.entrySet()
+                .removeIf(
+                        member -> member.getValue().state() != MemberState.LIVE && !other.containsKey(member.getKey()));
     }
 
     /**

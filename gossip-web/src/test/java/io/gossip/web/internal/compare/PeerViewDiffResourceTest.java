@@ -78,6 +78,7 @@ class PeerViewDiffResourceTest {
                         summary(SELF, "live", 0),
                         summary(OTHER, "live", 1),
                         summary(silent, "live", 4),
+                        summary(identity("departed", 1, "127.0.0.1:10004"), "left", 2),
                         summary(identity("unheard", 1, "127.0.0.1:10003"), "live", 2))));
 
         JsonObject diff = compare("node_id=other").bodyAsJsonObject();
