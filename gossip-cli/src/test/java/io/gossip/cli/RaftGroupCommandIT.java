@@ -117,6 +117,7 @@ final class RaftGroupCommandIT {
         await(two.abort());
         await("it fails", () -> group("status").err().contains("no majority"));
         assertThat(group("counters").err()).contains("may be out of date", "no majority");
+        await(one.reconfigure(one.options().setPhiThreshold(8)));
         await("it names the live voter", () -> group("status").out().contains("live:    one\n"));
         await("the doctor does too", () -> doctor(url).contains("(live voters: one; missing: two)"));
         String released = withoutFindings();

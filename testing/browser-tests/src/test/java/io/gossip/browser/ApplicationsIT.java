@@ -118,6 +118,7 @@ class ApplicationsIT {
         browser.execute("scrollTo(0, 0)");
 
         await(Future.all(members.get(1).node().abort(), members.get(2).node().abort()));
+        await(first.node().reconfigure(first.node().options().setPhiThreshold(8)));
 
         browser.awaitText("#problems", "live voters: shop-0; missing: ");
         browser.awaitText("#problems li", "effect: the singleton 'reports' runs nowhere");

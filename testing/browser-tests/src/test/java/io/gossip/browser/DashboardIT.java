@@ -102,12 +102,13 @@ class DashboardIT {
         ConsistentData data = DashboardCluster.await(ConsistentData.join(server.node()));
 
         browser.openDashboard(server.httpPort());
-        browser.awaitText("#group-state", "Consistent data is unavailable: the Raft group is not bootstrapped yet");
+        browser.awaitText("#group-state", "Consistent data is unavailable");
+        browser.awaitText("#problems", "the Raft group is not bootstrapped yet");
         browser.await(
                 "a restart is allowed",
                 () -> DashboardCluster.await(data.restart(true).map(true).otherwise(false)));
 
-        browser.awaitText("#group-state", "Consistent data is available. Leader: alone.");
+        browser.awaitText("#group-state", "Consistent data is available, but not durable. Leader: alone.");
         assertThat(browser.text("#group-state")).contains("voters: alone. 0 operations rejected");
         assertThat(browser.consoleErrors()).isEmpty();
     }
@@ -144,7 +145,7 @@ class DashboardIT {
 
         browser.awaitText("#member-view", "eu-west-1a");
         browser.awaitText("#group-warnings", "<b>risk</b>");
-        assertThat(browser.text("#group-state")).contains("voters: alone (eu-west-1a), constructor.");
+        assertThat(browser.text("#group-state")).contains("voters: alone (eu-west-1a), constructor (missing).");
         assertThat(browser.consoleErrors()).isEmpty();
     }
 
