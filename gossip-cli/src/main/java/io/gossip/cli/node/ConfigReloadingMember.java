@@ -13,7 +13,6 @@ import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.ConfigException;
 import io.gossip.config.internal.source.LayeredConfiguration;
 import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.gossip.web.GossipServer;
 import io.vertx.core.Future;
@@ -96,7 +95,7 @@ final class ConfigReloadingMember {
                 .onFailure(started::fail)
                 .onSuccess(server -> {
                     running.serviceWarning(server.node().self().gossipAddress()).ifPresent(LOG::warn);
-                    NodeInternals.of(server.node()).attach(ReloadHealth.class, this::rejected);
+                    ReloadHealth.attach(server.node(), this::rejected);
                     started.complete(server);
                     startPolling(vertx, server);
                 });

@@ -3,6 +3,8 @@ package io.gossip.common.internal.status;
 
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,5 +25,9 @@ public interface ReloadHealth {
                                 "A change of " + String.join(" and ", names)
                                         + " was rejected, so the previous content still applies."
                                         + " Correct the error that the member's log names. The file is then reloaded automatically"));
+    }
+
+    static void attach(GossipNode node, ReloadHealth source) {
+        NodeInternals.of(node).attach(ReloadHealth.class, source);
     }
 }

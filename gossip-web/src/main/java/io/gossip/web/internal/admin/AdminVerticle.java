@@ -11,7 +11,6 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
@@ -190,7 +189,7 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
     }
 
     private void deployMember(GossipNode node) {
-        NodeInternals.of(node).attach(ReloadHealth.class, reloads);
+        ReloadHealth.attach(node, reloads);
         // The join has already waited for peers, and the first member of a cluster must become ready without one.
         GossipVerticle member =
                 new GossipVerticle(new GossipOptions().setAddressPrefix(PREFIX).setReadyTimeoutMillis(1), node);
