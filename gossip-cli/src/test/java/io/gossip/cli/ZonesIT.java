@@ -106,8 +106,10 @@ final class ZonesIT {
                         "group:   g",
                         "leader:  one",
                         "voters:  one, two, lost",
+                        "live:    one, two",
                         "refused: 0",
                         "zones:   two=eu-west-1b",
+                        "durable: no",
                         "warning: first",
                         "warning: a\\u000ab");
     }

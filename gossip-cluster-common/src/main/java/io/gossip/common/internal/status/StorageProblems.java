@@ -41,7 +41,7 @@ public final class StorageProblems {
                     Kind.LOG_PARKED,
                     "This member has stored data of the Raft group " + log.group() + " (term " + log.term() + ", index "
                             + log.index() + ") and does not vote, because other members work in another group."
-                            + " To continue with the stored data, run 'gossip group restart --node ID' at this member."
+                            + " To continue with the stored data, run 'gossip group restart --url URL --node ID' at this member."
                             + " To continue with the other group, run that command at its leader"));
         }
         if (!facts.memoryVoters().isEmpty()) {
