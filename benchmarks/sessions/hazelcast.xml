@@ -8,6 +8,8 @@
     <property name="hazelcast.shutdownhook.enabled">false</property>
   </properties>
 
+  <lite-member enabled="${benchmark.lite}"/>
+
   <network>
     <join>
       <auto-detection enabled="false"/>

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 record RunSettings(
         List<Side> sides,
         int members,
+        int workers,
         int entries,
         long heapBytes,
         List<String> extraJvmFlags,
@@ -58,6 +59,7 @@ record RunSettings(
                         .distinct()
                         .toList(),
                 takeNumber(options, "--members", DEFAULT_MEMBERS, 2, MAX_MEMBERS),
+                takeNumber(options, "--workers", 0, 0, MAX_MEMBERS),
                 takeNumber(options, "--entries", DEFAULT_ENTRIES, ACTIVE_SESSIONS, Integer.MAX_VALUE),
                 parseHeap(take(options, "--heap", "2g")),
                 Arrays.stream(take(options, "--jvm-flags", "").split(" ", -1))
@@ -81,6 +83,12 @@ record RunSettings(
         if (settings.idleMaps() > 0 && settings.idleSeconds() == 0) {
             throw new IllegalArgumentException("--idle-maps needs --idle of at least 1");
         }
+        if (settings.workers() > 0
+                && (settings.joins() == 0
+                        || !List.of(Side.GOSSIP, Side.HAZELCAST).containsAll(settings.sides()))) {
+            throw new IllegalArgumentException(
+                    "--workers needs --joins of at least 1, and no other sides than gossip and hazelcast");
+        }
         return settings;
     }
 
@@ -92,6 +100,11 @@ record RunSettings(
     /** Returns how many of the entries are real sessions. Without load, one is enough for a new member to read. */
     int sessionsPerMember() {
         return measuredSeconds == 0 ? 1 : ACTIVE_SESSIONS / members;
+    }
+
+    /** Returns whether a member is lite, counting from 0. */
+    boolean isWorker(int member) {
+        return workers > 0 && member >= members;
     }
 
     /** Returns the flags of every member of every side. */
@@ -113,6 +126,7 @@ record RunSettings(
     JsonObject toJson() {
         return new JsonObject()
                 .put("members", members)
+                .put("workers", workers)
                 .put("entries", entries)
                 .put("connections", connections())
                 .put("warmUpSeconds", warmUpSeconds)

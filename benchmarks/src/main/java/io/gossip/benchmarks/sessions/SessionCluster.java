@@ -36,15 +36,20 @@ final class SessionCluster implements AutoCloseable {
      */
     void start() throws IOException {
         startMember().awaitReady();
-        while (started.size() < settings.members()) {
-            int groupEnd = Math.min(
-                    settings.members(), started.size() + Runtime.getRuntime().availableProcessors());
+        while (started.size() < size()) {
+            int groupEnd =
+                    Math.min(size(), started.size() + Runtime.getRuntime().availableProcessors());
             while (started.size() < groupEnd) {
                 startMember();
             }
             started.forEach(SessionServerProcess::awaitReady);
         }
         awaitStable();
+    }
+
+    /** Returns the number of initial members. The last worker is not among them, because its start is measured. */
+    private int size() {
+        return settings.members() + Math.max(0, settings.workers() - 1);
     }
 
     /** Starts one more process, at ports that no member has used. */
@@ -55,7 +60,7 @@ final class SessionCluster implements AutoCloseable {
         return member;
     }
 
-    /** Returns the initial members, without those that join later. */
+    /** Returns the initial members, without workers and those that join later. */
     List<SessionServerProcess> members() {
         return List.copyOf(started.subList(0, settings.members()));
     }
@@ -79,7 +84,7 @@ final class SessionCluster implements AutoCloseable {
      */
     void awaitStable() {
         for (SessionServerProcess member : members()) {
-            deadline.pollUntil(POLL_INTERVAL, () -> member.clusterSize() == settings.members());
+            deadline.pollUntil(POLL_INTERVAL, () -> member.clusterSize() == size());
         }
         for (int i = 0; i < MAX_IDLE_POLLS; i++) {
             long before = sum(SessionServerProcess::cpuNanos);

@@ -26,6 +26,13 @@ enum SessionMetric {
     JOIN_WRITE_TIME("joinWriteMillis", "longest write of another member during a join", "%,.0f ms", Better.LOWER),
     JOIN_LAGGING("joinLagging", "members that reported a lagging member during a join", "%,.0f", Better.UNRANKED),
     JOIN_ENTRIES("joinEntries", "entries that a new member sees, minimum", "%,.0f", Better.UNRANKED),
+    WORKER_EMPTY_TIME(
+            "workerEmptySeconds",
+            "a worker is ready without sessions, JVM start included, median",
+            "%,.2f s",
+            Better.LOWER),
+    WORKER_TIME("workerSeconds", "a worker is ready with all sessions, median", "%,.2f s", Better.LOWER),
+    WORKER_HEAP("workerHeapMib", "heap of a worker after GC", "%,.1f MiB", Better.LOWER),
     JOINS("joins", "joins measured", "%,.0f", Better.UNRANKED);
 
     /** The direction in which a figure improves. */

@@ -25,7 +25,9 @@ final class SessionReport {
 
     String toMarkdown() {
         List<String> header = new ArrayList<>();
-        header.add(String.format(Locale.ROOT, "%d members, %,d entries", settings.members(), settings.entries()));
+        String workers = settings.workers() == 0 ? "" : " and " + settings.workers() + " workers";
+        header.add(String.format(
+                Locale.ROOT, "%d members%s, %,d entries", settings.members(), workers, settings.entries()));
         results.forEach(result -> header.add(result.title() + (result.failures().isEmpty() ? "" : " (failed)")));
         header.add("gossip / best peer");
         if (hasGoals()) {
@@ -58,7 +60,9 @@ final class SessionReport {
 
     /** The goals are stated for the default size. */
     private boolean hasGoals() {
-        return settings.members() == RunSettings.DEFAULT_MEMBERS && settings.entries() == RunSettings.DEFAULT_ENTRIES;
+        return settings.workers() == 0
+                && settings.members() == RunSettings.DEFAULT_MEMBERS
+                && settings.entries() == RunSettings.DEFAULT_ENTRIES;
     }
 
     private String goal(SessionMetric metric) {

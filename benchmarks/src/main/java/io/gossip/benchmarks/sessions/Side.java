@@ -88,7 +88,10 @@ enum Side {
                 List.of(
                         "-Djgroups.bind.address=" + SessionServer.HOST,
                         "-Djgroups.bind.port=" + (FIRST_JGROUPS_PORT + index));
-            case HAZELCAST -> List.of("-Dvertx.hazelcast.config=" + BenchmarkPaths.HAZELCAST_CONFIG);
+            case HAZELCAST ->
+                List.of(
+                        "-Dvertx.hazelcast.config=" + BenchmarkPaths.HAZELCAST_CONFIG,
+                        "-Dbenchmark.lite=" + settings.isWorker(index - seedIndex));
         };
     }
 
@@ -97,6 +100,9 @@ enum Side {
         properties.add("-Dgossip.gossip-addr=" + SessionServer.HOST + ":" + (FIRST_GOSSIP_PORT + portOffset + index));
         if (index != seedIndex) {
             properties.add("-Dgossip.seed=" + SessionServer.HOST + ":" + (FIRST_GOSSIP_PORT + portOffset + seedIndex));
+        }
+        if (settings.isWorker(index - seedIndex)) {
+            properties.add("-Dgossip.lite-member=true");
         }
         // The default limit, a quarter of the heap, stays wherever the entries fit into it.
         long mapBytes = settings.entries() * MAP_BYTES_PER_ENTRY;

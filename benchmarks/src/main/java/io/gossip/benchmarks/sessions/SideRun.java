@@ -114,20 +114,10 @@ final class SideRun {
                 throw new IllegalStateException("its jars could not be built or downloaded");
             }
             step("start", cluster::start);
-            step("sessions", this::createSessions);
-            if (settings.measuredSeconds() > 0) {
-                step("load", this::measureLoad);
-                step("check", this::checkSessions);
-            }
-            step("fill", this::fill);
-            if (settings.idleSeconds() > 0) {
-                step("idle", this::measureIdle);
-            }
-            step("memory", this::measureMemory);
-            step("joins", this::measureJoins);
-            if (result.side() == Side.GOSSIP && settings.joins() > 0) {
-                cluster.close();
-                step("copy", () -> result.put(SessionMetric.COPY_TIME, SocketCopy.measure(settings, deadline)));
+            if (settings.workers() > 0) {
+                measureWithWorkers();
+            } else {
+                measureDataMembers();
             }
         } catch (IOException | RuntimeException e) {
             result.addFailure("step \"" + currentStep + "\": " + e.getMessage());
@@ -135,6 +125,60 @@ final class SideRun {
         result.putDetail("loadAverageAfter", MachineInfo.load());
         result.putDetail("totalSeconds", secondsSince(startNanos));
         return result;
+    }
+
+    private void measureDataMembers() throws IOException {
+        step("sessions", this::createSessions);
+        if (settings.measuredSeconds() > 0) {
+            step("load", this::measureLoad);
+            step("check", this::checkSessions);
+        }
+        step("fill", this::fill);
+        if (settings.idleSeconds() > 0) {
+            step("idle", this::measureIdle);
+        }
+        step("memory", this::measureMemory);
+        step("joins", this::measureJoins);
+        if (result.side() == Side.GOSSIP && settings.joins() > 0) {
+            cluster.close();
+            step("copy", () -> result.put(SessionMetric.COPY_TIME, SocketCopy.measure(settings, deadline)));
+        }
+    }
+
+    /** The load comes last, so that all workers run and all entries are there. */
+    private void measureWithWorkers() throws IOException {
+        step(
+                "starts without sessions",
+                () -> timeWorkerStarts(SessionMetric.WORKER_EMPTY_TIME).leave());
+        step("sessions", this::createSessions);
+        step("fill", this::fill);
+        step(
+                "starts with sessions",
+                () -> result.put(
+                        SessionMetric.WORKER_HEAP,
+                        timeWorkerStarts(SessionMetric.WORKER_TIME).heapBytesAfterGc() / BYTES_PER_MIB));
+        if (settings.measuredSeconds() > 0) {
+            step("load", this::measureLoad);
+            step("check", this::checkSessions);
+        }
+    }
+
+    /** Starts one worker after the other, and returns the last one, which keeps running. */
+    private SessionServerProcess timeWorkerStarts(SessionMetric metric) throws IOException {
+        List<Double> seconds = new ArrayList<>();
+        while (true) {
+            cluster.awaitStable();
+            long begin = System.nanoTime();
+            SessionServerProcess worker = cluster.startMember();
+            worker.awaitReady();
+            seconds.add(secondsSince(begin));
+            if (seconds.size() == settings.joins()) {
+                result.put(metric, median(seconds));
+                result.putDetail(metric.field(), seconds);
+                return worker;
+            }
+            worker.leave();
+        }
     }
 
     private void step(String name, Step step) throws IOException {
