@@ -19,10 +19,12 @@ import io.vertx.core.shareddata.AsyncMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
 class LiteMemberTest {
@@ -218,6 +220,45 @@ class LiteMemberTest {
                 assertThat(fleet.at(worker, LiteMemberTest::lock).token()).isGreaterThan(held.token());
             });
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aDurableGroupResumesWithItsLock(End end) {
+        for (int seed = 1; seed <= RUNS; seed++) {
+            Fleet.run(seed, fleet -> {
+                fleet.options.setConsistentDataDir("/data").setLockLease(ofSeconds(60));
+                fleet.start(3, 1);
+                Member worker = fleet.workers.get(0);
+                GossipLock held = fleet.at(worker, LiteMemberTest::lock);
+                fleet.increment(worker);
+
+                Member restarted = restartAllDataMembers(fleet, end, false);
+
+                assertThat(fleet.failureAt(restarted, LiteMemberTest::lock)).isInstanceOf(TimeoutException.class);
+                assertThat(held.lost().isComplete()).isFalse();
+                assertThat(fleet.increment(worker)).isEqualTo(2);
+                held.release();
+                assertThat(fleet.at(restarted, LiteMemberTest::lock).token()).isGreaterThan(held.token());
+            });
+        }
+    }
+
+    @Test
+    void aDurableGroupWaitsForTheLeaseOfAWorkerThatIsCutOff() {
+        Fleet.run(1, fleet -> {
+            fleet.options.setConsistentDataDir("/data").setLockLease(ofSeconds(20));
+            fleet.start(3, 1);
+            Member worker = fleet.workers.get(0);
+            GossipLock held = fleet.at(worker, LiteMemberTest::lock);
+            fleet.simulation.network().partition(List.of(worker.host()));
+
+            Member restarted = restartAllDataMembers(fleet, End.POWER_OFF, false);
+            assertThat(held.lost().isComplete()).isFalse();
+
+            assertThat(fleet.at(restarted, LiteMemberTest::lock).token()).isGreaterThan(held.token());
+            assertThat(held.lost().isComplete()).isTrue();
+        });
     }
 
     /** {@return one of the new processes, as soon as it has started} */

@@ -90,8 +90,9 @@ final class ExpiryRules {
     private static @Nullable Reason forTransfer(CacheCall put, CacheCall read, History history, Exemptions exemptions) {
         double from = put.invoked();
         double to = read.returned();
-        List<Life> members =
-                history.lives.stream().filter(life -> life.runsWithin(from, to)).toList();
+        List<Life> members = history.dataLives().stream()
+                .filter(life -> life.runsWithin(from, to))
+                .toList();
         if (members.stream()
                 .anyMatch(life -> !exemptions.faults().areConnected(life, read.life(), from, to)
                         || !exemptions.faults().areConnected(life, put.life(), from, to)

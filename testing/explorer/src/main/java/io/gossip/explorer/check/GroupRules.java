@@ -19,6 +19,13 @@ final class GroupRules {
 
     static Verdict checkQuorum(History history, Exemptions exemptions) {
         Verdict verdict = new Verdict();
+        for (Group group : history.groups.values()) {
+            group.voters.values().stream()
+                    .flatMap(voters -> voters.all().stream())
+                    .filter(Life::isLite)
+                    .distinct()
+                    .forEach(voter -> verdict.check(false, () -> "The lite member " + voter + " voted in " + group));
+        }
         for (Life life : history.lives) {
             Group group = life.groupAt(life.ended);
             if (life.ending == Ending.NONE || group == null || Groups.isLost(group, Math.nextDown(life.ended))) {

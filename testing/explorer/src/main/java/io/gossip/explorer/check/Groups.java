@@ -147,7 +147,7 @@ final class Groups {
     }
 
     private List<Life> heirs(Life leaver) {
-        return history.lives.stream()
+        return history.dataLives().stream()
                 .filter(life -> life.serves(leaver.leaving, leaver.ended))
                 .toList();
     }
@@ -171,7 +171,7 @@ final class Groups {
     /** {@return whether the group had the members and the occasion to have three running voters when one crashed} */
     private boolean mustBeWhole(Group group, Life crashed, List<Life> gone) {
         double time = crashed.ended;
-        List<Life> others = history.lives.stream()
+        List<Life> others = history.dataLives().stream()
                 .filter(life -> !life.equals(crashed) && life.runsWithin(time, time))
                 .toList();
         double vacant = gone.stream()

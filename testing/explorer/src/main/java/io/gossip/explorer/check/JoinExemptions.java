@@ -55,7 +55,7 @@ final class JoinExemptions {
         return waits
                 && listed >= 2
                 && !faults.hasLookupFault(life.started, time)
-                && history.lives.stream()
+                && history.dataLives().stream()
                         .noneMatch(other -> !other.equals(life)
                                 && other.passedReadiness < Math.min(time, life.passedReadiness)
                                 && life.met.getOrDefault(other, History.NEVER) <= time + History.SAMPLE_MILLIS
@@ -121,7 +121,7 @@ final class JoinExemptions {
     private boolean hasFoundOtherSide(History.Join join) {
         double from = join.life().started;
         double ready = join.life().ready;
-        return history.lives.stream()
+        return history.dataLives().stream()
                 .filter(other -> !other.equals(join.life()) && !other.equals(join.seed()) && other.serves(ready, ready))
                 .filter(other -> join.life().meeting(other) <= ready + History.SAMPLE_MILLIS)
                 .filter(other -> !faults.areSeparated(other, join.life(), Math.nextDown(ready), Math.nextDown(ready)))

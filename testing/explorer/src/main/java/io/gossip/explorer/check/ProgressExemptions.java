@@ -70,7 +70,7 @@ final class ProgressExemptions {
             return Reason.CUT_OFF.when(history.lives.stream()
                     .anyMatch(owner -> owner.nodeId.equals(operation.owner) && isOutOfReach(life, owner, from, to)));
         }
-        boolean hasPeer = history.lives.stream()
+        boolean hasPeer = history.dataLives().stream()
                 .anyMatch(other -> !other.equals(life)
                         && other.serves(from, to)
                         && faults.areConnected(life, other, from, to)
@@ -138,7 +138,7 @@ final class ProgressExemptions {
         if (history.hasBrokenDisk(life, life.ended)) {
             return Reason.DISK_BROKEN;
         }
-        return history.lives.stream().noneMatch(other -> other.serves(life.started, life.ended))
+        return history.dataLives().stream().noneMatch(other -> other.serves(life.started, life.ended))
                 ? Reason.NOBODY_STAYED
                 : Reason.CUT_OFF.when(faults.isTouched(life, life.started, life.ended));
     }
@@ -175,7 +175,7 @@ final class ProgressExemptions {
         }
         Life lost = gone.get(0);
         // With a third member, a change of the voters may have been under way.
-        return history.lives.stream()
+        return history.dataLives().stream()
                                 .filter(life -> life.runsWithin(lost.ended - SETTLE_MILLIS, Math.nextDown(lost.ended)))
                                 .count()
                         == 2

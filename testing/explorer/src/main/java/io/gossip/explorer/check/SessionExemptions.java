@@ -68,7 +68,7 @@ final class SessionExemptions {
     private @Nullable Reason forLag(Operation write, Life life, double time) {
         double from = time - SETTLE_MILLIS;
         Reason reason = null;
-        for (Life other : history.lives) {
+        for (Life other : history.dataLives()) {
             // Another member that has missed the write matters only as a relay, if the writer cannot be asked.
             boolean isNeedless = write.missedBy.contains(other)
                     && write.life.leaving > time
@@ -105,7 +105,7 @@ final class SessionExemptions {
 
     private @Nullable Reason forLastCopy(Operation write, Life last) {
         if (last.hasCrashed()) {
-            return Reason.LAST_COPY_CRASHED.when(history.lives.stream()
+            return Reason.LAST_COPY_CRASHED.when(history.dataLives().stream()
                     .filter(life -> life.serves(write.invoked, last.ended))
                     .allMatch(life -> forLag(write, life, last.ended) != null));
         }
@@ -116,7 +116,7 @@ final class SessionExemptions {
     /** {@return why a stopping member may find no heir} One that gives up early is not excused by a fault that would have ended in time. */
     @Nullable
     Reason forHandover(Life leaver) {
-        List<Life> heirs = history.lives.stream()
+        List<Life> heirs = history.dataLives().stream()
                 .filter(life -> life.serves(leaver.leaving, leaver.ended))
                 .toList();
         double limit = leaver.leaving + HANDOVER_MILLIS;
@@ -164,14 +164,15 @@ final class SessionExemptions {
     private boolean isForgotten(Operation removal) {
         double end = removal.invoked + TOMBSTONE_MILLIS;
 
-        List<Life> running =
-                history.lives.stream().filter(life -> life.runsWithin(end, end)).toList();
+        List<Life> running = history.dataLives().stream()
+                .filter(life -> life.runsWithin(end, end))
+                .toList();
         return running.stream()
                 .filter(removal.missedBy::contains)
                 .anyMatch(stranger -> running.stream()
                         .filter(keeper -> !removal.missedBy.contains(keeper))
                         .allMatch(keeper -> joins.areStrangers(keeper, stranger, end)
-                                && history.lives.stream()
+                                && history.dataLives().stream()
                                         .anyMatch(other -> !other.equals(keeper) && keeper.meeting(other) <= end)));
     }
 }

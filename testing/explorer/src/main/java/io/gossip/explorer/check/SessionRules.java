@@ -78,7 +78,7 @@ final class SessionRules {
         for (List<Operation> writes : history.byKey(kind -> kind.isOnSession() && kind != Operation.Kind.SESSION_GET)
                 .values()) {
             for (Operation write : writes) {
-                for (Life life : history.lives) {
+                for (Life life : history.dataLives()) {
                     if (write.hasSucceeded() && life.serves(write.returned, write.returned)) {
                         Reason reason = exemptions.sessions.forMiss(write, life);
                         for (Operation earlier : writes.subList(0, writes.indexOf(write))) {

@@ -137,4 +137,9 @@ public final class History {
     public static String format(double millis) {
         return millis == NEVER ? "the end" : String.format(Locale.ROOT, "%.4f s", millis / 1_000);
     }
+
+    /** {@return the processes that are not lite, and so can have a copy, vote or be an heir} */
+    public List<Life> dataLives() {
+        return lives.stream().filter(life -> !life.isLite()).toList();
+    }
 }

@@ -70,6 +70,10 @@ public final class Life {
         this.started = started;
     }
 
+    public boolean isLite() {
+        return options.isLiteMember();
+    }
+
     public void end(double now, Ending how) {
         leaving = Math.min(leaving, now);
         ended = now;

@@ -111,7 +111,7 @@ final class Clients {
     /** Follows a process that has just been started. */
     void follow(Application started) {
         if (isFull) {
-            started.onStop(() -> logIn(started));
+            started.onStop(() -> started.life().isLite() ? Future.succeededFuture() : logIn(started));
         }
         started.member().ready().onSuccess(ready -> rush());
     }
@@ -155,7 +155,9 @@ final class Clients {
 
     private void operate(Application application) {
         int choice = random.nextInt(hasConsistentData ? 20 : 12);
-        if (choice < 3 || sessions.isEmpty()) {
+        if (application.life().isLite() && (choice < 9 || sessions.isEmpty())) {
+            request(application);
+        } else if (choice < 3 || sessions.isEmpty()) {
             logIn(application);
         } else if (choice < 6) {
             Session recent =
@@ -180,7 +182,7 @@ final class Clients {
 
     private void operateFurther(Application application) {
         int choice = random.nextInt(hasConsistentData ? 16 : 12);
-        if (choice < 4) {
+        if (choice < 4 || (application.life().isLite() && choice < 12)) {
             bus.operate(application, anyMember().orElse(application));
         } else if (choice < 8) {
             caches.get(random.nextInt(caches.size())).operate(application);
@@ -207,7 +209,9 @@ final class Clients {
                         application,
                         random.nextBoolean() ? Kind.SESSION_PUT : Kind.SESSION_REMOVE);
         Session session = sessions.get(sessions.size() - 1);
-        write.onSuccess(written -> anyMember().ifPresent(next -> use(session, next, Kind.SESSION_GET)));
+        write.onSuccess(written -> anyMember()
+                .filter(next -> !next.life().isLite())
+                .ifPresent(next -> use(session, next, Kind.SESSION_GET)));
     }
 
     /** Lets two clients act on a write at the same time, as soon as it is acknowledged. */
@@ -287,7 +291,9 @@ final class Clients {
         }
         for (Session session : sessions) {
             if (!session.isWaiting) {
-                serving.forEach(application -> application.invoke(Kind.SESSION_GET, session.key, null));
+                serving.stream()
+                        .filter(application -> !application.life().isLite())
+                        .forEach(application -> application.invoke(Kind.SESSION_GET, session.key, null));
             }
         }
         for (int key = 0; key * OPERATIONS_PER_KEY < mapOperations; key++) {

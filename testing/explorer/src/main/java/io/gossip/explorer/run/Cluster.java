@@ -113,6 +113,13 @@ final class Cluster {
         return List.copyOf(running.values());
     }
 
+    /** {@return the running members that are not lite} */
+    List<Application> data() {
+        return running.values().stream()
+                .filter(application -> !application.life().isLite())
+                .toList();
+    }
+
     List<Application> serving() {
         return running.values().stream().filter(Application::isServing).toList();
     }

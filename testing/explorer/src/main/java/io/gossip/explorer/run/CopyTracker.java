@@ -29,9 +29,12 @@ final class CopyTracker {
 
     /** Follows a process that has just been started. */
     void follow(Application started) {
+        if (started.life().isLite()) {
+            return;
+        }
         for (int name = 0; name <= seedNames; name++) {
             for (Application seed : cluster.seeds(name)) {
-                if (seed.isServing()) {
+                if (seed.isServing() && !seed.life().isLite()) {
                     compare(started, seed, name, started.member().ready(), history.joins);
                     compare(started, seed, name, started.passedReadiness(), history.admissions);
                 }
@@ -55,7 +58,7 @@ final class CopyTracker {
 
     private void recordAcknowledgement(Application writer, Session session, Operation write) {
         List<String> lagging = writer.replica().lagging();
-        for (Application other : cluster.running()) {
+        for (Application other : cluster.data()) {
             GossipNode node = other.replica().node();
             if (node != null && other.life().ready != History.NEVER) {
                 recordIfMissed(other, session);
@@ -102,9 +105,8 @@ final class CopyTracker {
     }
 
     private void recordLastCopies(Application ended) {
-        List<Application> others = cluster.running().stream()
-                .filter(other -> !hasHandedOver(other))
-                .toList();
+        List<Application> others =
+                cluster.data().stream().filter(other -> !hasHandedOver(other)).toList();
         for (Session session : sessions) {
             int last = lastAcknowledged(session);
             if (last >= 0) {

@@ -76,7 +76,9 @@ final class Injector {
 
     void perform(Step step) {
         Action action = step.action();
-        if ((!history.isOrdinary || platform.admits(action)) && apply(Roles.resolve(step, cluster, history))) {
+        boolean isAutoscaling = Scenario.isWorker(step.target()) && !action.isFault();
+        if ((!history.isOrdinary || isAutoscaling || platform.admits(action))
+                && apply(Roles.resolve(step, cluster, history))) {
             if (action.isFault() || action.isStop() || action.isCrash()) {
                 clients.rush();
             }
@@ -201,7 +203,7 @@ final class Injector {
 
     /** The smallest limit applies to the eventually consistent maps, and that of the leader to the others. */
     private boolean exhaust(Ballast ballast) {
-        List<Long> limits = cluster.running().stream()
+        List<Long> limits = cluster.data().stream()
                 .map(each -> MemberSettings.smallLimit(each.life().member))
                 .toList();
         return ballast.exhaust(false, Collections.min(limits))

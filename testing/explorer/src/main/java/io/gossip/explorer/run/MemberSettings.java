@@ -25,7 +25,7 @@ final class MemberSettings {
 
     /** @param start counts the starts of all members, from 1 */
     static GossipNodeOptions apply(Scenario scenario, int member, long start, GossipNodeOptions shared) {
-        GossipNodeOptions options = new GossipNodeOptions(shared);
+        GossipNodeOptions options = new GossipNodeOptions(shared).setLiteMember(Scenario.isWorker(member));
         for (Trait trait : scenario.traits()) {
             options = switch (trait) {
                 case ORDINARY -> options.setStartHold(StartHold.SEEDS);

@@ -89,7 +89,7 @@ final class Operator {
         }
         for (int member = 1; member <= scenario.size(); member++) {
             // The rollouts of an ordinary scenario replace the initial members with others.
-            if (!history.isOrdinary || cluster.running().size() < scenario.size()) {
+            if (!history.isOrdinary || cluster.data().size() < scenario.size()) {
                 cluster.start(member, false);
             }
         }
@@ -151,7 +151,9 @@ final class Operator {
     private @Nullable String tryEverything(List<Application> members) {
         List<Future<Operation>> attempts = new ArrayList<>();
         for (Application application : members) {
-            attempts.add(clients.logIn(application));
+            if (!application.life().isLite()) {
+                attempts.add(clients.logIn(application));
+            }
             attempts.add(clients.request(application));
             if (scenario.hasConsistentData()) {
                 attempts.add(clients.count(application, Operation.Kind.COUNTER_INCREMENT));

@@ -90,7 +90,7 @@ final class Platform {
 
     /** {@return when the initial members had started} A first start does not wait for the voters. */
     private double firstReady() {
-        return history.lives.stream()
+        return history.dataLives().stream()
                 .limit(size)
                 .mapToDouble(life -> Math.min(life.ready, cluster.now()))
                 .max()
@@ -102,7 +102,7 @@ final class Platform {
     }
 
     private List<Application> staying() {
-        return cluster.running().stream()
+        return cluster.data().stream()
                 .filter(application -> application.life().leaving == History.NEVER)
                 .toList();
     }

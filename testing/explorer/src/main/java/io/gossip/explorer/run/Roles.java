@@ -20,7 +20,7 @@ final class Roles {
             case Scenario.HOLDER -> holders(history, Application.LOCK);
             case Scenario.SINGLETON -> holders(history, Application.SINGLETON);
             case Scenario.CRASHED ->
-                history.lives.stream()
+                history.dataLives().stream()
                         .filter(life -> life.ending == Life.Ending.CRASHED)
                         .sorted(Comparator.comparingDouble(life -> life.ended));
             default -> null;

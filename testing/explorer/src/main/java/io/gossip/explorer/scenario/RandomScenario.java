@@ -32,7 +32,9 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
     }
 
     public static Scenario of(long randomSeed) {
-        return (randomSeed % 2 == 0 ? new OrdinaryScenario(randomSeed) : new HarshScenario(randomSeed)).generate();
+        RandomScenario generator =
+                randomSeed % 2 == 0 ? new OrdinaryScenario(randomSeed) : new HarshScenario(randomSeed);
+        return Autoscaler.addTo(generator.generate());
     }
 
     abstract Scenario generate();

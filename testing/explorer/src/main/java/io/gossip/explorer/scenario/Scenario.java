@@ -23,6 +23,9 @@ import java.util.TreeSet;
  */
 public record Scenario(
         long randomSeed, int size, Seeds seeds, boolean hasConsistentData, Set<Trait> traits, List<Step> steps) {
+    /** The number of the first lite member. All members from this one on are lite. */
+    public static final int FIRST_WORKER = 901;
+
     /** As the first member of a step: the one that leads the Raft group at that time. */
     public static final int LEADER = 1_001;
 
@@ -80,6 +83,10 @@ public record Scenario(
         Set<Trait> fewer = new TreeSet<>(traits);
         fewer.remove(trait);
         return new Scenario(randomSeed, size, seeds, hasConsistentData, fewer, steps);
+    }
+
+    public static boolean isWorker(int member) {
+        return member >= FIRST_WORKER && member < LEADER;
     }
 
     public boolean has(Trait trait) {
