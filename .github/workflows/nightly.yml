@@ -88,6 +88,11 @@ jobs:
               mvn -pl testing/explorer -am test -Dtest=AutoscalingTest -Dsurefire.failIfNoSpecifiedTests=false
               -Dgossip.autoscaling=long -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 20
+          - name: lite-members
+            command: >-
+              mvn -pl testing/explorer -am test -Dtest=ManyWorkersTest,LiteMemberTest,RolloutSweepTest -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.workers=97 -Dgossip.runs=50 -Dgossip.rollouts=all -Dgossip.rollouts.workers=2 -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 60
           - name: random-raft-simulation
             command: >-
               mvn -Pkills -pl gossip-consistent -am test -Dtest=GroupSimulationTest
