@@ -172,8 +172,10 @@ final class Injector {
 
     /** The checkers know one kind of partition, whose side they take from the addresses. */
     private boolean split(Step step) {
-        List<Host> side =
-                IntStream.rangeClosed(1, step.target()).mapToObj(cluster::host).toList();
+        IntStream members = Scenario.isWorker(step.target())
+                ? IntStream.of(1, step.target())
+                : IntStream.rangeClosed(1, step.target());
+        List<Host> side = members.mapToObj(cluster::host).toList();
         return last(
                 new Step(Action.ISOLATE_PAIR, 1, step.target(), step.millis()),
                 side.stream().map(Host::address).collect(Collectors.toSet()),

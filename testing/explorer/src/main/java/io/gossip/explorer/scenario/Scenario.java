@@ -248,7 +248,7 @@ public record Scenario(
         return then(Action.ISOLATE_PAIR, member, other, millis);
     }
 
-    /** Partitions the members from 1 up to the given one from all others, including those that start on new hosts. */
+    /** Partitions the members from 1 up to the given one from all others, including those that start on new hosts. A worker is partitioned with member 1. */
     public Scenario split(int last, long millis) {
         return then(Action.SPLIT, last, 0, millis);
     }
