@@ -24,8 +24,8 @@ public final class DurableSpeed {
     private static final int WRITERS = 64;
     private static final int KEYS = 1_000;
     private static final int VALUE_BYTES = 200;
-    private static final int WARM_UP_WINDOW = 6;
-    private static final int MAX_PASSES = 40;
+    private static final int WARM_UP_WINDOW = 10;
+    private static final int MAX_PASSES = 60;
     private static final int FLUSHES_PER_ROUND = 50;
 
     /** The process that writes to a cluster, and its samples. */
@@ -34,22 +34,13 @@ public final class DurableSpeed {
             this(client, new ArrayList<>(), new ArrayList<>());
         }
 
-        void warmUp(long millis) {
-            SteadyRate rate = new SteadyRate(WARM_UP_WINDOW);
-            for (int pass = 0; pass < MAX_PASSES && !rate.isSteady(); pass++) {
-                sample(millis);
-                rate.add(rates.get(pass).doubleValue());
-            }
-            rates.clear();
-            latencies.clear();
-        }
-
-        void sample(long millis) {
+        long sample(long millis) {
             long rate = client.execute("throughput", load(WRITERS, millis));
             long nanos = client.execute("latency", load(1, millis / 4));
             rates.add(rate);
             latencies.add(nanos);
             System.err.println(client + ": " + rate + "/s, " + nanos + " ns");
+            return rate;
         }
 
         private static JsonObject load(int writers, long millis) {
@@ -78,8 +69,7 @@ public final class DurableSpeed {
                             ? startEtcd(cluster, hosts, args[2])
                             : DurableMember.follower(
                                     DurableMember.start(cluster, hosts, DurableMember.MEMBERS, args[2], false)));
-            own.warmUp(millis);
-            other.warmUp(millis);
+            warmUp(new Side(own.client), new Side(other.client), millis);
             List<Long> flushes = new ArrayList<>();
             for (int round = 0; round < Integer.parseInt(args[3]); round++) {
                 (round % 2 == 0 ? List.of(own, other) : List.of(other, own)).forEach(side -> side.sample(millis));
@@ -97,6 +87,16 @@ public final class DurableSpeed {
                         "| bare append and flush | %.3f ms | %<.3f ms | |%n",
                         BusSideBySide.median(flushes) / 1e6);
             }
+        }
+    }
+
+    /** Gives both sides the same time, until the throughput of neither grows. */
+    private static void warmUp(Side own, Side other, long millis) {
+        SteadyRate ownRate = new SteadyRate(WARM_UP_WINDOW);
+        SteadyRate otherRate = new SteadyRate(WARM_UP_WINDOW);
+        for (int pass = 0; pass < MAX_PASSES && !(ownRate.isSteady() && otherRate.isSteady()); pass++) {
+            ownRate.add((double) own.sample(millis));
+            otherRate.add((double) other.sample(millis));
         }
     }
 
