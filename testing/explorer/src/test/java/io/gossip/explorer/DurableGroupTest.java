@@ -121,6 +121,20 @@ class DurableGroupTest {
     }
 
     @Test
+    void aPairWaitsForADirectoryAlthoughItsAddressWasTaken() {
+        DurableCluster.run(cluster -> {
+            cluster.form(2);
+            cluster.host(1).disk().moveTo(cluster.host(2));
+            cluster.start(1);
+            cluster.sleep(8);
+            assertThat(cluster.status(0).trouble()).contains("consistent-data-dir of m1.");
+
+            cluster.restartGroup(0);
+            assertThat(cluster.counter(1)).isEqualTo(5);
+        });
+    }
+
+    @Test
     void membersThatLeftWaitForTheLastVoterAndNameIt() {
         DurableCluster.run(cluster -> {
             cluster.form(3);

@@ -62,8 +62,8 @@ final class RaftStateMachineAdapter implements PatchedMicroRaftNode.Host {
         if (unapplied instanceof RaftLogRequest entry) {
             clock.advanceTo(entry.timeMillis());
         } else if (unapplied != null && records(unapplied).get(0) instanceof StateMachineSnapshotEntry.Time time) {
-            clock.advanceTo(
-                    time.millis()); // a replica from the disk has applied nothing, and would read the wall clock
+            // A replica from the disk has applied nothing, and would read the wall clock.
+            clock.advanceTo(time.millis());
         }
         return RaftLogRequest.byLeader(clock.millis(), new Tick());
     }
