@@ -2,12 +2,14 @@
 package io.gossip.explorer;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.consistent.ConsistentData;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Port;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.StartHold;
 import io.vertx.core.Future;
@@ -131,6 +133,49 @@ class DurableGroupTest {
 
             cluster.restartGroup(0);
             assertThat(cluster.counter(1)).isEqualTo(5);
+        });
+    }
+
+    @Test
+    void resumedVotersAreRenewedBesideAMemberWithoutADirectory() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.powerOff(0, 1, 2);
+            cluster.start(0, 1);
+            String group = cluster.status(cluster.leader(0)).group();
+            cluster.options.setConsistentDataDir(null);
+            cluster.launch(2, 2);
+            Set<Integer> renewed = new HashSet<>();
+            cluster.simulation.await(() -> {
+                IntStream.of(0, 1)
+                        .filter(host ->
+                                cluster.host(host).disk().files().toString().contains("retired"))
+                        .forEach(renewed::add);
+                return renewed.size() == 2;
+            });
+            cluster.simulation.await(cluster.member(2).ready());
+            cluster.await(() -> cluster.status(2).isVoter());
+            cluster.awaitVoters(2, 3);
+
+            assertThat(cluster.counter(2)).isEqualTo(5);
+            assertThat(cluster.status(2).group()).isEqualTo(group);
+        });
+    }
+
+    @Test
+    void aSoleResumedVoterThatGetsNoResponseStartsASuccessorOnce() {
+        DurableCluster.run(cluster -> {
+            cluster.form(2);
+            cluster.stop(1, 0);
+            cluster.start(0);
+            assertThat(cluster.add(0, 1)).isEqualTo(6);
+            cluster.options.setConsistentDataDir(null);
+            cluster.host(0).block(Port.PEER).endAfter(ofSeconds(15));
+            cluster.start(1);
+            cluster.awaitVoters(0, 2);
+
+            assertThat(cluster.status(0).group()).startsWith("1-");
+            assertThat(cluster.counter(1)).isEqualTo(6);
         });
     }
 

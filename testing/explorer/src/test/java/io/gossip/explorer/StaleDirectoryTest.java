@@ -92,6 +92,25 @@ class StaleDirectoryTest {
     }
 
     @Test
+    void tokensGrowInARestartFromALogThatMissedAResume() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.powerOff(0, 1, 2);
+            cluster.sleep(60);
+            cluster.start(0, 1);
+            long token =
+                    cluster.call(0, data -> data.lock("lock", ofSeconds(10))).token();
+            cluster.powerOff(0, 1);
+            cluster.start(2);
+            cluster.sleep(6);
+            cluster.restartGroup(2);
+
+            assertThat(cluster.call(2, data -> data.lock("lock", ofSeconds(10))).token())
+                    .isGreaterThan(token);
+        });
+    }
+
+    @Test
     void aCopyDisplacesTheOriginalAndIsReplacedIfItLacksEntries() {
         DurableCluster.run(cluster -> {
             cluster.form(3);
