@@ -94,6 +94,21 @@ class DurableGroupTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {400, 1_200})
+    void aGroupResumesOnSlowDisks(int flushMillis) {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.powerOff(0, 1, 2);
+            for (int host = 0; host < 3; host++) {
+                cluster.host(host).disk().slow(ofMillis(flushMillis));
+            }
+            cluster.start(0, 1, 2);
+            cluster.awaitVoters(0, 3);
+            assertThat(cluster.add(0, 1)).isEqualTo(6);
+        });
+    }
+
     @Test
     void aCrashedVoterStaysInTheGroup() {
         DurableCluster.run(cluster -> {

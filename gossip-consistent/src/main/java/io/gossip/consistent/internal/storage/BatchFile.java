@@ -36,6 +36,15 @@ final class BatchFile implements Closeable {
         }
     }
 
+    /** The disk has failed to read, which says nothing about the content. */
+    static final class ReadException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        ReadException(Path path, long position, IOException cause) {
+            super("Cannot read " + path + " at byte " + position + ": " + cause.getMessage(), cause);
+        }
+    }
+
     private static final int FORMAT = 1;
     private static final int PAGE_BYTES = 4_096;
     private static final int HEADER_BYTES = 20;
@@ -231,7 +240,11 @@ final class BatchFile implements Closeable {
     /** {@return a part of the file, with zeros beyond its end} */
     private ByteBuffer bytesAt(long position, int count) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(count);
-        file.read(bytes, position);
+        try {
+            file.read(bytes, position);
+        } catch (IOException e) {
+            throw new ReadException(path, position, e);
+        }
         return bytes.clear();
     }
 

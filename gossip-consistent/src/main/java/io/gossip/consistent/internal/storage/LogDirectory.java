@@ -68,6 +68,12 @@ final class LogDirectory implements Closeable {
                 content = new LogContent();
                 disk.forceDirectory(directory); // or a deleted draft could return, and take the place of the log
                 setAside(DAMAGED);
+            } catch (BatchFile.ReadException e) {
+                // The error may pass, and the log may be the only copy, so the operator decides.
+                throw new IOException(
+                        e.getMessage() + ". Check the disk. If the other voters work, rename the file to " + DAMAGED
+                                + (lastNumber(DAMAGED) + 1) + ", and this member gets a new replica from them",
+                        e);
             }
         }
         long begin = nanoTime.getAsLong();
@@ -98,12 +104,16 @@ final class LogDirectory implements Closeable {
             return hasRetired() ? path + " is missing, although retired logs show that it existed" : null;
         }
         Path damaged = directory.resolve(DAMAGED + last);
-        String damage = damageOf(damaged, record -> {
-            if (record instanceof StoredGroup) {
-                content.accept(record);
-            }
-        });
-        return damage == null ? damaged + " was damaged when it was set aside" : damage;
+        try {
+            String damage = damageOf(damaged, record -> {
+                if (record instanceof StoredGroup) {
+                    content.accept(record);
+                }
+            });
+            return damage == null ? damaged + " was damaged when it was set aside" : damage;
+        } catch (IOException e) {
+            return damaged + " was set aside, and cannot be read";
+        }
     }
 
     /** {@return the most advanced retired replica of a group} {@code current} is the content of the log. */
@@ -152,10 +162,14 @@ final class LogDirectory implements Closeable {
                 : null;
     }
 
-    /** {@return the content of a file, which is empty if it is damaged} */
-    private LogContent contentOf(String name) throws IOException {
+    /** {@return the content of a file, which is empty if it is unusable} A retired log must not stop the current one. */
+    private LogContent contentOf(String name) {
         LogContent content = new LogContent();
-        return damageOf(directory.resolve(name), content) == null ? content : new LogContent();
+        try {
+            return damageOf(directory.resolve(name), content) == null ? content : new LogContent();
+        } catch (IOException unreadable) {
+            return new LogContent();
+        }
     }
 
     private boolean hasRetired() throws IOException {

@@ -113,10 +113,26 @@ class DamageTest {
                     throw new IOException("Input/output error");
                 }
             };
-            assertThatThrownBy(() -> new JournalRig(disk)).hasMessageContaining("Input/output error");
+            assertThatThrownBy(() -> new JournalRig(disk))
+                    .hasMessageContainingAll("Input/output error", "raft.log.damaged-1");
             assertThat(disk.bytes("raft.log")).isEqualTo(unmarked);
         }
         assertThat(disk.openFiles).isZero();
+    }
+
+    @Test
+    void aFormerLogThatCannotBeReadDoesNotPreventTheStart() throws IOException {
+        writeLog();
+        new Backup("", group("g"), 0, List.of()).write(original, Path.of("raft.log.retired-g-1"), 1);
+        assertThat(new JournalRig(original).replica().lastIndex()).isEqualTo(LAST);
+
+        original.rename(Path.of("raft.log"), Path.of("raft.log.damaged-1"));
+        original.hook = operation -> {
+            if (operation.equals("read")) {
+                throw new IOException("Input/output error");
+            }
+        };
+        assertThat(new JournalRig(original).opened.damage()).contains("cannot be read");
     }
 
     @Test
