@@ -192,6 +192,19 @@ public final class Journal {
         }
     }
 
+    /**
+     * Retires a stopped replica that a copy of this directory has displaced. The group may lack its last writes, so its log gets a
+     * name that {@link #dropRetired} does not delete.
+     */
+    public void retireDisplaced() {
+        Store former = store;
+        if (former != null) {
+            former.standing = Standing.RETIRED;
+            store = null;
+            queue.replace(group == null ? List.of() : List.of(group), "displaced-" + former.groupName());
+        }
+    }
+
     /** Deletes the retired logs of the replica's group, once all that is queued is durable. The replica must be a voter. */
     public void dropRetired() {
         if (store != null && store.standing == Standing.ACTIVE && !store.hasDroppedRetired) {

@@ -129,6 +129,22 @@ class JournalTest {
     }
 
     @Test
+    void theLogOfADisplacedReplicaOutlivesTheNextPromotion() throws IOException {
+        journal.retireDisplaced();
+        rig.close();
+        JournalRig restarted = new JournalRig(disk);
+        assertThat(restarted.opened.replica()).isNull();
+        assertThat(restarted.journal.group()).isEqualTo(JournalRig.group("g"));
+        restarted.begin("g");
+        restarted.journal.dropRetired();
+        restarted.close();
+
+        assertThat(counter(Backup.read(disk, Path.of("raft.log.retired-displaced-g-1"))
+                        .state()))
+                .isOne();
+    }
+
+    @Test
     @DisabledOnOs(OS.WINDOWS)
     void realFilesAreForTheOwnerOnly(@TempDir Path directory) throws IOException {
         Disk real = SystemDisk.OWNER_ONLY;
