@@ -753,7 +753,7 @@ public class GossipNodeOptions {
 
     /**
      * Sets the limit on the cluster manager's eventually consistent maps, which hold web sessions. Keys, values and 200
-     * bytes per entry count towards it. Every member stores every entry, so the smallest limit among the members applies.
+     * bytes per entry count towards it. Every data member stores every entry, so the smallest limit among the members applies.
      * At the limit, writes that add data fail. A higher limit needs more heap on every member.
      *
      * <p>Only the cluster manager uses this option. A change needs a restart.

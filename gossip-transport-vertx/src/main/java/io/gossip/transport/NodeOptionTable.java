@@ -327,7 +327,7 @@ public final class NodeOptionTable {
             .description(
                     "The limit on the cluster manager's eventually consistent maps, counting 200 extra bytes per entry. "
                             + "It has no effect on `gossip node`.")
-            .guidance("Every member stores every entry, so the smallest limit among the members applies. At the limit, "
+            .guidance("Every data member stores every entry, so the smallest limit among the members applies. At the limit, "
                     + "writes that add data fail. A higher limit needs more heap on every member.")
             .fixed();
 
@@ -484,7 +484,7 @@ public final class NodeOptionTable {
                     CONSISTENT_DATA, "expectedMembers", Form.whole(1, 10_000))
             .scopes(VERTICLE, CLUSTER_MANAGER)
             .description(
-                    "The number of members at the first start of the cluster. Setting it enables linearizable locks, "
+                    "The number of data members at the first start of the cluster. Setting it enables linearizable locks, "
                             + "counters and maps.")
             .guidance(
                     "More than half of this number bootstrap the Raft group together. If it is too high, the bootstrap "
