@@ -327,8 +327,9 @@ public final class NodeOptionTable {
             .description(
                     "The limit on the cluster manager's eventually consistent maps, counting 200 extra bytes per entry. "
                             + "It has no effect on `gossip node`.")
-            .guidance("Every data member stores every entry, so the smallest limit among the members applies. At the limit, "
-                    + "writes that add data fail. A higher limit needs more heap on every member.")
+            .guidance(
+                    "Every data member stores every entry, so the smallest limit among the members applies. At the limit, "
+                            + "writes that add data fail. A higher limit needs more heap on every member.")
             .fixed();
 
     static final Option<Long> MAX_BUS_QUEUE_BYTES = OPTIONS.define(

@@ -10,7 +10,7 @@ final class HeadlineChart {
     private static final int TOP = 30;
     private static final int LABELS_END_X = 450;
     private static final int AXIS_X = 610;
-    private static final int DECADE_WIDTH = 105;
+    private static final int DECADE_WIDTH = 92;
     private static final String GRAY = "#7a7f87";
     private static final String WIN_COLOR = "#2f81f7";
     private static final String LOSS_COLOR = "#d9730d";

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,20 +40,35 @@ record RecordedResult(String name, Map<String, String> header, List<String> tabl
 
     /** Returns this result without the columns, the remarks in rows and the sentences of its note about earlier releases. */
     RecordedResult withoutEarlierReleases() {
-        List<String> titles = cells(table.get(0));
         List<String> rows = table.stream()
-                .map(row -> cells(RELEASE_REMARK.matcher(row).replaceAll("")))
-                .map(cells -> IntStream.range(0, cells.size())
-                        .filter(column -> !RELEASE.matcher(titles.get(column)).find())
-                        .mapToObj(column -> cells.get(column).isEmpty() ? " |" : " " + cells.get(column) + " |")
-                        .collect(Collectors.joining("", "|", "")))
+                .map(row -> RELEASE_REMARK.matcher(row).replaceAll(""))
                 .toList();
         String note = Arrays.stream(header.getOrDefault("note", "").split("(?<=\\.) "))
                 .filter(sentence -> !RELEASE.matcher(sentence).find())
                 .collect(Collectors.joining(" "));
         Map<String, String> fields = new HashMap<>(header);
         fields.compute("note", (field, old) -> note.isEmpty() ? null : note);
-        return new RecordedResult(name, fields, rows);
+        return new RecordedResult(name, fields, rows).withoutColumns(RELEASE.asPredicate());
+    }
+
+    /** Returns this result without the rows and columns that have these labels. */
+    RecordedResult without(List<String> labels) {
+        List<String> rows = table.stream()
+                .filter(row -> !labels.contains(cells(row).get(0)))
+                .toList();
+        return new RecordedResult(name, header, rows).withoutColumns(labels::contains);
+    }
+
+    private RecordedResult withoutColumns(Predicate<String> isOmitted) {
+        List<String> titles = cells(table.get(0));
+        List<String> rows = table.stream()
+                .map(RecordedResult::cells)
+                .map(cells -> IntStream.range(0, cells.size())
+                        .filter(column -> !isOmitted.test(titles.get(column)))
+                        .mapToObj(column -> cells.get(column).isEmpty() ? " |" : " " + cells.get(column) + " |")
+                        .collect(Collectors.joining("", "|", "")))
+                .toList();
+        return new RecordedResult(name, header, rows);
     }
 
     /** Returns the command, the table and the conditions of the measurement. */

@@ -19,6 +19,7 @@ public final class ReportGenerator {
 
     private static final String HEADLINES = "benchmarks/headlines.tsv";
     private static final String HIGHLIGHTS = "benchmarks/highlights.tsv";
+    private static final String OMITTED = "benchmarks/omitted.tsv";
     private static final Pattern REGION =
             Pattern.compile("(<!-- results: ([a-z0-9-]+) -->\n).*?(<!-- end -->)", Pattern.DOTALL);
 
@@ -65,7 +66,17 @@ public final class ReportGenerator {
             return "No result is recorded. To measure it, run `benchmarks/record " + name + "`.\n";
         }
         RecordedResult result = result(name);
-        return (page.equals(MANUAL_PAGE) ? result.withoutEarlierReleases() : result).toMarkdown();
+        return (page.equals(MANUAL_PAGE) ? result.withoutEarlierReleases().without(omitted(name)) : result)
+                .toMarkdown();
+    }
+
+    private List<String> omitted(String name) {
+        String prefix = name + "\t";
+        return read(OMITTED)
+                .lines()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()))
+                .toList();
     }
 
     private List<Headline> headlines(String file) {

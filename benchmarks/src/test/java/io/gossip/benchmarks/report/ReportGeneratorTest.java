@@ -93,6 +93,13 @@ class ReportGeneratorTest {
     }
 
     @Test
+    void omitsRowsAndColumnsByTheirLabels() {
+        assertThat(RESULT.without(List.of("rate", "gossip")).table())
+                .hasSize(RESULT.table().size() - 1)
+                .contains("| start | 2.0 s |");
+    }
+
+    @Test
     void comparesValuesInDifferentUnits() {
         assertThat(headline("start", "lower").toMarkdownRow()).endsWith("| 4.0 times better |\n");
     }
