@@ -82,7 +82,7 @@ test_launcher_example() {
   eventually "the group did not resume" has_orders "$WORK"/shop-{7..9}.log
   last=$(orders shipped "$WORK"/shop-{1..6}.log | tail -n 1)
   next=$(orders shipped "$WORK"/shop-{7..9}.log | sed -n 1p)
-  ((next > last)) || fail "the counter went from $last to $next"
+  ((last >= 5 && next > last)) || fail "the counter went from $last to $next"
   [[ -z $(orders shipped "$WORK"/shop-*.log | uniq -d) ]] || fail "an order number was used twice"
   echo "  order $next followed order $last"
 }
