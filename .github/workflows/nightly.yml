@@ -78,6 +78,11 @@ jobs:
           - name: planted-bugs
             command: .ci/planted --seed=$RANDOM_SEED
             minutes: 120
+          - name: power-cuts
+            command: >-
+              mvn -pl testing/explorer -am test -Dtest=PowerCutTest -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.cuts=5000 -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 60
           - name: rollout-sweep
             command: >-
               for hold in seeds members; do mvn -pl testing/explorer -am test -Dtest=RolloutSweepTest -Dsurefire.failIfNoSpecifiedTests=false
