@@ -20,6 +20,9 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
@@ -51,7 +54,36 @@ class VerdictTest {
         }
     }
 
+    private static Future<Object> retry(Vertx vertx, int attempts, Callable<Object> check) {
+        return vertx.executeBlocking(check)
+                .recover(failure -> attempts == 1 ? Future.failedFuture(failure) : retry(vertx, attempts - 1, check));
+    }
+
+    @ClusterTest(members = 1)
+    void anAssertionFromWhichTheTestRecoversDoesNotFailIt(TestCluster cluster) {
+        Vertx vertx = start(cluster).get(0).vertx();
+        AtomicInteger calls = new AtomicInteger();
+
+        cluster.await(retry(vertx, 3, () -> assertThat(calls.incrementAndGet()).isEqualTo(3)));
+        cluster.awaitFailure(retry(vertx, 3, VerdictTest::violate));
+        cluster.await(vertx.timer(1).compose(fired -> violate()).otherwise(failure -> "expected"));
+        cluster.await(vertx.timer(1).compose(fired -> violate()).transform(outcome -> Future.succeededFuture()));
+        cluster.await(Future.succeededFuture().compose(done -> violate()).recover(Future::succeededFuture));
+    }
+
     static class Asserting {
+        @ClusterTest(members = 1)
+        void inARetryThatGivesUpUnnoticed(TestCluster cluster) {
+            retry(start(cluster).get(0).vertx(), 3, VerdictTest::violate);
+            cluster.runFor(ofSeconds(1));
+        }
+
+        @ClusterTest(members = 1)
+        void withAFallbackFromOutsideTheTests(TestCluster cluster) {
+            Future<Throwable> failing = start(cluster).get(0).vertx().timer(1).compose(fired -> violate());
+            cluster.await(failing.otherwise(Function.<Throwable>identity()));
+        }
+
         @ClusterTest(members = 1)
         void withAnExceptionHandler(TestCluster cluster) {
             start(cluster).get(0).vertx().exceptionHandler(ignored -> {}).setTimer(1, timer -> violate());
@@ -112,7 +144,7 @@ class VerdictTest {
 
     @Test
     void noFailedAssertionIsLost() {
-        assertAllFail(Asserting.class, 7, "failed in member-1#1", "broken invariant");
+        assertAllFail(Asserting.class, 9, "failed in member-1#1", "broken invariant");
     }
 
     static class Crashing {

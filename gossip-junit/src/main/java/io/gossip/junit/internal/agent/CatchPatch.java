@@ -14,6 +14,7 @@ import org.objectweb.asm.Type;
 /**
  * Shows {@link FailureHooks} what Vert.x and gossip catch. They run the application's code in many places, and pass what it throws to a
  * logger, a future or a handler. The application can replace or ignore each of those, but the catch block always runs.
+ * It also shows the functions that they call, because that is how a test recovers from a failure.
  */
 enum CatchPatch implements Patch {
     INSTANCE;
@@ -24,6 +25,7 @@ enum CatchPatch implements Patch {
             Set.of("java/lang/Throwable", "java/lang/Error", "java/lang/AssertionError");
     private static final String HOOKS = Type.getInternalName(FailureHooks.class);
     private static final String OF_THROWABLE = "(Ljava/lang/Throwable;)V";
+    private static final String OF_CALL = "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Object;)Ljava/lang/Object;";
 
     /** The length before a name tells a class constant from a descriptor. */
     private static final List<String> MARKERS =
@@ -77,6 +79,12 @@ enum CatchPatch implements Patch {
 
         @Override
         public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            if (owner.equals("java/util/function/Function") && name.equals("apply")) {
+                super.visitInsn(Opcodes.DUP2);
+                super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "applied", OF_CALL, false);
+                return;
+            }
             if (name.equals("reportException") && descriptor.equals(OF_THROWABLE) && owner.contains("Context")) {
                 showTopOfStack("unhandled");
             }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.junit.internal.agent;
 
+import io.vertx.core.AsyncResult;
 import org.jspecify.annotations.Nullable;
 
 /** The methods that {@link CatchPatch} calls. They do nothing on a thread without an observer. */
@@ -12,6 +13,9 @@ public final class FailureHooks {
 
         /** A handler or a task has thrown this, and no caller or future gets it. */
         void unhandled(Throwable failure);
+
+        /** A function, such as that of {@code recover}, has turned this into a value or a future. */
+        void recovered(Throwable failure, Class<?> function, @Nullable Object result);
     }
 
     private static final ThreadLocal<@Nullable Observer> OBSERVER = new ThreadLocal<>();
@@ -28,6 +32,17 @@ public final class FailureHooks {
         if (observer != null) {
             observer.caught(failure);
         }
+    }
+
+    /** {@return the result, unchanged} */
+    public static @Nullable Object applied(Object function, @Nullable Object argument, @Nullable Object result) {
+        Observer observer = OBSERVER.get();
+        if (observer != null
+                && (argument instanceof AsyncResult<?> outcome ? outcome.cause() : argument)
+                        instanceof Throwable failure) {
+            observer.recovered(failure, function.getClass(), result);
+        }
+        return result;
     }
 
     public static void unhandled(Throwable failure) {

@@ -62,7 +62,7 @@ public final class ClusterExtension implements ParameterResolver, InvocationInte
                 .map(SimulatedCluster.class::cast)
                 .toList();
         Plan.require(clusters.size() == 1, "The test method must have one parameter of the type TestCluster");
-        new TestRun(clusters.get(0), invocation::proceed).execute();
+        new TestRun(clusters.get(0), method.getExecutable().getDeclaringClass(), invocation::proceed).execute();
     }
 
     @Override

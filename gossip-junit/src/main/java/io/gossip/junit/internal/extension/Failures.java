@@ -5,8 +5,11 @@ import io.gossip.junit.internal.agent.FailureHooks;
 import io.gossip.junit.internal.simulation.Timeline;
 import io.gossip.junit.internal.vertx.SimulationThread;
 import io.gossip.junit.internal.vertx.VirtualProcess;
+import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which failures outside the test method fail the test. An assertion that nobody can receive fails it at the next event. One that
  * Vert.x or gossip has caught may be on its way to the test in a future, so it counts only if it has not arrived by the end.
+ * The code of the test may also recover from it, as a retry does. A fallback of the application would only hide it.
  */
 final class Failures implements FailureHooks.Observer {
     /** Causes can form a cycle. */
@@ -24,11 +28,16 @@ final class Failures implements FailureHooks.Observer {
 
     private final Timeline timeline;
     private final boolean failOnUnhandled;
+    private final Class<?> test;
+    private final List<Recovery> recoveries = new ArrayList<>();
     private final Map<Throwable, String> undelivered = new LinkedHashMap<>();
     private final Set<Throwable> delivered = new HashSet<>();
     private @Nullable AssertionError unhandled;
 
-    Failures(Timeline timeline, boolean failOnUnhandled) {
+    private record Recovery(Throwable assertion, Future<?> outcome) {}
+
+    Failures(Timeline timeline, boolean failOnUnhandled, Class<?> test) {
+        this.test = test;
         this.timeline = timeline;
         this.failOnUnhandled = failOnUnhandled;
     }
@@ -54,11 +63,19 @@ final class Failures implements FailureHooks.Observer {
         }
     }
 
+    @Override
+    public void recovered(Throwable failure, Class<?> function, @Nullable Object result) {
+        if (function.getProtectionDomain().equals(test.getProtectionDomain())) { // the same directory or jar
+            Future<?> outcome = result instanceof Future<?> future ? future : Future.succeededFuture();
+            assertionsIn(failure).forEach(assertion -> recoveries.add(new Recovery(assertion, outcome)));
+        }
+    }
+
     /** Records that the test method gets this failure, and decides about it. */
     void deliver(@Nullable Throwable failure) {
-        assertionsIn(failure).forEach(assertion -> {
-            delivered.add(assertion);
-            undelivered.remove(assertion);
+        causes(failure).forEach(cause -> {
+            delivered.add(cause);
+            undelivered.remove(cause);
         });
     }
 
@@ -79,6 +96,13 @@ final class Failures implements FailureHooks.Observer {
 
     /** {@return the report of the first assertion that has not reached the test method} */
     Optional<AssertionError> undelivered() {
+        for (int i = recoveries.size() - 1; i >= 0; i--) { // a later recovery may handle the failure of an earlier one
+            Recovery recovery = recoveries.get(i);
+            if (recovery.outcome().succeeded()
+                    || delivered.contains(recovery.outcome().cause())) {
+                deliver(recovery.assertion());
+            }
+        }
         return undelivered.entrySet().stream().findFirst().map(first -> failed(first.getValue(), first.getKey()));
     }
 
@@ -92,8 +116,10 @@ final class Failures implements FailureHooks.Observer {
     }
 
     private static Stream<Throwable> assertionsIn(@Nullable Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .filter(AssertionError.class::isInstance);
+        return causes(failure).filter(AssertionError.class::isInstance);
+    }
+
+    private static Stream<Throwable> causes(@Nullable Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
 }

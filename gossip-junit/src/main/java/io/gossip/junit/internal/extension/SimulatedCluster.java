@@ -73,9 +73,9 @@ final class SimulatedCluster implements TestCluster {
         return plan;
     }
 
-    void attach(Simulation running) {
+    void attach(Simulation running, Class<?> test) {
         simulation = running;
-        failures = new Failures(running.timeline(), plan.failOnUnhandled());
+        failures = new Failures(running.timeline(), plan.failOnUnhandled(), test);
         FailureHooks.observe(failures);
         ClockHooks.redirect(new VirtualClock(running), plan.virtualClock());
         // RxJava and Kotlin's coroutines report there what no subscriber gets.

@@ -35,12 +35,14 @@ final class TestRun {
 
     private final SimulatedCluster cluster;
     private final Executable test;
+    private final Class<?> testClass;
 
     // The thread of the simulation writes these, and it is still alive if it is blocked.
     private volatile @Nullable Timeline timeline;
     private volatile int linesOfTest = Integer.MAX_VALUE;
 
-    TestRun(SimulatedCluster cluster, Executable test) {
+    TestRun(SimulatedCluster cluster, Class<?> testClass, Executable test) {
+        this.testClass = testClass;
         this.cluster = cluster;
         this.test = test;
     }
@@ -62,7 +64,7 @@ final class TestRun {
 
     private void body(Simulation simulation) {
         timeline = simulation.timeline();
-        cluster.attach(simulation);
+        cluster.attach(simulation, testClass);
         Failures failures = cluster.failures();
         try {
             test.execute();
