@@ -11,6 +11,7 @@ import io.gossip.config.internal.source.SettingOrigin;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.web.AccessToken;
+import io.gossip.web.GossipWebOptions;
 import io.gossip.web.TokenRole;
 import io.gossip.web.internal.admin.TokenFile;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
@@ -154,6 +155,45 @@ public record ValidatedNodeConfig(LayeredConfiguration configuration, MemberLibr
                 throw damagedTokens(role, reason);
             });
         }
+    }
+
+    /**
+     * Reads the token files of this configuration again. Blocks.
+     *
+     * @return if one is unusable, this configuration with the current tokens of the other; otherwise, this configuration
+     */
+    public ValidatedNodeConfig besideUnusableTokenFile() {
+        List<AccessToken> all = new ArrayList<>();
+        boolean isAnyUnusable = false;
+        for (TokenRole role : TokenRole.values()) {
+            Optional<List<String>> current = readTokens(role);
+            isAnyUnusable |= current.isEmpty();
+            current.orElse(tokens(role)).forEach(token -> all.add(new AccessToken(token, role)));
+        }
+        if (!isAnyUnusable) {
+            return this;
+        }
+        GossipWebOptions web = new GossipWebOptions(member.web());
+        web.getSecurity().setTokens(all);
+        return new ValidatedNodeConfig(
+                configuration, new MemberLibraryOptions(member.gossip(), web, member.dataDir()), log);
+    }
+
+    /** {@return the tokens that the file of a role has now; empty if it is unusable} */
+    private Optional<List<String>> readTokens(TokenRole role) {
+        String file = configuration
+                .toJson(ProgramOptionTable.OPTIONS)
+                .getString(WebOptionsTranslator.tokenFileOption(role).name());
+        if (file == null) {
+            return Optional.of(List.of());
+        }
+        ValidationErrorCollector errors = new ValidationErrorCollector();
+        List<String> found = WebOptionsTranslator.readTokens(Path.of(file), role, errors).stream()
+                .map(AccessToken::token)
+                .toList();
+        return errors.all().isEmpty() && TokenFile.damage(tokens(role), found).isEmpty()
+                ? Optional.of(found)
+                : Optional.empty();
     }
 
     private ConfigException damagedTokens(TokenRole role, String reason) {

@@ -70,7 +70,7 @@ final class WebOptionsTranslator {
         };
     }
 
-    private static List<AccessToken> readTokens(Path file, TokenRole role, ValidationErrorCollector errors) {
+    static List<AccessToken> readTokens(Path file, TokenRole role, ValidationErrorCollector errors) {
         String flag = ProgramOptionTable.key(tokenFileOption(role)).flag();
         try {
             return TokenFile.read(file, role, error -> errors.add(flag, error));

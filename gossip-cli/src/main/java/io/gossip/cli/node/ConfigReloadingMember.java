@@ -153,7 +153,33 @@ final class ConfigReloadingMember {
                 .onFailure(this::logRejection)
                 // The cause may be a file that is not watched, such as a certificate that has not arrived yet.
                 .onFailure(failure -> watch.retry())
+                .<Void>mapEmpty()
+                .recover(failure -> reloadUsableTokens(vertx, server))
                 .onComplete(done -> polling.set(false));
+    }
+
+    /** An unusable token file rejects every reload, but must not delay a revocation in the other one. */
+    private synchronized Future<Void> reloadUsableTokens(Vertx vertx, GossipServer server) {
+        Future<Void> reload = lastReload
+                .transform(done -> vertx.executeBlocking(() -> running.besideUnusableTokenFile()))
+                .compose(next -> applyTokens(next, server));
+        lastReload = reload;
+        return reload;
+    }
+
+    private Future<Void> applyTokens(ValidatedNodeConfig next, GossipServer server) {
+        List<String> changed = next.differences(running);
+        if (changed.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        return server.reconfigure(next.member().server())
+                .andThen(applied -> {
+                    if (applied.succeeded()) {
+                        running = next;
+                        LOG.info("Reloaded only {}, because the other token file is unusable", changed.get(0));
+                    }
+                })
+                .mapEmpty();
     }
 
     private LayeredConfiguration watched(LayeredConfiguration configuration) {

@@ -148,6 +148,24 @@ final class ReloadRollbackIT {
     }
 
     @Test
+    void anUnusableTokenFileDoesNotDelayARevocationInTheOther() throws IOException {
+        String reader = "the-token-of-a-reader";
+        write("readers", reader);
+        write("gossip.yaml", BASE + "read-token-file: readers\n");
+        GossipServer member =
+                LocalNode.await(ConfigReloadingMember.of(sources(), 20).start(process));
+
+        write("readers", "short");
+        write("tokens", "# " + OLD_TOKEN + "\n" + NEW_TOKEN);
+
+        LocalNode.await(
+                "the old token is revoked", () -> reload(member, OLD_TOKEN).statusCode() == 401);
+        assertThat(reload(member, NEW_TOKEN).statusCode()).isEqualTo(422);
+        assertThat(reload(member, reader).statusCode()).isEqualTo(403);
+        assertThat(Health.describe(Health.problems(member.node()))).contains("reload_rejected");
+    }
+
+    @Test
     void onlyARestartRemovesAccessControl() throws IOException {
         GossipServer member = start(BASE + "allowed-host: [gossip.example]\nfanout: 5\n");
 
