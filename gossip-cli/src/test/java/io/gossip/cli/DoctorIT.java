@@ -81,6 +81,19 @@ final class DoctorIT {
     }
 
     @Test
+    void warnsOfANearlyFullGossipState() {
+        LocalNode one = node("one");
+        GossipNode started = LocalNode.await(GossipNode.start(vertx, one.node.setMaxStateBytes(1L << 20)));
+        for (int i = 1_000; i < 2_000; i++) {
+            String key = String.valueOf(i);
+            LocalNode.await(started.withState(access -> access.set(key, "v".repeat(910))));
+        }
+        one.serve(started);
+
+        assertFinds(one.run("doctor"), "warning: the keys of the live members hold 99 %", "max-state-bytes");
+    }
+
+    @Test
     void reportsTheProblemsThatTheMemberLists() {
         LocalNode one = node("one");
         GossipNode started = LocalNode.await(GossipNode.start(vertx, one.node));

@@ -95,6 +95,11 @@ public interface GossipService {
         return Future.succeededFuture(Optional.empty());
     }
 
+    /** {@return the value of {@code max-state-bytes} that is in force, which by default depends on the heap; 0 if it is unknown} */
+    default Future<Long> maxStateBytes() {
+        return Future.succeededFuture(0L);
+    }
+
     /** {@return the cluster singletons that live members have deployed, in the order of their names} */
     default Future<List<SingletonStatus>> singletons() {
         return Future.succeededFuture(List.of());

@@ -169,6 +169,7 @@ public final class FakeNode {
                 yield Future.succeededFuture();
             }
             case "singletons" -> later(List::of);
+            case "maxStateBytes" -> later(() -> 0L);
             case "bus" -> later(() -> bus);
             case "group", "clusterManagerStatus" -> later(Optional::empty);
             case "problems" -> {

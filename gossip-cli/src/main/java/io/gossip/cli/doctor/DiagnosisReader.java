@@ -83,6 +83,7 @@ public final class DiagnosisReader {
                 list(optional("singletons").path("singletons"), DiagnosisReader::singleton),
                 usage(optional("maps")),
                 group.isPresent() && group.get().trouble() == null ? consistentUsage() : Usage.NONE,
+                Usage.NONE,
                 0);
         return new Facts(
                 node.self(),

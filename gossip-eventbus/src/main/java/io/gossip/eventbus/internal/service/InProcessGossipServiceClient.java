@@ -101,6 +101,11 @@ public final class InProcessGossipServiceClient implements GossipService {
     }
 
     @Override
+    public Future<Long> maxStateBytes() {
+        return call(GossipService::maxStateBytes, "maxStateBytes");
+    }
+
+    @Override
     public Future<List<SingletonStatus>> singletons() {
         return call(GossipService::singletons, "singletons");
     }

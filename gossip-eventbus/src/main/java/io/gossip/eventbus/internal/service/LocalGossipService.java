@@ -38,6 +38,7 @@ import io.gossip.transport.TransportHealth;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.node.SingletonCandidateAnnouncement;
@@ -133,6 +134,12 @@ public final class LocalGossipService implements GossipService {
     @Override
     public Future<List<ClusterManagerStatus.Problem>> problems() {
         return whileServing(() -> Health.probe(node));
+    }
+
+    @Override
+    public Future<Long> maxStateBytes() {
+        return call(access -> NodeInternals.maxStateBytes(
+                node.options(), Environment.of(vertx).maxHeapBytes()));
     }
 
     @Override

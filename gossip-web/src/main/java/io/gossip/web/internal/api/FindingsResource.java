@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
+import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.state.EntryFootprint;
 import io.gossip.eventbus.BusPicture;
 import io.gossip.eventbus.BusPicture.Voter;
 import io.gossip.eventbus.GossipService;
@@ -96,7 +98,8 @@ public final class FindingsResource {
                 .map(manager -> manager.map(known -> new Usage(known.bytes(), known.limitBytes()))
                         .orElse(Usage.NONE));
         Future<Usage> consistent = group.compose(this::consistentUsage);
-        return onContext(Future.all(status, voters, singletons, maps, consistent))
+        Future<Long> stateLimit = service.maxStateBytes();
+        return onContext(Future.all(status, stateLimit, voters, singletons, maps, consistent))
                 .map(all -> facts(
                         status.result(),
                         new Facts.Data(
@@ -105,7 +108,24 @@ public final class FindingsResource {
                                 singletons.result(),
                                 maps.result(),
                                 consistent.result(),
+                                stateUsage(status.result().stats(), stateLimit.result()),
                                 status.result().stats().incompleteMembers())));
+    }
+
+    /** An estimate without the overhead of tombstones. The keys of members that are not live are evicted at the limit, so they do not count. */
+    private Usage stateUsage(EngineStats stats, long limitBytes) {
+        Usage all = new Usage(stats.stateBytes() + stats.keys() * EntryFootprint.ENTRY_BYTES, limitBytes);
+        if (!all.isAlmostFull()) {
+            return all; // spares the pass over the entries
+        }
+        long evictable = cluster.current().members().stream()
+                .filter(member -> !member.isLive())
+                .flatMap(member -> member.entries().stream())
+                .mapToLong(entry -> EntryFootprint.ENTRY_BYTES
+                        + entry.key().length()
+                        + entry.value().length())
+                .sum();
+        return new Usage(all.bytes() - evictable, limitBytes);
     }
 
     private Future<List<Voter>> announcedVoters(Optional<GroupStatus> group) {

@@ -15,7 +15,6 @@ import java.util.Optional;
 
 /** The rules about the Raft group, the singletons and the size of the shared data. */
 final class DataRules {
-    private static final double ALMOST_FULL = 0.8; // as in the Prometheus alerts
     private static final int MAX_NAME_LENGTH = 80;
 
     private DataRules() {}
@@ -56,6 +55,9 @@ final class DataRules {
                     "the gossip state is full, so this member lacks keys of " + data.incompleteMembers()
                             + " of the live members",
                     "delete keys, or raise max-state-bytes on every member"));
+        } else {
+            almostFull("state_almost_full", "the keys of the live members", data.state(), "max-state-bytes")
+                    .ifPresent(findings::add);
         }
         return findings;
     }
@@ -145,7 +147,7 @@ final class DataRules {
     }
 
     private static Optional<Finding> almostFull(String kind, String what, Usage usage, String setting) {
-        if (usage.limitBytes() == 0 || usage.bytes() <= ALMOST_FULL * usage.limitBytes()) {
+        if (!usage.isAlmostFull()) {
             return Optional.empty();
         }
         return Optional.of(new Finding(

@@ -33,6 +33,7 @@ public record Facts(
      *
      * @param group empty if the member does not use consistent data
      * @param announcedVoters the live voters according to gossip, which are all that such a member knows
+     * @param state the keys of the gossip state
      * @param incompleteMembers the live members whose keys do not all fit into the gossip state
      */
     public record Data(
@@ -41,8 +42,10 @@ public record Facts(
             List<SingletonStatus> singletons,
             Usage maps,
             Usage consistent,
+            Usage state,
             int incompleteMembers) {
-        public static final Data NONE = new Data(Optional.empty(), List.of(), List.of(), Usage.NONE, Usage.NONE, 0);
+        public static final Data NONE =
+                new Data(Optional.empty(), List.of(), List.of(), Usage.NONE, Usage.NONE, Usage.NONE, 0);
     }
 
     /** The size of some data, and its limit. */
@@ -52,6 +55,12 @@ public record Facts(
 
         /** The size could not be read. */
         public static final Usage UNKNOWN = new Usage(-1, 0);
+
+        private static final double ALMOST_FULL = 0.8; // as in the Prometheus alerts
+
+        public boolean isAlmostFull() {
+            return limitBytes != 0 && bytes > ALMOST_FULL * limitBytes;
+        }
     }
 
     /**

@@ -55,7 +55,8 @@ class DiagnosisTest {
 
     private List<Finding> withTrouble(boolean isSplit) {
         GroupStatus group = new GroupStatus("g", null, List.of("m0", "m1", "m2"), false, isSplit, 0, NO_QUORUM);
-        return findings(new Facts.Data(Optional.of(group), List.of(), singletons, Usage.NONE, Usage.NONE, 0));
+        return findings(
+                new Facts.Data(Optional.of(group), List.of(), singletons, Usage.NONE, Usage.NONE, Usage.NONE, 0));
     }
 
     @Test
@@ -108,9 +109,9 @@ class DiagnosisTest {
         Usage below = new Usage(80, 100);
         Usage above = new Usage(81, 100);
 
-        assertThat(findings(new Facts.Data(Optional.empty(), List.of(), List.of(), below, below, 0)))
+        assertThat(findings(new Facts.Data(Optional.empty(), List.of(), List.of(), below, below, below, 0)))
                 .isEmpty();
-        assertThat(findings(new Facts.Data(Optional.empty(), List.of(), List.of(), above, above, 1)))
+        assertThat(findings(new Facts.Data(Optional.empty(), List.of(), List.of(), above, above, above, 1)))
                 .extracting(Finding::kind)
                 .containsExactly("state_incomplete", "maps_almost_full", "consistent_almost_full");
     }
@@ -121,7 +122,7 @@ class DiagnosisTest {
                 new Voter(members.get(0).identity(), "g", true),
                 new Voter(members.get(1).identity(), "h", true));
 
-        assertThat(findings(new Facts.Data(Optional.empty(), voters, List.of(), Usage.NONE, Usage.NONE, 0)))
+        assertThat(findings(new Facts.Data(Optional.empty(), voters, List.of(), Usage.NONE, Usage.NONE, Usage.NONE, 0)))
                 .extracting(Finding::text)
                 .containsExactly("the cluster has 2 Raft groups (live voters: m0, m1)");
     }
