@@ -195,6 +195,38 @@ class DurableGroupTest {
     }
 
     @Test
+    void aRetiredLogIsFoundAgainInALaterOutage() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.start(3);
+            cluster.stop(0);
+            cluster.start(0);
+            cluster.add(0, 1);
+            cluster.powerOff(1, 2, 3);
+            cluster.sleep(20);
+
+            assertThat(cluster.restartGroup(0)).isTrue();
+            assertThat(cluster.counter(0)).isEqualTo(5);
+        });
+    }
+
+    @Test
+    void anEmptyRestartIsRefusedBesideFullDisks() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.start(3);
+            IntStream.range(0, 3).forEach(host -> cluster.host(host).disk().fill());
+            cluster.submit(
+                    3, data -> data.map("map").put("key", "x".repeat(400_000)).map(true));
+            cluster.sleep(10);
+
+            assertThatThrownBy(() -> cluster.call(3, data -> data.restart(true)))
+                    .cause()
+                    .hasMessageContaining("Repair their disks");
+        });
+    }
+
+    @Test
     void membersThatLeftWaitForTheLastVoterAndNameIt() {
         DurableCluster.run(cluster -> {
             cluster.form(3);

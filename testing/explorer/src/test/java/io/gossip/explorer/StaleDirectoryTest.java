@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +108,44 @@ class StaleDirectoryTest {
 
             assertThat(cluster.call(2, data -> data.lock("lock", ofSeconds(10))).token())
                     .isGreaterThan(token);
+        });
+    }
+
+    @Test
+    void theLogOfADisplacedSoleVoterOutlastsItsNextPromotion() {
+        DurableCluster.run(cluster -> {
+            cluster.form(2);
+            cluster.stop(1);
+            cluster.host(0).disk().copyTo(cluster.host(2));
+            cluster.add(0, 20);
+            cluster.launch(2, 0);
+            cluster.sleep(8);
+            cluster.powerOff(0);
+            cluster.start(1);
+            cluster.awaitVoters(1, 2);
+            cluster.stop(2);
+            cluster.start(0);
+            cluster.awaitVoters(0, 2);
+            String kept = DurableCluster.LOG + ".retired-displaced-"
+                    + cluster.status(0).group() + "-1";
+
+            cluster.call(0, data -> data.restore(Path.of(kept)).map(true));
+            assertThat(cluster.counter(0)).isEqualTo(25);
+        });
+    }
+
+    @Test
+    void aMemberWithARetiredLogSaysSoWhenItJoinsARival() {
+        DurableCluster.run(cluster -> {
+            cluster.form(2);
+            cluster.stop(0, 1);
+            cluster.start(2, 3);
+            assertThat(cluster.counter(2)).isZero();
+            cluster.start(0);
+            cluster.awaitVoters(0, 3);
+
+            assertThat(cluster.simulation.timeline().toString()).contains("has a retired log");
+            assertThat(cluster.host(0).disk().files()).anyMatch(file -> file.contains("retired"));
         });
     }
 

@@ -69,7 +69,7 @@ public final class RaftFailureMessages {
 
     public static String copied(String claimant) {
         return "the member " + claimant + " runs with a copy of its consistent-data-dir. Give each member a directory"
-                + " of its own, and never copy one";
+                + " of its own, and never copy one. Writes that the copy lacks are kept here, in raft.log.retired-displaced-*";
     }
 
     public static String cannotBootstrap(String cause) {

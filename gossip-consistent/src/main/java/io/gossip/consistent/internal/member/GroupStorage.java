@@ -39,6 +39,8 @@ public final class GroupStorage {
     private @Nullable String failure;
     private boolean hasHistory;
     private boolean isClosed;
+    private boolean isReading;
+    private Durability.@Nullable Log failedLog;
 
     GroupStorage(RaftMemberEnvironment environment) {
         this.environment = environment;
@@ -49,30 +51,61 @@ public final class GroupStorage {
         journal = opened.journal();
         onStored = listener;
         damage = opened.damage();
-        retired = isLater(opened.retired(), opened.replica()) ? opened.retired() : null;
         StoredGroup group = opened.journal().group();
         hasHistory = group != null || damage != null;
         if (group != null) {
             stored = new Group(group.name(), group.superseded());
             requested = stored;
             lastVoters = group.voters();
-            StoredReplica log = retired == null ? opened.replica() : retired;
-            found = new Found(
-                    group.name(), log == null ? 0 : log.lastTerm(), log == null ? 0 : log.lastIndex(), lastVoters);
-            environment.storage().announceFound(found);
+            StoredReplica log = opened.replica();
+            announce(
+                    new Found(
+                            group.name(),
+                            log == null ? 0 : log.lastTerm(),
+                            log == null ? 0 : log.lastIndex(),
+                            lastVoters),
+                    opened.retired());
         }
         if (damage != null) {
             environment.error(RaftFailureMessages.damaged(damage));
         }
     }
 
-    /** A learner that had not caught up has less than the log that it retired. */
-    private static boolean isLater(@Nullable StoredReplica log, @Nullable StoredReplica other) {
-        return log != null
-                && (other == null
-                        || (log.lastTerm() == other.lastTerm()
-                                ? log.lastIndex() > other.lastIndex()
-                                : log.lastTerm() > other.lastTerm()));
+    /** Announces the later of two logs. A learner that has not caught up has less than the log that it retired. */
+    private void announce(Found active, @Nullable StoredReplica former) {
+        Found other = former == null
+                ? active
+                : new Found(active.group(), former.lastTerm(), former.lastIndex(), active.voters());
+        retired = Found.BY_LOG.compare(other, active) > 0 ? former : null;
+        found = retired == null ? active : other;
+        environment.storage().announceFound(found);
+    }
+
+    /** Reads and announces the retired log, once in each outage of a member that does not vote. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback handles the failure
+    void findRetired(boolean isLearner) {
+        Journal open = writable();
+        if (open == null || requested == null || found != null || isReading) {
+            return;
+        }
+        Journal.Stats stats = open.stats();
+        Found active = new Found(
+                requested.name(), isLearner ? stats.lastTerm() : 0, isLearner ? stats.lastIndex() : 0, lastVoters);
+        found = active;
+        isReading = true;
+        open.afterAll(() -> open.readRetired(active.group()).whenComplete((log, unreadable) -> {
+            isReading = false;
+            if (unreadable != null) {
+                environment.error("Cannot read the retired Raft logs in consistent-data-dir: " + unreadable
+                        + ". Check the disk, and keep its files");
+            } else if (found != null) { // otherwise the outage has ended
+                announce(active, log);
+            }
+        }));
+    }
+
+    boolean isReading() {
+        return isReading;
     }
 
     boolean isDurable() {
@@ -150,7 +183,7 @@ public final class GroupStorage {
         }
     }
 
-    /** {@return the retired log that was found at the start, if it is the latest one that this member has} */
+    /** {@return the retired log during an outage, if it is the latest one that this member has} */
     @Nullable
     StoredReplica retired() {
         return retired;
@@ -167,6 +200,14 @@ public final class GroupStorage {
         Journal open = writable();
         if (open != null) {
             open.retire();
+        }
+    }
+
+    /** Like {@link #retire}, but the log is not deleted when this member votes again. */
+    void retireDisplaced() {
+        Journal open = writable();
+        if (open != null) {
+            open.retireDisplaced();
         }
     }
 
@@ -202,7 +243,11 @@ public final class GroupStorage {
     }
 
     /** Gives up storing for the life of this process. After a failed flush, nobody knows what the disk has. */
-    void fail(String reason) {
+    void fail(String reason, boolean hadReplica) {
+        Durability.Log last = log(hadReplica ? Durability.Use.ACTIVE : Durability.Use.RETIRED);
+        failedLog = last == null
+                ? null
+                : new Durability.Log(Durability.Use.RETIRED, last.group(), last.term(), last.index(), last.bytes());
         failure = reason;
         forgetFound();
         environment.storage().withdraw();
@@ -236,7 +281,7 @@ public final class GroupStorage {
             return new Durability.Log(use, requested.name(), stats.lastTerm(), stats.lastIndex(), stats.fileBytes());
         }
         return retired == null
-                ? null
+                ? failedLog
                 : new Durability.Log(use, requested.name(), retired.lastTerm(), retired.lastIndex(), stats.fileBytes());
     }
 }

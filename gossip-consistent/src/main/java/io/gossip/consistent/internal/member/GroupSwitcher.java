@@ -45,6 +45,9 @@ import org.jspecify.annotations.Nullable;
 final class GroupSwitcher {
     private static final int MAX_FORMER_GROUPS = 64;
 
+    /** Longer than an election, and shorter than the outage after which an operator may restart the group. */
+    private static final long FIND_RETIRED_MILLIS = 3_000;
+
     /**
      * What a switch needs from the member.
      *
@@ -162,7 +165,7 @@ final class GroupSwitcher {
         if (founded != null && founded.equals(group()) && (stored == null || !founded.equals(stored.name()))) {
             groups.revertTo(stored); // the others would give up their data for a group without any
         }
-        storage.fail(reason);
+        storage.fail(reason, voter != null);
         member.wake.run();
         stopVoting();
         publish();
@@ -216,7 +219,8 @@ final class GroupSwitcher {
         groups.update(announced);
         String host = voter == null ? self : voter.host(voter.self());
         if (!host.equals(self)) {
-            retire(); // the two logs differ from now on, so only one may ever vote again
+            stopVoting();
+            storage.retireDisplaced(); // the two logs differ from now on, so only one may ever vote again
             withdraw(RaftFailureMessages.copied(host));
         }
         groups.announced().forEach(this::joinGroup);
@@ -232,6 +236,12 @@ final class GroupSwitcher {
     /** Must be called at the end of each tick. */
     void countOutage(LocalRaftGroupView view, long elapsedMillis) {
         unavailableMillis = view.trouble() == null ? 0 : unavailableMillis + elapsedMillis;
+        if (unavailableMillis >= FIND_RETIRED_MILLIS
+                && !view.votes()
+                && groups.peers().leader(group()) == null
+                && (voter == null || voter.leader() == null)) {
+            storage.findRetired(voter != null);
+        }
     }
 
     private void reviewRivals(long elapsedMillis) {
@@ -245,6 +255,14 @@ final class GroupSwitcher {
                 || (!voter.hasLog()
                         && unavailableMillis >= GroupSuccession.SETTLE_TICKS * RaftMemberSettings.TICK_MILLIS);
         if (hasNothingToLose && !groups.hasLeader()) {
+            if (storage.retired() != null) {
+                environment.error(
+                        "This member has a retired log of the Raft group " + group() + ", but joins the working group "
+                                + otherGroup
+                                + ", which lacks that data. The log stays in consistent-data-dir, and is named raft.log.retired-"
+                                + group()
+                                + "-N once this member has a replica. If that data is wanted, start the group's last voters, or pass the file to 'gossip group restart --from'");
+            }
             abandonGroupFor(otherGroup);
         }
         String reason = rivalReason();
@@ -318,9 +336,27 @@ final class GroupSwitcher {
         StoredLogs logs = storedLogs();
         if (view.trouble() != null) {
             logs.requireLatest();
+            if (!view.votes()) {
+                requireNoHiddenLog();
+            }
         }
         view.requireRestartable(self, rivalVoters, unavailableMillis, logs.isComparable(), allowEmpty);
         return restore(UnaryOperator.identity());
+    }
+
+    private void requireNoHiddenLog() {
+        if (storage.isReading()) {
+            throw new IllegalStateException("This member is still reading its retired Raft log. Try again");
+        }
+        List<String> failed = groups.peers().live().keySet().stream()
+                .filter(environment.storage().withdrawn()::contains)
+                .map(StoredLogs::nodeId)
+                .toList();
+        if (!failed.isEmpty()) {
+            throw new IllegalStateException(
+                    "The members " + failed + " cannot write to their consistent-data-dir, but may have"
+                            + " later data there than this member. Repair their disks, and restart them. If that is impossible, stop them and try again");
+        }
     }
 
     /** Like {@link #restart}, but without its checks. The new group begins with what {@code edit} makes of this member's data. */
@@ -445,7 +481,7 @@ final class GroupSwitcher {
         List<String> voters = List.of();
         if (storage.isDurable() && node != null && node.leader() != null) {
             voters = node.electors();
-            if (node.voters().contains(self)) {
+            if (node.isPromoted()) {
                 storage.promoted();
             }
         } else if (storage.isDurable() && groups.peers().leader(own.name()) != null) {
