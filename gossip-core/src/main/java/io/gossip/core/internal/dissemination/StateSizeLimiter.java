@@ -99,6 +99,9 @@ public final class StateSizeLimiter {
             return null;
         }
         NodeState node = member.node;
+        if (!member.isUnverified() && node.isComplete() && fits(maxGrowthOf(delta))) {
+            return node.apply(delta, nowNanos);
+        }
         long growth = node.growthOf(delta);
         if (member.isUnverified()) {
             return admitsUnverified(member, growth) ? node.apply(delta, nowNanos) : null;
@@ -117,6 +120,15 @@ public final class StateSizeLimiter {
             countCapped(member);
         }
         return applied;
+    }
+
+    /** Far from the limit, this bound spares a second lookup of every key. */
+    private static long maxGrowthOf(NodeDelta delta) {
+        long bytes = 0;
+        for (KeyMutation mutation : delta.mutations()) {
+            bytes += EntryFootprint.of(mutation);
+        }
+        return bytes;
     }
 
     private boolean admitsUnverified(TrackedMember member, long growth) {
