@@ -13,7 +13,9 @@ import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.ReplyAmplificationLimiter;
 import io.gossip.core.internal.membership.SolicitedResponseFilter;
+import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.message.Message;
+import io.gossip.core.reconcile.Buckets;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.wire.Envelope;
@@ -125,7 +127,7 @@ final class GossipHandshakeHandler {
         // If the sender has accepted the response, it names this node when it is probed. An empty SYN is a probe
         // itself.
         if (!membershipUpdater.cameFromLiveMember() && (resolved != null || shown.size() > 0)) {
-            sendSynInReturn(version, !isAccepted, source, nowNanos);
+            sendSynInReturn(version, syn.digest(), !isAccepted, source, nowNanos);
         }
     }
 
@@ -133,15 +135,22 @@ final class GossipHandshakeHandler {
      * Sends a SYN in return to an initiator that is not live. Its response has a greater heartbeat, which makes it live
      * sooner. The source may be forged, so this counts against the reply limit, and happens once per address and round.
      */
-    private void sendSynInReturn(ProtocolVersion version, boolean asProbe, GossipAddress source, long nowNanos) {
+    private void sendSynInReturn(
+            ProtocolVersion version, Digest received, boolean asProbe, GossipAddress source, long nowNanos) {
         if (!members.config().quickStart() || members.trust.isLiveMember(source) || !sentSynInReturn.add(source)) {
             return;
         }
         if (!asProbe) {
-            sendSyn(outgoing.syn(version, source), 0, source, nowNanos);
+            TrackedMember greeter = isGreeting(received) ? members.sender.listedFirstIn(received) : null;
+            sendSyn(greeter == null ? outgoing.syn(version, source) : outgoing.greeting(greeter), 0, source, nowNanos);
         } else if (guard.tryProbe(source, nowNanos)) {
             sendSyn(outgoing.probe(version, source), 0, source, nowNanos);
         }
+    }
+
+    private static boolean isGreeting(Digest digest) {
+        Buckets buckets = digest.buckets();
+        return digest.size() == 2 && buckets != null && buckets.inOrder().isEmpty();
     }
 
     /** Sends a seed node the SYN of a joining node, at most once per round, because the response has the whole state. */

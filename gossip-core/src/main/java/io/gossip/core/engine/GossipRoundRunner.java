@@ -327,14 +327,15 @@ final class GossipRoundRunner {
     }
 
     private void announceJoin(List<GossipAddress> written, long nowNanos) {
-        List<GossipAddress> due = joinAnnouncer.due(isQuick(), written);
+        List<TrackedMember> due = joinAnnouncer.due(isQuick(), written);
         if (due.size() > usualMessages()) {
             // A JVM that has just started needs several fast rounds to read the responses.
             announcesUntilRound = Math.max(counters.rounds, QUICK_ROUNDS);
         }
-        for (GossipAddress address : due) {
+        for (TrackedMember member : due) {
+            GossipAddress address = member.identity().gossipAddress();
             ProtocolVersion version = versions.towards(address);
-            byte[] syn = syn(version, address);
+            byte[] syn = version == ProtocolVersion.V2 ? outgoing.greeting(member) : syn(version, address);
             // A probe in V0 or V1 would fetch the whole state from every member. A whole digest lists the member that
             // was just heard of at this address, which tells an heir that it is not meant.
             if (version == ProtocolVersion.V2 || !outgoing.omitsMembers(version)) {

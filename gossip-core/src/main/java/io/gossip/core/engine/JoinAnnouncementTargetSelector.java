@@ -29,7 +29,7 @@ final class JoinAnnouncementTargetSelector {
 
     private final MemberLifecycleRegistry members;
     private final ProtocolVersionNegotiator versions;
-    private List<GossipAddress> last = List.of();
+    private List<TrackedMember> last = List.of();
 
     JoinAnnouncementTargetSelector(MemberLifecycleRegistry members, ProtocolVersionNegotiator versions) {
         this.members = members;
@@ -37,24 +37,25 @@ final class JoinAnnouncementTargetSelector {
     }
 
     /**
-     * Returns the addresses to contact in addition to those in {@code written}. {@code isNew} is true in the first
+     * Returns the members to contact in addition to those in {@code written}. {@code isNew} is true in the first
      * rounds.
      */
-    List<GossipAddress> due(boolean isNew, List<GossipAddress> written) {
+    List<TrackedMember> due(boolean isNew, List<GossipAddress> written) {
         if (!isNew && last.isEmpty()) {
             return last;
         }
-        List<GossipAddress> due = new ArrayList<>(last);
-        // A V2 SYN lists no identities, so its receiver may not have seen this node's heartbeat rise yet.
-        due.removeIf(address -> versions.towards(address) != ProtocolVersion.V2);
+        List<TrackedMember> due = new ArrayList<>(last);
+        // After one V2 SYN, its receiver may not have seen this node's heartbeat rise often enough.
+        due.removeIf(member -> !member.equals(members.find(member.identity()))
+                || versions.towards(member.identity().gossipAddress()) != ProtocolVersion.V2);
         last = isNew && isOneOfFewNewMembers() ? next() : List.of();
         due.addAll(last);
-        due.removeAll(written);
+        due.removeIf(member -> written.contains(member.identity().gossipAddress()));
         return due;
     }
 
-    private List<GossipAddress> next() {
-        List<GossipAddress> next = new ArrayList<>();
+    private List<TrackedMember> next() {
+        List<TrackedMember> next = new ArrayList<>();
         for (TrackedMember member : members.inOrder()) {
             GossipAddress address = member.identity().gossipAddress();
             if (next.size() < MAX_PER_ROUND
@@ -63,7 +64,7 @@ final class JoinAnnouncementTargetSelector {
                     && !member.isLeaving()
                     && members.isPeerAddress(address)) {
                 member.markContactedOnJoin();
-                next.add(address);
+                next.add(member);
             }
         }
         return next;

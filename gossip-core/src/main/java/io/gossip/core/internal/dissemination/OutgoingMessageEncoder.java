@@ -157,6 +157,20 @@ public final class OutgoingMessageEncoder {
     }
 
     /**
+     * Encodes a V2 SYN that lists only this node and its receiver. While one of the two is joining, their member lists differ, and a
+     * usual SYN would make both send a whole bucket by name.
+     */
+    public byte[] greeting(TrackedMember receiver) {
+        int available = digestCapacity(members.config().maxDatagramBytes())
+                - (2 + Utf8.length(members.config().clusterId()));
+        writer.begin(ProtocolVersion.V2, MessageType.SYN);
+        writer.compactDigest(members.evicted.hiddenFrom(
+                receiver.identity().gossipAddress(), () -> compact.entriesOf(List.of(receiver), available)));
+        writer.clusterId(members.config().clusterId());
+        return writer.finish();
+    }
+
+    /**
      * Requests a delta with a SYN-ACK, to which every implementation responds with an ACK. In V2, it lists only this
      * node and as many of the wanted members as fit into one packet. In V0 and V1, it has the whole digest, since an
      * omitted member counts as unknown.
