@@ -238,6 +238,7 @@ public final class EventBusMemberAndConsumerRegistry {
     public Set<NodeIdentity> readers() {
         long nowNanos = nanoClock.getAsLong();
         return members.members().stream()
+                .filter(Member::isLiveOrJoining)
                 .filter(member -> roles.isOnBus(member) || nowNanos - member.listedAtNanos() < NEW_MEMBER_NANOS)
                 .map(Member::identity)
                 .collect(Collectors.toSet());

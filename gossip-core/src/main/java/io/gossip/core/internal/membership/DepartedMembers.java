@@ -56,11 +56,10 @@ public final class DepartedMembers {
     private static final Comparator<TrackedMember> OLDEST_FIRST =
             Comparator.comparing(TrackedMember::identity, BY_GENERATION);
 
-    /** Those that are no longer relayed go first. A member that may be the last witness of a Raft group goes last. */
-    private static final Comparator<TrackedMember> REMOVAL_ORDER = Comparator.comparing(TrackedMember::isInDigest)
+    /** Those that are no longer relayed go first, but a member that may be a Raft voter always goes last. */
+    private static final Comparator<TrackedMember> REMOVAL_ORDER = Comparator.comparing(DepartedMembers::mayVote)
+            .thenComparing(TrackedMember::isInDigest)
             .thenComparing(member -> !member.isLeaving() && !member.wasReplaced())
-            .thenComparing(member ->
-                    !member.isLite() && member.shown().value(ReservedKeys.GROUP).isPresent())
             .thenComparing(OLDEST_FIRST);
 
     private final MemberLifecycleRegistry members;
@@ -167,6 +166,10 @@ public final class DepartedMembers {
                         || reportedCrashes.contains(member.identity().toString()))
                 .sorted(REMOVAL_ORDER)
                 .forEach(removable::add);
+    }
+
+    private static boolean mayVote(TrackedMember member) {
+        return !member.isLeaving() && member.shown().value(ReservedKeys.GROUP).isPresent();
     }
 
     private boolean hasDeparted(TrackedMember member, long nowNanos) {

@@ -12,6 +12,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.reconcile.Digest;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -113,7 +114,7 @@ public final class MemberAdmissionPolicy {
         if (!unverified.hasRoomAt(source)) {
             return false;
         }
-        if (!unverified.isFull() || evictWithinRate(nowNanos)) {
+        if (!unverified.isFull() || withinRate(nowNanos, this::evictUnverified)) {
             return true;
         }
         counters.increment(EngineCounter.MEMBERS_CAPPED);
@@ -123,7 +124,7 @@ public final class MemberAdmissionPolicy {
     private @Nullable TrackedMember admit(
             NodeIdentity identity, TrackedMember.Origin origin, long heartbeat, long nowNanos) {
         boolean verified = origin == TrackedMember.Origin.VERIFIED;
-        if (!members.departed.makeRoom(nowNanos) && !(verified ? evictUnverified() : evictWithinRate(nowNanos))) {
+        if (members.isFull() && !(verified ? makeRoom(nowNanos) : withinRate(nowNanos, () -> makeRoom(nowNanos)))) {
             counters.increment(EngineCounter.MEMBERS_CAPPED);
             reportLimit();
             return null;
@@ -132,8 +133,12 @@ public final class MemberAdmissionPolicy {
         return members.admit(identity, origin, heartbeat, nowNanos);
     }
 
-    private boolean evictWithinRate(long nowNanos) {
-        if (evictions.available(nowNanos) < 1 || !evictUnverified()) {
+    private boolean makeRoom(long nowNanos) {
+        return members.departed.makeRoom(nowNanos) || evictUnverified();
+    }
+
+    private boolean withinRate(long nowNanos, BooleanSupplier eviction) {
+        if (evictions.available(nowNanos) < 1 || !eviction.getAsBoolean()) {
             return false;
         }
         evictions.take(1, nowNanos);
