@@ -277,7 +277,7 @@ public final class ConsistentData implements GroupPart {
      *
      * @param file a {@linkplain #backup backup} or a retired Raft log, of this cluster or another one; not null
      * @return completes when this member has stored the new group. Fails with {@link IllegalStateException}, and changes nothing,
-     *     if the file cannot be read, or if this member is not a voter while one is live
+     *     if the file cannot be read, if another member is the leader, or if this member is not a voter while one is live
      */
     public Future<Void> restore(Path file) {
         Objects.requireNonNull(file, "file");

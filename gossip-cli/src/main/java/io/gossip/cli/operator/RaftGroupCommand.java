@@ -207,7 +207,7 @@ public final class RaftGroupCommand {
                 names = "--from",
                 paramLabel = "FILE",
                 description = "Name of a backup in the contacted member's consistent-data-dir. Its maps and counters"
-                        + " replace the current ones, even if the group works.")
+                        + " replace the current ones, even if the group works. Contact its leader.")
         @Nullable
         String file;
 

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -67,23 +68,24 @@ class DurabilityIT {
     @Test
     void survivesKillsOfAllMembers() {
         Load load = new Load();
-        String staying = any().durability(Action.LOG_IN, "alice");
-        String leaving = any().durability(Action.LOG_IN, "bob");
-        any().durability(Action.LOG_OUT, leaving);
+        String staying = retried(() -> any().durability(Action.LOG_IN, "alice"));
+        String leaving = retried(() -> any().durability(Action.LOG_IN, "bob"));
+        retried(() -> any().durability(Action.LOG_OUT, leaving));
         load.awaitProgress();
         for (int kill = 0; kill < Scale.of("kills", 1, 30); kill++) {
-            long token = any().acquire("before-" + kill);
+            int round = kill + 1;
+            long token = retried(() -> any().acquire("before-" + round));
             Timing.pass(Duration.ofMillis(random.nextInt(400)));
             killAll();
             long killedNanos = System.nanoTime();
             int shift = 3 * (1 + kill / 2); // new addresses after every other kill
             load.start(HOSTS.stream().map(host -> host + shift).toList());
-            assertThat(any().acquire("after-" + kill)).isGreaterThan(token);
-            cluster.reportTime("kill " + (kill + 1) + ": the group works", killedNanos);
+            assertThat(retried(() -> any().acquire("after-" + round))).isGreaterThan(token);
+            cluster.reportTime("kill " + round + ": the group works", killedNanos);
             load.awaitProgress();
         }
-        Await.until(() -> assertThat(any().durability(Action.USER, staying)).isEqualTo("alice"));
-        assertThat(any().durability(Action.USER, leaving)).isEmpty();
+        assertThat(retried(() -> any().durability(Action.USER, staying))).isEqualTo("alice");
+        assertThat(retried(() -> any().durability(Action.USER, leaving))).isEmpty();
         load.stopAndCheck();
     }
 
@@ -135,21 +137,21 @@ class DurabilityIT {
         load.awaitProgress();
         ProcessCluster.Roles roles = cluster.awaitGroup();
         roles.leader().call(Operation.Kind.ADD, "invoices", 41);
-        Path backup = Path.of(roles.followers().get(0).durability(Action.BACKUP, ""));
+        Path backup = Path.of(retried(() -> roles.followers().get(0).durability(Action.BACKUP, "")));
         roles.leader().call(Operation.Kind.ADD, "invoices", 100);
         long token = any().acquire("lock");
         load.stopAndCheck();
         killAll();
 
         volumes = "new";
-        String empty = cluster.bootstrap().group();
+        ProcessCluster.Roles empty = cluster.bootstrap();
         any().call(Operation.Kind.PUT, "replaced", 1);
-        Files.copy(backup, directory(any().host()).resolve("backup-copy"));
-        any().durability(Action.RESTORE, "backup-copy");
+        Files.copy(backup, directory(empty.leader().host()).resolve("backup-copy"));
+        empty.leader().durability(Action.RESTORE, "backup-copy");
         killAll(); // the response promises that the new group is on disk
 
         cluster.start(HOSTS);
-        cluster.awaitGroup(now -> assertThat(now.group()).isNotEqualTo(empty));
+        cluster.awaitGroup(now -> assertThat(now.group()).isNotEqualTo(empty.group()));
         assertThat(any().call(Operation.Kind.ADD, "invoices", 1)).isEqualTo(42);
         assertThat(any().call(Operation.Kind.GET, "replaced", 0)).isZero();
         assertThat(any().size()).isEqualTo(500);
@@ -193,6 +195,13 @@ class DurabilityIT {
         cluster.running().forEach(MemberHandle::cpuTime);
         cluster.running().forEach(member -> member.handle().destroyForcibly());
         cluster.running().forEach(MemberHandle::kill);
+    }
+
+    /** Repeats a request that a busy machine can make fail. Its result is checked only once. */
+    private static <T> T retried(Supplier<T> request) {
+        List<T> results = new ArrayList<>();
+        Await.until(() -> results.add(request.get()));
+        return results.get(0);
     }
 
     private MemberHandle any() {

@@ -13,17 +13,27 @@ import io.gossip.junit.TestMember;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")
 class BackupTest {
+    /** {@return the members, beginning with the leader} */
     private static List<TestMember> start(TestCluster cluster) {
         cluster.options().setConsistentDataDir("/data");
         List<TestMember> members = cluster.start();
         cluster.runFor(ofSeconds(5));
-        return members;
+        String leader = cluster.await(data(members.get(0)).status()).leader();
+        return members.stream()
+                .sorted(Comparator.comparing(
+                        member -> !Objects.requireNonNull(member.manager().node())
+                                .self()
+                                .nodeId()
+                                .equals(leader)))
+                .toList();
     }
 
     private static ConsistentData data(TestMember member) {
@@ -50,8 +60,10 @@ class BackupTest {
             Path file = cluster.await(backup);
             add(cluster, writer, 100);
 
+            members.stream().filter(member -> !member.equals(voter)).forEach(TestMember::powerOff);
+            cluster.runFor(ofSeconds(5));
             cluster.await(data(voter).restore(file));
-            members.forEach(TestMember::powerOff);
+            voter.powerOff();
             cluster.await(Future.all(members.stream().map(TestMember::restart).toList()));
             cluster.runFor(ofSeconds(15));
 
@@ -65,6 +77,9 @@ class BackupTest {
         ConsistentData data = data(members.get(0));
         cluster.await(data.map("m").put("key", "value", 30_000));
         Path file = cluster.await(data.backup());
+        ConsistentData follower = data(members.get(2));
+        assertThat(cluster.awaitFailure(follower.restore(cluster.await(follower.backup()))))
+                .hasMessageContaining("has a leader");
         cluster.runFor(ofSeconds(40));
         GossipLock held = cluster.await(data(members.get(1)).lock("lock", Duration.ZERO));
         Future<Void> lost = held.lost();
@@ -82,7 +97,8 @@ class BackupTest {
 
     @ClusterTest
     void aBackupFailsWithItsCause(TestCluster cluster) {
-        TestMember voter = start(cluster).get(0);
+        List<TestMember> members = start(cluster);
+        TestMember voter = members.get(0);
         TestMember client = cluster.addMember();
         cluster.runFor(ofSeconds(5));
         assertThat(cluster.awaitFailure(data(client).backup())).hasMessageContaining("not a voter");
@@ -91,7 +107,7 @@ class BackupTest {
         assertThat(cluster.awaitFailure(data(voter).backup())).hasMessageContaining("space");
         full.end();
 
-        TestMember other = cluster.members().get(1);
+        TestMember other = members.get(1);
         cluster.partition(other);
         Future<Path> first = data(other).backup();
         assertThat(cluster.awaitFailure(data(other).backup())).hasMessageContaining("is running");

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * Computes the state with which a group continues from a backup.
  *
  * <p>Maps and counters come from the backup. Sessions and locks come from the current state, because their holders may be
- * running, and must get their whole lease to notice the loss. Tokens continue above those of both.
+ * running, and must get their whole lease to notice the loss. Tokens continue above those of both, and above the
+ * wall clock, which bounds those that were granted after the backup.
  */
 public final class RestoredState {
     private RestoredState() {}
@@ -24,8 +25,9 @@ public final class RestoredState {
             long wallMillis) {
         Time now = time(current).orElse(new Time(wallMillis, 0));
         Time then = time(backup).orElse(now);
+        long tokenBound = Math.max(now.indexOffset(), then.indexOffset());
         Stream<StateMachineSnapshotEntry> start =
-                Stream.of(new Time(now.millis(), Math.max(now.indexOffset(), then.indexOffset())));
+                Stream.of(new Time(now.millis(), Math.max(tokenBound, RaftStateMachine.firstToken(wallMillis))));
         Stream<StateMachineSnapshotEntry> values =
                 items(backup).filter(RestoredState::isValue).map(item -> postponed(item, now.millis() - then.millis()));
         Stream<StateMachineSnapshotEntry> sessions =
