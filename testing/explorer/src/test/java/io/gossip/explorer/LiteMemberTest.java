@@ -222,6 +222,25 @@ class LiteMemberTest {
         }
     }
 
+    @Test
+    void anEmptyRestartIsRefusedWithinItsLease() {
+        Fleet.run(1, fleet -> {
+            fleet.options.setLockLease(ofSeconds(20));
+            fleet.start(3, 1);
+            GossipLock held = fleet.at(fleet.workers.get(0), LiteMemberTest::lock);
+            Member restarted = restartAllDataMembers(fleet, End.KILL, false);
+
+            fleet.simulation.sleep(ofSeconds(10));
+            assertThat(fleet.failureAt(
+                            restarted, vertx -> ConsistentData.of(vertx).restart(true)))
+                    .hasMessageContaining("lock-lease");
+
+            fleet.simulation.sleep(ofSeconds(12));
+            assertThat(held.lost().isComplete()).isTrue();
+            fleet.at(restarted, vertx -> ConsistentData.of(vertx).restart(true));
+        });
+    }
+
     @ParameterizedTest
     @EnumSource
     void aDurableGroupResumesWithItsLock(End end) {

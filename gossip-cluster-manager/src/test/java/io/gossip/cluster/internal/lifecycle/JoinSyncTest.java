@@ -108,7 +108,9 @@ class JoinSyncTest {
         step("silent", 3_100);
 
         assertThat(sync.problem(1, false, 4_000).map(Problem::kind)).contains(Kind.ALONE);
+        assertThat(sync.problem(2, true, 4_500).map(Problem::kind)).contains(Kind.ALONE);
         assertThat(sync.problem(2, false, 5_000)).isEmpty();
+        assertThat(sync.problem(2, true, 5_500)).isEmpty();
         assertThat(sync.problem(1, false, 6_000)).isEmpty();
     }
 

@@ -341,6 +341,13 @@ final class GroupSwitcher {
             }
         }
         view.requireRestartable(self, rivalVoters, unavailableMillis, logs.isComparable(), allowEmpty);
+        long remainingMillis = settings.leaseMillis() - unavailableMillis;
+        boolean isEmpty = !view.votes() && !logs.isComparable();
+        if (isEmpty && !groups.peers().clients().isEmpty() && remainingMillis > 0) {
+            throw new IllegalStateException(
+                    "Lite members may still hold locks, which an empty group would grant again. Repeat the restart in "
+                            + (remainingMillis + 999) / 1_000 + " s, when their lock-lease has ended");
+        }
         return restore(UnaryOperator.identity());
     }
 

@@ -95,7 +95,8 @@ final class BootstrapSeedReachabilityCheck {
     /** Generations are start times by default. If they mislead, the bootstrap is a second early or late. */
     private boolean hasBeenFound(GossipAddress seed) {
         long millis = FOUND_MILLIS + SeedlessDuplicateBootstrapGuard.STEP_MILLIS;
-        return presence.liveAt(seed).anyMatch(member -> node.self().generation() - member.generation() >= millis);
+        return !presence.isLiteAt(seed)
+                && presence.liveAt(seed).anyMatch(member -> node.self().generation() - member.generation() >= millis);
     }
 
     /** Checks the seed nodes again. Must be called every {@link SeedlessDuplicateBootstrapGuard#STEP_MILLIS} until there is a group. */
