@@ -27,7 +27,13 @@ prepare_image() {
 # With cgroup v1, a relative parent nests the containers in the caller's cgroup, whose limits therefore still apply.
 cgroup() { basename "$WORK"; }
 
-remove_cgroups() { find /sys/fs/cgroup -depth -type d -path "*/$(cgroup)*" -delete 2>/dev/null || true; }
+# A cgroup is busy until its processes have ended.
+remove_cgroups() {
+  for _ in {1..10}; do
+    ! find /sys/fs/cgroup -depth -type d -path "*/$(cgroup)*" -delete 2>/dev/null || break
+    sleep 1
+  done
+}
 
 set_up_podman() {
   local path
