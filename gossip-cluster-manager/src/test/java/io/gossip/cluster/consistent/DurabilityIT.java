@@ -179,6 +179,25 @@ class DurabilityIT {
         load.stopAndCheck();
     }
 
+    /** The last resumed voter hands its data over in a successor group. */
+    @Test
+    void aPairRollsBackAfterACrash() {
+        List<Integer> pair = List.of(1, 2);
+        Load load = new Load();
+        stop(List.of(3));
+        killAll();
+        load.start(pair);
+        load.awaitProgress();
+        for (int host : pair) {
+            releasedHosts.add(host);
+            stop(List.of(host));
+            load.start(List.of(host));
+            cluster.awaitGroup();
+            load.bulk.awaitWrites();
+        }
+        load.stopAndCheck();
+    }
+
     private void replace(Load load, int host) {
         stop(List.of(host));
         load.start(List.of(host));
