@@ -69,7 +69,7 @@ final class HarshScenario extends RandomScenario {
                 nowMillis + random.nextLong(MIN_FAULT_PHASE_MILLIS, MAX_FAULT_PHASE_MILLIS) / (isBrief ? 2 : 1);
         while (nowMillis < endMillis && (!isBrief || scenario.steps().size() < BRIEF_STEPS)) {
             if (hasDisks() && !oneIn(3)) {
-                outage();
+                outage(oneIn(5), false);
             } else if (changes.isEmpty() || (!faults.isEmpty() && random.nextBoolean())) {
                 addFault(victim());
             } else {
@@ -79,6 +79,9 @@ final class HarshScenario extends RandomScenario {
                 load();
             }
             gap();
+        }
+        if (hasDisks() && random.nextBoolean()) {
+            outage(true, true); // last, because it would use up the time of the other steps
         }
         return scenario;
     }
@@ -121,11 +124,10 @@ final class HarshScenario extends RandomScenario {
         IntStream.rangeClosed(1, SPARE_MEMBERS).forEach(spare -> start(Action.START, scenario.size() + spare));
     }
 
-    /** Ends all members, and brings a majority of them back before the others. */
-    private void outage() {
+    /** Ends all members, and brings a majority of them back before the others. A long gap outlasts {@code bootstrap-timeout}. */
+    private void outage(boolean isGraceful, boolean isLong) {
         List<Integer> all = some(List.copyOf(running), running.size());
         int majority = all.size() / 2 + 1;
-        boolean isGraceful = oneIn(5);
         if (isGraceful) {
             all.forEach(member -> scenario = scenario.stop(member).awaitEnd(member));
         } else {
@@ -145,7 +147,7 @@ final class HarshScenario extends RandomScenario {
         running.clear();
         sleep(moment());
         all.stream().limit(majority).forEach(member -> start(pick(starts), member));
-        sleep(isGraceful && random.nextBoolean() ? 70_000 : random.nextLong(8_000)); // may outlast bootstrap-timeout
+        sleep(isLong ? 70_000 : random.nextLong(8_000));
         all.forEach(member -> start(pick(starts), member));
         all.forEach(member -> scenario = scenario.awaitReady(member));
         sleep(moment());
