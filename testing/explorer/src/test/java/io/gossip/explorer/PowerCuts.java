@@ -248,7 +248,9 @@ final class PowerCuts {
     /** {@return the voters of the last committed configuration, and of all later ones in any log} */
     private List<Set<String>> configurations() {
         List<RaftState> logs = logs().toList();
+        // A leader counts itself before its flush has ended, and tells the others of a commit only afterwards.
         long committed = logs.stream()
+                .filter(log -> log.leaderState() == null)
                 .mapToLong(log -> log.committedGroupMembers().getLogIndex())
                 .max()
                 .orElse(0);
