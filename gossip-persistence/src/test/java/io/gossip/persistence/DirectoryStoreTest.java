@@ -43,7 +43,9 @@ class DirectoryStoreTest {
         MemberStore store = with(dataDir);
 
         assertThat(store.open().keys()).containsExactly(KEY);
-        assertThatIOException().isThrownBy(with("other")::open).withMessageContaining("in use");
+        assertThatIOException()
+                .isThrownBy(with("other")::open)
+                .withMessageContainingAll("consistent-data-dir", "in use");
         store.close();
     }
 

@@ -69,15 +69,23 @@ public final class DirectoryStore implements MemberStore {
 
     @Override
     public MemberMemory open() throws IOException {
-        MemberMemory memory = main.open();
+        MemberMemory memory = storesKeys ? main.open() : openDirectory(main);
         if (!storesKeys) {
             return new MemberMemory(memory.owner(), memory.highestGeneration(), List.of(), Map.of(), memory.peers());
         }
         try {
-            return identity == null ? memory : merge(memory, identity.open());
+            return identity == null ? memory : merge(memory, openDirectory(identity));
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
+        }
+    }
+
+    private static MemberMemory openDirectory(MemberStore log) throws IOException {
+        try {
+            return log.open();
+        } catch (IOException e) {
+            throw new IOException("Cannot use consistent-data-dir: " + e.getMessage(), e);
         }
     }
 
