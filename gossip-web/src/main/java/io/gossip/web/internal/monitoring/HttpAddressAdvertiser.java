@@ -29,6 +29,7 @@ public final class HttpAddressAdvertiser {
     private final @Nullable String configured;
     private final boolean secure;
     private boolean announced;
+    private String logged = "";
     private Future<Void> latest = Future.succeededFuture();
 
     public HttpAddressAdvertiser(GossipService service, String boundHost, @Nullable String configured, boolean secure) {
@@ -40,11 +41,14 @@ public final class HttpAddressAdvertiser {
 
     public void announce(NodeIdentity self, int port) {
         Optional<HostPort> address = address(self, port);
-        LOGGER.log(
-                System.Logger.Level.INFO,
+        String line =
                 (secure ? "HTTPS" : "HTTP") + " of " + self.nodeId() + " listens on " + new HostPort(boundHost, port)
                         + address.map(advertised -> ", advertised as " + advertised)
-                                .orElse(", not advertised to other members"));
+                                .orElse(", not advertised to other members");
+        if (!line.equals(logged)) { // every reset of the view announces again
+            logged = line;
+            LOGGER.log(System.Logger.Level.INFO, line);
+        }
         if (address.isEmpty()) {
             return;
         }
