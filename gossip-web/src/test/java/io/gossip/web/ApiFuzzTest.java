@@ -141,7 +141,13 @@ class ApiFuzzTest {
         if (late || shardConflict) {
             return;
         }
-        if (generated.allowed) {
+        if (generated.allowed
+                && method.equals(HttpMethod.POST)
+                && operation.path().equals("/api/v1/group/backup")) {
+            assertThat(response.statusCode())
+                    .as("a backup without consistent data")
+                    .isEqualTo(422);
+        } else if (generated.allowed) {
             assertThat(response.statusCode())
                     .as(operation + " " + uri + " " + generated.body)
                     .isIn(200, 201, 204, 303, 304, 404, 409, 412, 429);
