@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.event.MemberState;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -23,6 +24,7 @@ class HttpMessageTest {
     private static final String HOST = "Host: localhost\r\n";
 
     private final WebFixture web = new WebFixture();
+    private final NetClient client = web.vertx.createNetClient();
 
     @BeforeEach
     void start() {
@@ -38,14 +40,10 @@ class HttpMessageTest {
     private String send(String lines) {
         Promise<String> response = Promise.promise();
         Buffer received = Buffer.buffer();
-        web.vertx
-                .createNetClient()
-                .connect(web.port(), "127.0.0.1")
-                .onFailure(response::fail)
-                .onSuccess(socket -> {
-                    socket.handler(received::appendBuffer).closeHandler(end -> response.complete(received.toString()));
-                    socket.write(lines + "Connection: close\r\n\r\n");
-                });
+        client.connect(web.port(), "127.0.0.1").onFailure(response::fail).onSuccess(socket -> {
+            socket.handler(received::appendBuffer).closeHandler(end -> response.complete(received.toString()));
+            socket.write(lines + "Connection: close\r\n\r\n");
+        });
         return WebFixture.await(response.future());
     }
 
