@@ -126,6 +126,8 @@ class StaleDirectoryTest {
             cluster.stop(2);
             cluster.start(0);
             cluster.awaitVoters(0, 2);
+            cluster.stop(1); // only the leader restores
+            cluster.awaitVoters(0, 1);
             String kept = DurableCluster.LOG + ".retired-displaced-"
                     + cluster.status(0).group() + "-1";
 
