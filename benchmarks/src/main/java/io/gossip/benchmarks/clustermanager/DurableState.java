@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class DurableState {
     private static final int VALUE_BYTES = 1_000;
 
-    /** What an entry counts towards {@code max-consistent-bytes}, rounded up. */
+    /** The bytes that an entry counts towards {@code max-consistent-bytes}, rounded up. */
     private static final int ENTRY_BYTES = VALUE_BYTES + 212;
 
     private static final int PASSES = 8;

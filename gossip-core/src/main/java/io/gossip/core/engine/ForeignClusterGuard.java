@@ -52,7 +52,7 @@ final class ForeignClusterGuard {
 
     private static final long ROUND_TRIP_NANOS = 1_000_000_000;
 
-    /** What to do with a received digest. */
+    /** The decision about a received digest. */
     enum Verdict {
         /** Process it. */
         ACCEPT,

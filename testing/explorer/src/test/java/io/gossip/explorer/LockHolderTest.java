@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of a lock when the node's loop stalls, or when the verticle that took it ends. */
+/** The behavior of a lock when the node's loop stalls, or when the verticle that took it ends. */
 @Tag("slow")
 @SuppressWarnings("NullAway.Init") // run and start set the fields
 class LockHolderTest {

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * sure to return, and must serve every acknowledged write. Nothing is excused, and there is no operator.
  */
 final class PowerCuts {
-    /** What a cut aims at. It is counted by what was in fact going on. */
+    /** The moment at which a cut aims. It is counted by what was in fact going on. */
     enum Moment {
         WRITES,
         CHECKPOINT,

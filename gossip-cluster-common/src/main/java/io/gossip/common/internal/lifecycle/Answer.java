@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.common.internal.lifecycle;
 
-/** What a state machine tells a member that wants to complete its join or its leave. */
+/** A state machine's answer to a member that wants to complete its join or its leave. */
 public sealed interface Answer {
     Answer PROCEED = new Proceed();
 

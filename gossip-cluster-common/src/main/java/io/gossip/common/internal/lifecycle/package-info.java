@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** What the waits of a joining or leaving member share: their clock and their answers. */
+/** The clock and the answers that the waits of a joining or leaving member share. */
 @NullMarked
 package io.gossip.common.internal.lifecycle;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member knows about the storage of consistent data. The status, the health problems and the meters all follow from it.
+ * One member's view of the storage of consistent data. The status, the health problems and the meters all follow from it.
  *
  * @param directory this member's {@code consistent-data-dir}, or null if it has none
  * @param log the log in that directory, or null if there is none
@@ -32,7 +32,7 @@ public record Durability(
     /** A stored log, with the term and the index of its last entry and the size of its file. */
     public record Log(Use use, String group, long term, long index, long bytes) {}
 
-    /** What a member does with its stored log. */
+    /** A member's use of its stored log. */
     public enum Use {
         /** A running voter or learner writes to it. */
         ACTIVE,

@@ -57,7 +57,7 @@ public final class EventBusMemberAndConsumerRegistry {
             EventBusReservedKeys.JOIN_ACKNOWLEDGEMENT,
             value -> value == null ? JoinAcknowledgement.NONE : JoinAcknowledgement.read(value));
 
-    /** What has changed about an address: the members that consume it, or only their numbers of consumers. */
+    /** The kind of change to an address: the members that consume it, or only their numbers of consumers. */
     private enum Change {
         MEMBERS,
         WEIGHTS

@@ -39,7 +39,7 @@ final class Handover {
     }
 
     /**
-     * What the member knows at one moment.
+     * The member's view at one moment.
      *
      * @param confirmation whether an heir has confirmed the entries, may still do so, or cannot
      * @param hasCandidate whether a member that stays is live, or may return

@@ -50,7 +50,7 @@ final class Hold {
         CLOSED
     }
 
-    /** What this member knows of others that serve. */
+    /** This member's view of the others that serve. */
     enum Others {
         NONE,
         /** All that it has met are known to have crashed. */

@@ -96,7 +96,7 @@ final class JoinSync {
     /** A live member with which this one has not synchronized over TCP, and what it has published through the fallback. */
     record Source(String nodeId, String peerPort, boolean hasPublished, boolean hasOmittedEntries) {}
 
-    /** What this member has of the entries of a ready member. */
+    /** The state of this member's copy of the entries of a ready member. */
     enum Copy {
         NOT_OFFERED,
         PARTIAL,

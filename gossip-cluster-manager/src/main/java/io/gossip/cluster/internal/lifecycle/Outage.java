@@ -26,7 +26,7 @@ final class Outage {
     }
 
     /**
-     * What this member sees. Arrivals are only compared with each other.
+     * This member's view of the outage. Arrivals are only compared with each other.
      *
      * @param newestHeld the arrival of the newest member that is held
      * @param newestServing the arrival of the newest member that serves

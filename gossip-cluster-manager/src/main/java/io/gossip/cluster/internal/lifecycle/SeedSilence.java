@@ -5,7 +5,7 @@ import io.gossip.core.identity.GossipAddress;
 import java.util.List;
 
 /**
- * What the silence of the seed nodes says about a cluster that this member cannot reach.
+ * The evidence from silent seed nodes about a cluster that this member cannot reach.
  *
  * @param text the evidence, as a clause
  */

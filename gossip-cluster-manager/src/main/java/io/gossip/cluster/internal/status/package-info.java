@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * What a cluster manager reports about itself: its log, the timeouts and degraded states for the health check and the meters,
+ * A cluster manager's reports about itself: its log, the timeouts and degraded states for the health check and the meters,
  * and its control keys, which the other members acknowledge.
  */
 @NullMarked

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What members tell each other about their {@code consistent-data-dir}. The defaults describe a cluster that has none. */
+/** The members' announcements about their {@code consistent-data-dir}. The defaults describe a cluster that has none. */
 public interface StorageGossip {
     StorageGossip NONE = new StorageGossip() {};
 
@@ -16,7 +16,7 @@ public interface StorageGossip {
     record Claim(String group, VoterId voter) {}
 
     /**
-     * What a member has found in its directory. It announces that until its group has a leader.
+     * The group and log that a member has found in its directory. It announces them until its group has a leader.
      *
      * @param term the term of the last entry of its log, or 0 without a log
      * @param index the index of that entry, or 0

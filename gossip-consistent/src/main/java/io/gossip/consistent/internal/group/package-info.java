@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * What all parts of a Raft group member share: settings, the environment interface, gossip announcements, errors, and the
+ * The shared parts of a Raft group member: settings, the environment interface, gossip announcements, errors, and the
  * route of a message, which is direct or through a relay when a link is down.
  */
 @NullMarked

@@ -35,7 +35,7 @@ final class Departure {
     }
 
     /**
-     * What the member knows at one moment.
+     * The member's view at one moment.
      *
      * @param isReplica whether it is still a voter or a learner
      * @param isAlone whether no other live member can vote in its group

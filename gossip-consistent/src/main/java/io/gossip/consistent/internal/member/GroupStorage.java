@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member keeps of its group in {@code consistent-data-dir}. Until it is {@linkplain #open opened} it stores nothing,
+ * A member's storage for its group in {@code consistent-data-dir}. Until it is {@linkplain #open opened} it stores nothing,
  * and nothing waits for it. Not thread-safe.
  *
  * <p>Other members give up their replicas for a group that replaces theirs. So a member names a group to others only when

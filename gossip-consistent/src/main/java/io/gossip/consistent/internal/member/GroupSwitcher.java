@@ -49,7 +49,7 @@ final class GroupSwitcher {
     private static final long FIND_RETIRED_MILLIS = 3_000;
 
     /**
-     * What a switch needs from the member.
+     * The callbacks that a switch needs from the member.
      *
      * @param wake ends its rest
      * @param keepAlive sends a keep-alive, which carries the {@linkplain #tokenFloor() token floor}

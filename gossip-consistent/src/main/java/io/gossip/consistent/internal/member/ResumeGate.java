@@ -29,7 +29,7 @@ final class ResumeGate {
     }
 
     /**
-     * What the member knows at one moment.
+     * The member's view at one moment.
      *
      * @param workingRival a rival that works, or null
      * @param isLed whether the stored group has a leader

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class VoterRollCall {
     /**
-     * What gossip says about voters on which the group cannot rely.
+     * The voters on which the group cannot rely, according to gossip.
      *
      * @param unreachable those that are not live
      * @param gone those that are known to have crashed or left

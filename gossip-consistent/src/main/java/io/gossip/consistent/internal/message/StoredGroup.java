@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member stores about its group, with or without a replica.
+ * A member's stored description of its group, with or without a replica.
  *
  * @param name the name of the group
  * @param superseded the rivals that were given up for it

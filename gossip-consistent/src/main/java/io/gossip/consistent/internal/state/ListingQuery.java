@@ -13,7 +13,7 @@ public record ListingQuery(
 
     private static final int MAX_LIMIT = 1_000;
 
-    /** What to list. A new constant needs a new capability. */
+    /** The kind of item to list. A new constant needs a new capability. */
     public enum Kind implements WireCode {
         NOTHING(0),
         LOCKS(1),

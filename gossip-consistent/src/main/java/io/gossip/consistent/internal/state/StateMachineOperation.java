@@ -94,7 +94,7 @@ public sealed interface StateMachineOperation<R extends StateMachineResponse> {
         }
     }
 
-    /** What a {@link Put} requires of the current value. */
+    /** The condition of a {@link Put} on the current value. */
     enum Condition {
         ALWAYS,
         IF_ABSENT,

@@ -6,7 +6,7 @@ package io.gossip.consistent.internal.state;
  * MicroRaft logs operations and snapshots at level DEBUG.
  */
 public sealed interface StateMachineSnapshotEntry {
-    /** What a record counts beside the fields that are sent as text. */
+    /** The size of a record without the fields that are sent as text. */
     int BASE_LENGTH = 32;
 
     /** {@return the approximate size in characters} It decides where a chunk ends, which is the same in all releases. */

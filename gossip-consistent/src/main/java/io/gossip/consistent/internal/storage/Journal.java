@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> {@link #open} blocks. All other methods are confined to the member's thread, and never block.
  */
 public final class Journal {
-    /** What an entry counts beside its operation, roughly. */
+    /** The approximate size of an entry without its operation. */
     private static final int ENTRY_OVERHEAD_BYTES = 64;
 
     /**

@@ -6,7 +6,7 @@ import io.gossip.consistent.internal.message.StoredRecord;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What the records of a log add up to. Not thread-safe. */
+/** The state that results from replaying the records of a log. Not thread-safe. */
 final class LogContent implements Consumer<StoredRecord> {
     @Nullable
     StoredGroup group;

@@ -30,7 +30,7 @@ final class LogDirectory implements Closeable {
     private static final Comparator<StoredReplica> PROGRESS =
             Comparator.comparingInt(StoredReplica::lastTerm).thenComparingLong(StoredReplica::lastIndex);
 
-    /** What a directory holds at the start. {@code flushNanos} is a first measurement of the disk. */
+    /** The content of a directory at the start. {@code flushNanos} is a first measurement of the disk. */
     record Found(
             LogContent content,
             @Nullable StoredReplica retired,

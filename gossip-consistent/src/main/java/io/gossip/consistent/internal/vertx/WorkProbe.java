@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * markers have run, all earlier tasks have begun, and one that has not ended shows as the current context of a worker thread.
  */
 public final class WorkProbe {
-    /** What the probe has found. */
+    /** The result of the probe. */
     public enum Result {
         /** The event loops respond, and no blocking task runs. */
         IDLE,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * What a member sends, when, and how much of the answer it keeps.
+ * The content and timing of a member's messages, and the limits on the answers that it keeps.
  *
  * <ul>
  * <li>Outgoing messages hold full or partial digests and deltas, within the datagram size that reaches each peer.

@@ -49,7 +49,7 @@ class MemberTablePropertyTest {
             Map<String, String> announced,
             Set<NodeIdentity> reporters) {}
 
-    /** What the model knows of one member. */
+    /** The model's state of one member. */
     private static final class Row {
         final NodeIdentity identity;
         final Map<String, String> keys = new TreeMap<>();

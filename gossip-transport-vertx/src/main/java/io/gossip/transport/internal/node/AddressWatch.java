@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> thread-safe.
  */
 public final class AddressWatch {
-    /** What the machine has. */
+    /** The state of the machine with respect to the address. */
     public enum State {
         /** It has the address, or the address has never been its own, as behind NAT. */
         PRESENT,

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /** Records that a Vert.x instance is clustered by this library, for modules that do not depend on the cluster manager. Thread-safe. */
 public final class ClusteredVertxMarker {
-    /** What to do if an instance should be clustered by this library, but is not. */
+    /** The remedy if an instance should be clustered by this library, but is not. */
     public static final String ADVICE = "Start the application with the launcher's option -cluster and no other cluster"
             + " manager on the class path, or create the instance with"
             + " Vertx.builder().withClusterManager(new GossipClusterManager()).buildClustered()";

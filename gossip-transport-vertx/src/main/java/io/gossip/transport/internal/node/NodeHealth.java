@@ -2,7 +2,7 @@
 package io.gossip.transport.internal.node;
 
 /**
- * What a node knows about its own faults.
+ * A node's record of its own faults.
  *
  * <p><b>Threads:</b> thread-safe.
  */

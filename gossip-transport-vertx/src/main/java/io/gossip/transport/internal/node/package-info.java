@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * What the other modules of this library see of a running node: its internal operations, the faults that it observes in
+ * The other modules' view of a running node: its internal operations, the faults that it observes in
  * itself, and the cluster singletons that members announce.
  */
 @NullMarked

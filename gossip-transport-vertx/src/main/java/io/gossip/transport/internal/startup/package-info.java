@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * What a node determines as it starts: its options from system properties, environment variables and a configuration file,
+ * A node's start-up values: its options from system properties, environment variables and a configuration file,
  * its node id, and the inputs and the result of choosing its addresses.
  */
 @NullMarked

@@ -46,7 +46,7 @@ public final class DedicatedEventLoop {
     /** Kept in a field, because Vert.x holds only weak references to its close hooks. */
     private volatile @Nullable Closeable closeHook;
 
-    /** What a loop is for. A simulated transport recognizes it as the thread factory. */
+    /** The purpose of a loop. A simulated transport recognizes it as the thread factory. */
     public enum Purpose implements ThreadFactory {
         NODE("gossip-eventloop-thread-"),
         ADMIN("gossip-admin-thread-"),

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a member whose event loop runs knows about itself and its cluster. Immutable.
+ * A member's view of itself and its cluster, taken while its event loop runs. Immutable.
  *
  * @param protocolVersion the version with which it starts handshakes, {@code v0} to {@code v2}
  * @param members its member list, including itself

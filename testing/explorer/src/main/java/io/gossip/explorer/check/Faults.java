@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What the injected faults did to each process and each link. Nothing here depends on what the product did or said.
+ * The effects of the injected faults on each process and each link. Nothing here depends on what the product did or said.
  *
  * <p>A link stays broken after a fault that drops packets, because TCP doubles the time between retransmissions: for up to as long again as the fault
  * lasted, and at most for {@link Checker#SETTLE_MILLIS}.

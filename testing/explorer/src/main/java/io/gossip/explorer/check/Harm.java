@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.check;
 
-/** What a user suffers when a rule is broken. A search reports the harm that it has forgiven. */
+/** The harm to a user when a rule is broken. A search reports the harm that it has forgiven. */
 public enum Harm {
     /** A member lacked a write to a session when it was acknowledged. */
     MISSED_WRITE,

@@ -11,7 +11,7 @@ import io.gossip.explorer.scenario.Action;
 import io.gossip.transport.StartHold;
 import org.jspecify.annotations.Nullable;
 
-/** What a new member could find through its seed nodes, and how long its settings make it wait for them. */
+/** The members that a new member could find through its seed nodes, and how long its settings make it wait for them. */
 final class JoinExemptions {
     /** The time limit of a DNS lookup, beyond which the name counts as unavailable. */
     private static final long LOOKUP_MILLIS = 5_000;
