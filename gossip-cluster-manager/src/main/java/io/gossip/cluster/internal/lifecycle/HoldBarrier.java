@@ -121,8 +121,10 @@ final class HoldBarrier {
         Hold.State before = machine.state();
         boolean wasServing = machine.isServing();
         List<GossipedReplicationPeerInfo> serving = serving();
+        Hold.Others others = others(serving);
+        updateCopied(serving);
         Hold.Facts facts = new Hold.Facts(
-                others(serving),
+                others,
                 hasEntriesOf(serving),
                 rollCall.succeeded(),
                 seeds.silence(access),
@@ -190,7 +192,8 @@ final class HoldBarrier {
         return haveCrashed ? Hold.Others.CRASHED : Hold.Others.NONE;
     }
 
-    private boolean hasEntriesOf(List<GossipedReplicationPeerInfo> serving) {
+    /** Records whose entries have arrived. Leaves the sync request open, until the step decides on it. */
+    private void updateCopied(List<GossipedReplicationPeerInfo> serving) {
         copied.removeIf(identity -> {
             GossipedReplicationPeerInfo peer = maps.member(identity);
             return peer == null || !peer.isLive();
@@ -199,6 +202,9 @@ final class HoldBarrier {
         // Only with an open sync request does the fallback prove that the entries are complete.
         maps.replica().setAwaitsEntries(true);
         serving.stream().filter(this::hasPublished).forEach(peer -> copied.add(peer.identity()));
+    }
+
+    private boolean hasEntriesOf(List<GossipedReplicationPeerInfo> serving) {
         return serving.stream().allMatch(peer -> copied.contains(peer.identity()));
     }
 
