@@ -60,11 +60,6 @@ public final class MemberLog implements MemberStore {
         this.log = new StateLogWriter(disk, file);
     }
 
-    /** {@return the data directory} */
-    public Path directory() {
-        return directory;
-    }
-
     @Override
     public MemberMemory open() throws IOException {
         if (lock != null) {

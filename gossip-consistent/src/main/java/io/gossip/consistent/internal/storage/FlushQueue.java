@@ -356,14 +356,6 @@ final class FlushQueue {
                 ? 0
                 : TimeUnit.NANOSECONDS.toMillis(wiring.nanoTime().getAsLong() - runningSinceNanos);
         long flushMillis = Math.max(times.recentMillis(), runningMillis < HANGING_MILLIS ? 0 : runningMillis);
-        return new Journal.Stats(
-                times.count(),
-                times.totalNanos(),
-                flushMillis,
-                fileBytes,
-                queuedBytes(),
-                checkpoints,
-                lastTerm,
-                lastIndex);
+        return new Journal.Stats(flushMillis, fileBytes, checkpoints, lastTerm, lastIndex);
     }
 }

@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 final class FlushTimes {
     private final long[] recentNanos = new long[3];
     private long count;
-    private long totalNanos;
 
     FlushTimes(long estimatedNanos) {
         Arrays.fill(recentNanos, estimatedNanos);
@@ -16,7 +15,6 @@ final class FlushTimes {
 
     void add(long nanos) {
         recentNanos[(int) (count++ % recentNanos.length)] = nanos;
-        totalNanos += nanos;
     }
 
     /** {@return the median of the last three} One slow flush must not set the timeouts of a group that is idle afterwards. */
@@ -24,13 +22,5 @@ final class FlushTimes {
         long low = Math.min(recentNanos[0], recentNanos[1]);
         long high = Math.max(recentNanos[0], recentNanos[1]);
         return TimeUnit.NANOSECONDS.toMillis(Math.max(low, Math.min(high, recentNanos[2])));
-    }
-
-    long count() {
-        return count;
-    }
-
-    long totalNanos() {
-        return totalNanos;
     }
 }

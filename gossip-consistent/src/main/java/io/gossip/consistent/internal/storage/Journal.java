@@ -74,23 +74,12 @@ public final class Journal {
     /**
      * The figures of a journal.
      *
-     * @param flushes the number of flushed appends
-     * @param flushNanos their total duration
      * @param flushMillis the duration of recent flushes, or the age of one that hangs
      * @param fileBytes the length of the log
-     * @param queuedBytes the size of the entries that are not flushed yet
      * @param lastTerm the term of the last entry that was queued, or 0
      * @param lastIndex its index, or 0
      */
-    public record Stats(
-            long flushes,
-            long flushNanos,
-            long flushMillis,
-            long fileBytes,
-            long queuedBytes,
-            long checkpoints,
-            int lastTerm,
-            long lastIndex) {}
+    public record Stats(long flushMillis, long fileBytes, long checkpoints, int lastTerm, long lastIndex) {}
 
     private enum Standing {
         ACTIVE,

@@ -109,20 +109,10 @@ public final class StoredReplica {
 
     /** {@return the state after the whole log, from which a new group can continue} This copies the state. */
     public List<List<StateMachineSnapshotEntry>> export() {
-        RaftStateMachine whole = afterWholeLog();
-        return lastIndex() == 0 ? List.of() : whole.exportedState(whole.timeMillis());
-    }
-
-    /** {@return a bound on all tokens that the group has granted} This copies the state. */
-    public long tokenBound() {
-        return afterWholeLog().tokenBound();
-    }
-
-    private RaftStateMachine afterWholeLog() {
         RaftStateMachine whole = newState();
         whole.install(base.index(), state.snapshot());
         entries.forEach(entry -> apply(entry, whole));
-        return whole;
+        return lastIndex() == 0 ? List.of() : whole.exportedState(whole.timeMillis());
     }
 
     StoredRecord.Term term() {
