@@ -5,8 +5,8 @@ import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberTable;
 import java.util.List;
@@ -25,10 +25,6 @@ public final class Roles {
     /** The word in {@code gossip:can} of a cluster manager that works with lite members. */
     public static final String CAPABILITY = "lite-members";
 
-    private static final Member.Key<Boolean> SUPPORTS_LITE = new Member.Key<>(
-            ReservedKeys.CAN,
-            value -> value != null && List.of(value.split(",", -1)).contains(CAPABILITY));
-
     private final MemberTable members;
 
     public Roles(MemberTable members) {
@@ -46,7 +42,9 @@ public final class Roles {
     }
 
     private boolean isCompatible(Member member) {
-        return !isLite() || member.isLite() || member.announced(SUPPORTS_LITE);
+        return !isLite()
+                || member.isLite()
+                || member.announced(Capabilities.KEY).contains(CAPABILITY);
     }
 
     private Stream<Member> dataPeers() {

@@ -29,6 +29,7 @@ import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
@@ -261,12 +262,7 @@ public final class ClusterManagerRuntime {
     public Future<Void> join() {
         return runOnNode(access -> {
             hold.begin(access);
-            access.setReserved(
-                    ReservedKeys.CAN,
-                    Optional.of(access.get(ReservedKeys.CAN)
-                                    .map(others -> others + ",")
-                                    .orElse("")
-                            + Roles.CAPABILITY));
+            access.setReserved(ReservedKeys.CAN, Capabilities.with(access.get(ReservedKeys.CAN), Roles.CAPABILITY));
             return announce(access, nodeKey(), "{}", announcements)
                     .compose(announced -> joinBarrier.await())
                     .map(passed -> {

@@ -16,6 +16,7 @@ import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
@@ -127,8 +128,10 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
                 .compose(port -> node.withState(access -> {
                     access.setReserved(
                             ReservedKeys.CAN,
-                            Optional.of(ReplicationGossipKeys.withCapabilities(
-                                    access.get(ReservedKeys.CAN).orElse(null))));
+                            Capabilities.with(
+                                    access.get(ReservedKeys.CAN),
+                                    ReplicationGossipKeys.SYNC_CAPABILITY,
+                                    ReplicationGossipKeys.FLOORS_CAPABILITY));
                     return controlKeys.set(
                             access,
                             ReplicationGossipKeys.ENDPOINT_KEY,

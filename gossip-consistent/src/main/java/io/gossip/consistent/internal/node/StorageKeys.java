@@ -4,6 +4,7 @@ package io.gossip.consistent.internal.node;
 import io.gossip.consistent.internal.group.StorageGossip;
 import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
@@ -117,10 +118,10 @@ final class StorageKeys implements StorageGossip {
     @Override
     public boolean isDurable(String name) {
         Member member = members.named(name);
-        boolean isKnown = member != null
-                && member.announced(GossipRaftMemberTracker.CAPABILITIES).contains(GossipRaftMemberTracker.CAPABILITY);
+        boolean isKnown =
+                member != null && member.announced(Capabilities.KEY).contains(GossipRaftMemberTracker.CAPABILITY);
         Member judged = member != null && (isKnown || member.announces(ReservedKeys.GROUP)) ? member : members.self();
-        return judged.announced(GossipRaftMemberTracker.CAPABILITIES).contains(CAPABILITY);
+        return judged.announced(Capabilities.KEY).contains(CAPABILITY);
     }
 
     @Override

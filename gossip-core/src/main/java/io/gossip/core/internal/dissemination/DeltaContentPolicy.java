@@ -3,18 +3,17 @@ package io.gossip.core.internal.dissemination;
 
 import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.engine.Profile;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.encoding.GossipWireFormat;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
+import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.reconcile.DeltaPolicy;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.state.NodeState;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,9 +105,7 @@ public final class DeltaContentPolicy implements DeltaPolicy {
     /** At least the owner must be able to continue a transfer from above its own last GC version, which chitchat is not. */
     @Override
     public boolean collectsAhead(NodeState node) {
-        return isLarge(node)
-                && List.of(node.value(ReservedKeys.CAN).orElse("").split(",", -1))
-                        .contains(Member.RESUME);
+        return isLarge(node) && Capabilities.of(node).contains(Member.RESUME);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.heartbeat.HeartbeatValidator;
+import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.IdentitySuccessionRule;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberTable;
@@ -118,7 +119,7 @@ public final class DepartedMembers {
     }
 
     private static boolean canArchive(NodeState node) {
-        return List.of(node.value(ReservedKeys.CAN).orElse("").split(",", -1)).contains(Member.ARCHIVE);
+        return Capabilities.of(node).contains(Member.ARCHIVE);
     }
 
     /** Removes members until the list has a free place, and returns whether it has one. */

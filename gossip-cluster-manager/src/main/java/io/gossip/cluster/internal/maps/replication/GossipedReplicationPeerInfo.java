@@ -7,12 +7,11 @@ import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Unreach
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.lifecycle.Patience;
 import io.gossip.common.internal.status.VoterReadiness;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +33,6 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
             new Member.Key<>(ReplicationGossipKeys.UNREACHABLE_KEY, Unreachable::parse);
     private static final Member.Key<Published> PUBLISHED =
             new Member.Key<>(ReplicationGossipKeys.PUBLISHED_KEY, Published::parse);
-    private static final Member.Key<List<String>> CAPABILITIES =
-            new Member.Key<>(ReservedKeys.CAN, ReplicationGossipKeys::capabilities);
 
     /** {@return whether an event may have changed which members replicate the maps, or how} */
     public static boolean isChangedBy(MemberEvent event) {
@@ -122,11 +119,11 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
 
     /** {@return whether the member responds to sync requests} Release 0.4 does not. */
     public boolean supportsSyncRequests() {
-        return member.announced(CAPABILITIES).contains(ReplicationGossipKeys.SYNC_CAPABILITY);
+        return member.announced(Capabilities.KEY).contains(ReplicationGossipKeys.SYNC_CAPABILITY);
     }
 
     public boolean acceptsFloors() {
-        return member.announced(CAPABILITIES).contains(ReplicationGossipKeys.FLOORS_CAPABILITY);
+        return member.announced(Capabilities.KEY).contains(ReplicationGossipKeys.FLOORS_CAPABILITY);
     }
 
     /** {@return the member's open {@linkplain MapReplicator#syncRequest sync request} to another one; 0 for none} */

@@ -6,13 +6,11 @@ import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +37,7 @@ public final class ReplicationGossipKeys {
     public static final String SYNC_CAPABILITY = "map-sync";
 
     /** The word in {@code gossip:can} of a member that can read {@link ReplicationMessage.Floors}. */
-    static final String FLOORS_CAPABILITY = "map-floors";
+    public static final String FLOORS_CAPABILITY = "map-floors";
 
     private static final String PROTOCOL_VERSION = "1";
 
@@ -54,18 +52,6 @@ public final class ReplicationGossipKeys {
     private static final int MAX_PORT = 65_535;
 
     private ReplicationGossipKeys() {}
-
-    /** {@return the words in a value of {@code gossip:can}} */
-    static List<String> capabilities(@Nullable String value) {
-        return value == null || value.isEmpty() ? List.of() : List.of(value.split(",", -1));
-    }
-
-    /** {@return a value of {@code gossip:can} with the capabilities of the maps, after those of other modules} */
-    public static String withCapabilities(@Nullable String value) {
-        return Stream.concat(capabilities(value).stream(), Stream.of(SYNC_CAPABILITY, FLOORS_CAPABILITY))
-                .distinct()
-                .collect(Collectors.joining(","));
-    }
 
     public static String endpointValue(int port, @Nullable String publicKey) {
         return PROTOCOL_VERSION + " " + port + (publicKey == null ? "" : " " + publicKey);
