@@ -32,7 +32,7 @@ x-member: &member
   security_opt:
     - no-new-privileges:true
   mem_limit: 256m
-  stop_grace_period: 15s
+  stop_grace_period: 25s
   restart: on-failure
 
 services:

@@ -13,7 +13,7 @@ spec:
       automountServiceAccountToken: false
       # Service link variables would start with GOSSIP_, like the member's own settings.
       enableServiceLinks: false
-      # This includes the preStop delay. A graceful leave takes at most five seconds.
+      # This includes the preStop delay. A graceful leave takes at most 20 s.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true

@@ -30,6 +30,7 @@ final class LogIT {
                 GossipProcess second = GossipProcess.start(
                         JVM_OPTIONS, variables, member("second", "--seed=" + first.awaitOut("gossip +udp://(\\S+)")))) {
             first.awaitErr(" joined, is alive");
+            second.awaitOut("gossip +udp://(\\S+)"); // the rest of its start would count against the time for a stop
             second.terminate();
             assertThat(second.exitStatus()).isZero();
             first.awaitErr(" left");

@@ -3,6 +3,7 @@ package io.gossip.cli.node;
 
 import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.cli.log.LogConfigurator;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -10,13 +11,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Shuts the process down gracefully on SIGINT and SIGTERM. It gives the members five seconds to stop, and then exits
- * with status 0.
+ * Shuts the process down gracefully on SIGINT and SIGTERM. It exits with status 0 if the members have stopped, and
+ * with 1 if that has failed or timed out.
  *
  * <p><b>Threads:</b> thread-safe.
  */
 final class ShutdownHook {
-    private static final long MAX_STOP_SECONDS = 5;
+    /** Covers the rest of a slow start, the leave and a hung disk, within the 25 s that our packages give a stop. */
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     private final Thread thread;
 
@@ -67,18 +69,28 @@ final class ShutdownHook {
     }
 
     private static void stopAndHalt(Supplier<? extends CompletionStage<?>> stop) {
+        int status = 1;
         try {
-            stop.get().toCompletableFuture().get(MAX_STOP_SECONDS, TimeUnit.SECONDS);
-        } catch (TimeoutException e) {
-            log("Graceful shutdown timed out after " + MAX_STOP_SECONDS + " s", e);
-        } catch (ExecutionException | InterruptedException | RuntimeException e) {
-            log("Graceful shutdown failed: " + FailureMessageFormatter.reason(e), e);
+            status = awaitStop(stop, STOP_TIMEOUT);
         } finally {
             System.out.flush();
             LogConfigurator.flushAndStop();
             // Otherwise the JVM would exit with 128 plus the signal number.
-            Runtime.getRuntime().halt(0);
+            Runtime.getRuntime().halt(status);
         }
+    }
+
+    /** Stops the members, and returns the exit status. */
+    static int awaitStop(Supplier<? extends CompletionStage<?>> stop, Duration timeout) {
+        try {
+            stop.get().toCompletableFuture().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return 0;
+        } catch (TimeoutException e) {
+            log("Graceful shutdown timed out after " + timeout.toSeconds() + " s", e);
+        } catch (ExecutionException | InterruptedException | RuntimeException e) {
+            log("Graceful shutdown failed: " + FailureMessageFormatter.reason(e), e);
+        }
+        return 1;
     }
 
     private static void log(String text, Exception e) {

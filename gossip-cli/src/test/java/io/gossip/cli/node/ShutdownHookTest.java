@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class ShutdownHookTest {
+    @Test
+    void onlyCompletedStopGivesStatusZero() {
+        assertThat(status(CompletableFuture.completedFuture("stopped"))).isZero();
+        assertThat(status(CompletableFuture.failedFuture(new IOException("expected by the test"))))
+                .isOne();
+        assertThat(status(new CompletableFuture<>())).isOne();
+    }
+
+    private static int status(CompletableFuture<?> stop) {
+        return ShutdownHook.awaitStop(() -> stop, Duration.ZERO);
+    }
+}
