@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
@@ -79,9 +78,10 @@ class VerdictTest {
         }
 
         @ClusterTest(members = 1)
-        void withAFallbackFromOutsideTheTests(TestCluster cluster) {
+        void withAFallbackFromOutsideTheTests(TestCluster cluster) throws ReflectiveOperationException {
             Future<Throwable> failing = start(cluster).get(0).vertx().timer(1).compose(fired -> violate());
-            cluster.await(failing.otherwise(Function.<Throwable>identity()));
+            // With reflection, the caller is not test code.
+            cluster.await((Future<?>) Future.class.getMethod("otherwiseEmpty").invoke(failing));
         }
 
         @ClusterTest(members = 1)

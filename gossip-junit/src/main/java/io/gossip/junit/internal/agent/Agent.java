@@ -58,6 +58,13 @@ public final class Agent implements ClassFileTransformer {
         apply(ClockPatch.APPLICATION);
     }
 
+    /** Patches the directory or jar of a test class, unless {@link #install} has failed. */
+    public static synchronized void watch(Class<?> test) {
+        if (APPLIED.contains(CatchPatch.INSTANCE)) {
+            apply(new TestPatch(test.getProtectionDomain()));
+        }
+    }
+
     private static void apply(Patch patch) {
         if (APPLIED.contains(patch)) {
             return;
@@ -74,7 +81,8 @@ public final class Agent implements ClassFileTransformer {
                             .filter(type -> jvm.isModifiableClass(type)
                                     && agent.covers(
                                             type.getClassLoader(),
-                                            type.getName().replace('.', '/'))
+                                            type.getName().replace('.', '/'),
+                                            type.getProtectionDomain())
                                     && agent.concerns(read(type)))
                             .toArray(Class<?>[]::new));
             APPLIED.add(patch);
@@ -110,10 +118,10 @@ public final class Agent implements ClassFileTransformer {
         }
     }
 
-    private boolean covers(@Nullable ClassLoader loader, String name) {
+    private boolean covers(@Nullable ClassLoader loader, String name, @Nullable ProtectionDomain domain) {
         for (ClassLoader next = loader; next != null; next = next.getParent()) {
             if (next.equals(Agent.class.getClassLoader())) { // otherwise, the class would not find the hooks
-                return patch.covers(name);
+                return patch.covers(name, domain);
             }
         }
         return false;
@@ -137,7 +145,7 @@ public final class Agent implements ClassFileTransformer {
             @Nullable ProtectionDomain domain,
             byte[] file) {
         try {
-            return name != null && covers(loader, name) && concerns(file) ? rewrite(file) : null;
+            return name != null && covers(loader, name, domain) && concerns(file) ? rewrite(file) : null;
         } catch (RuntimeException | LinkageError failure) { // the JVM would ignore it
             VertxAwareLoggerFactory.of(Agent.class)
                     .log(Level.WARNING, "gossip-junit cannot instrument " + name, failure);
@@ -166,7 +174,7 @@ public final class Agent implements ClassFileTransformer {
         @Override
         public MethodVisitor visitMethod(
                 int access, String name, String descriptor, String signature, String[] thrown) {
-            return patch.rewrite(super.visitMethod(access, name, descriptor, signature, thrown));
+            return patch.rewrite(name, super.visitMethod(access, name, descriptor, signature, thrown));
         }
     }
 }

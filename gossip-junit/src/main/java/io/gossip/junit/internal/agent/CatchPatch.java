@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.junit.internal.agent;
 
+import java.security.ProtectionDomain;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +15,7 @@ import org.objectweb.asm.Type;
 /**
  * Shows {@link FailureHooks} what Vert.x and gossip catch. They run the application's code in many places, and pass what it throws to a
  * logger, a future or a handler. The application can replace or ignore each of those, but the catch block always runs.
- * It also shows the functions that they call, because that is how a test recovers from a failure.
+ * It also shows the outcomes that {@code VertxTestContext} expects to be failures.
  */
 enum CatchPatch implements Patch {
     INSTANCE;
@@ -25,14 +26,14 @@ enum CatchPatch implements Patch {
             Set.of("java/lang/Throwable", "java/lang/Error", "java/lang/AssertionError");
     private static final String HOOKS = Type.getInternalName(FailureHooks.class);
     private static final String OF_THROWABLE = "(Ljava/lang/Throwable;)V";
-    private static final String OF_CALL = "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Object;)Ljava/lang/Object;";
+    private static final Pattern EXPECTING = Pattern.compile("lambda\\$(failing|failingThenComplete|assertFailure)\\$");
 
     /** The length before a name tells a class constant from a descriptor. */
     private static final List<String> MARKERS =
             List.of("\23java/lang/Throwable", "java/lang/Error", "java/lang/AssertionError", "reportException");
 
     @Override
-    public boolean covers(String className) {
+    public boolean covers(String className, @Nullable ProtectionDomain domain) {
         return LIBRARIES.matcher(className).lookingAt();
     }
 
@@ -42,16 +43,18 @@ enum CatchPatch implements Patch {
     }
 
     @Override
-    public MethodVisitor rewrite(MethodVisitor next) {
-        return new Catches(next);
+    public MethodVisitor rewrite(String method, MethodVisitor next) {
+        return new Catches(next, EXPECTING.matcher(method).lookingAt());
     }
 
     private static final class Catches extends MethodVisitor {
         private final Set<Label> handlers = new HashSet<>();
+        private final boolean expectsFailure;
         private boolean isAtHandler;
 
-        Catches(MethodVisitor next) {
+        Catches(MethodVisitor next, boolean expectsFailure) {
             super(Opcodes.ASM9, next);
+            this.expectsFailure = expectsFailure;
         }
 
         @Override
@@ -79,11 +82,9 @@ enum CatchPatch implements Patch {
 
         @Override
         public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-            if (owner.equals("java/util/function/Function") && name.equals("apply")) {
-                super.visitInsn(Opcodes.DUP2);
-                super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-                super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "applied", OF_CALL, false);
-                return;
+            if (expectsFailure && owner.equals("io/vertx/core/AsyncResult") && descriptor.equals("()Z")) {
+                super.visitInsn(Opcodes.DUP);
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "expected", "(Ljava/lang/Object;)V", false);
             }
             if (name.equals("reportException") && descriptor.equals(OF_THROWABLE) && owner.contains("Context")) {
                 showTopOfStack("unhandled");

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.junit.internal.agent;
 
+import java.security.ProtectionDomain;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -40,7 +42,7 @@ enum ClockPatch implements Patch {
     private static final String HOOKS = Type.getInternalName(ClockHooks.class);
 
     @Override
-    public boolean covers(String className) {
+    public boolean covers(String className, @Nullable ProtectionDomain domain) {
         return this == SESSION_RETRIES
                 ? className.equals(SESSION_HANDLER)
                 : !KEEP_REAL_TIME.matcher(className).lookingAt();
@@ -52,7 +54,7 @@ enum ClockPatch implements Patch {
     }
 
     @Override
-    public MethodVisitor rewrite(MethodVisitor next) {
+    public MethodVisitor rewrite(String method, MethodVisitor next) {
         return new Reads(next);
     }
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.junit.internal.agent;
 
-import io.vertx.core.AsyncResult;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The methods that {@link CatchPatch} calls. They do nothing on a thread without an observer. */
+/** The methods that {@link CatchPatch} and {@link TestPatch} call. They do nothing on a thread without an observer. */
 public final class FailureHooks {
     /** Learns of the failures on one thread, possibly more than once. */
     public interface Observer {
@@ -14,8 +14,23 @@ public final class FailureHooks {
         /** A handler or a task has thrown this, and no caller or future gets it. */
         void unhandled(Throwable failure);
 
-        /** A function, such as that of {@code recover}, has turned this into a value or a future. */
-        void recovered(Throwable failure, Class<?> function, @Nullable Object result);
+        /** A statement of test code has read this. */
+        void read(@Nullable Object value);
+
+        /** The statement asks whether or why a future has failed. */
+        void askedForFailure();
+
+        /** The statement checks what it has read. */
+        void checked();
+
+        /** What follows belongs to another statement. */
+        void statementEnded();
+
+        /** The test expects this exception, or the failure of this future. */
+        void expected(@Nullable Object failure);
+
+        /** Test code has derived a future that can succeed although its source fails. */
+        void recovered(Object source, @Nullable Object outcome);
     }
 
     private static final ThreadLocal<@Nullable Observer> OBSERVER = new ThreadLocal<>();
@@ -34,15 +49,57 @@ public final class FailureHooks {
         }
     }
 
-    /** {@return the result, unchanged} */
-    public static @Nullable Object applied(Object function, @Nullable Object argument, @Nullable Object result) {
-        Observer observer = OBSERVER.get();
-        if (observer != null
-                && (argument instanceof AsyncResult<?> outcome ? outcome.cause() : argument)
-                        instanceof Throwable failure) {
-            observer.recovered(failure, function.getClass(), result);
+    /** The catch blocks of the JDK cannot be patched, so this watches a stage that test code has added. */
+    public static void chained(@Nullable Object stage) {
+        if (OBSERVER.get() != null && stage instanceof CompletableFuture<?> future) {
+            var unused = future.exceptionally(failure -> {
+                caught(failure);
+                return null;
+            });
+            read(stage);
         }
-        return result;
+    }
+
+    public static void read(@Nullable Object value) {
+        Observer observer = OBSERVER.get();
+        if (observer != null) {
+            observer.read(value);
+        }
+    }
+
+    public static void askedForFailure() {
+        Observer observer = OBSERVER.get();
+        if (observer != null) {
+            observer.askedForFailure();
+        }
+    }
+
+    public static void checked() {
+        Observer observer = OBSERVER.get();
+        if (observer != null) {
+            observer.checked();
+        }
+    }
+
+    public static void statementEnded() {
+        Observer observer = OBSERVER.get();
+        if (observer != null) {
+            observer.statementEnded();
+        }
+    }
+
+    public static void expected(@Nullable Object failure) {
+        Observer observer = OBSERVER.get();
+        if (observer != null) {
+            observer.expected(failure);
+        }
+    }
+
+    public static void recovered(Object source, @Nullable Object outcome) {
+        Observer observer = OBSERVER.get();
+        if (observer != null) {
+            observer.recovered(source, outcome);
+        }
     }
 
     public static void unhandled(Throwable failure) {

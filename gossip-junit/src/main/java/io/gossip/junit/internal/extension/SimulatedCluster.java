@@ -73,9 +73,9 @@ final class SimulatedCluster implements TestCluster {
         return plan;
     }
 
-    void attach(Simulation running, Class<?> test) {
+    void attach(Simulation running) {
         simulation = running;
-        failures = new Failures(running.timeline(), plan.failOnUnhandled(), test);
+        failures = new Failures(running.timeline(), plan.failOnUnhandled());
         FailureHooks.observe(failures);
         ClockHooks.redirect(new VirtualClock(running), plan.virtualClock());
         // RxJava and Kotlin's coroutines report there what no subscriber gets.
@@ -368,7 +368,7 @@ final class SimulatedCluster implements TestCluster {
 
     @Override
     public void await(BooleanSupplier condition, Duration limit) {
-        waitUntil(condition, limit, "The condition has not come true");
+        waitUntil(failures().asCheck(condition), limit, "The condition has not come true");
     }
 
     @Override
@@ -405,6 +405,7 @@ final class SimulatedCluster implements TestCluster {
     }
 
     private boolean advance(BooleanSupplier condition, Duration limit) {
+        failures().statementEnded(); // a handler must not check what the test method has read
         boolean holds = simulation().runUntil(() -> failures().hasFailed() || condition.getAsBoolean(), limit);
         failures().requireNone();
         return holds;

@@ -48,6 +48,7 @@ final class TestRun {
     }
 
     void execute() {
+        Agent.watch(testClass);
         if (cluster.plan().virtualClock()) {
             Agent.installClock();
         }
@@ -64,7 +65,7 @@ final class TestRun {
 
     private void body(Simulation simulation) {
         timeline = simulation.timeline();
-        cluster.attach(simulation, testClass);
+        cluster.attach(simulation);
         Failures failures = cluster.failures();
         try {
             test.execute();
