@@ -261,6 +261,21 @@ class TestClusterTest {
     }
 
     @ClusterTest(members = 1)
+    void theNameOfAMemberFollowsItToANewHost(TestCluster cluster) {
+        TestMember member = start(cluster).get(0);
+        HttpClient http = cluster.client().createHttpClient();
+        member.moveToNewHost();
+        cluster.await(member.restart());
+        cluster.await(member.vertx()
+                .createHttpServer()
+                .requestHandler(request -> request.response().end())
+                .listen(80));
+
+        cluster.await(http.request(HttpMethod.GET, 80, member.name(), "/").compose(HttpClientRequest::send));
+        http.close();
+    }
+
+    @ClusterTest(members = 1)
     void misuseIsRejected(TestCluster cluster) {
         assertThatThrownBy(() -> cluster.deploy(Echo::new)).isInstanceOf(IllegalStateException.class);
         TestMember member = start(cluster).get(0);

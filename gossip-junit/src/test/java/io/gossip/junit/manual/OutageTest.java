@@ -11,7 +11,7 @@ import io.vertx.core.shareddata.Counter;
 import java.util.List;
 
 class OutageTest {
-    @ClusterTest
+    @ClusterTest(failOnUnhandled = true)
     void invoiceNumbersSurviveAPowerCut(TestCluster cluster) {
         cluster.options().setConsistentDataDir("/var/lib/shop");
         List<TestMember> members = cluster.start();

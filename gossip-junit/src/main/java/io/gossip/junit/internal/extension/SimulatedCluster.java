@@ -172,7 +172,7 @@ final class SimulatedCluster implements TestCluster {
         SimulatedMember member =
                 new SimulatedMember(this, simulation().addHost("member-" + (members.size() + 1)), isLite);
         members.add(member);
-        simulation().nameServer().publish(member.host());
+        simulation().nameServer().publish(member.name(), member.host());
         return member;
     }
 
@@ -305,7 +305,7 @@ final class SimulatedCluster implements TestCluster {
                             + " that the cluster does not use itself, but the name is '" + hostName + "'");
         }
         Host host = simulation().addHost(name);
-        simulation().nameServer().publish(host);
+        simulation().nameServer().publish(name, host);
         outsiders.add(host);
         Member process = host.startVertx();
         awaitStart(name, process.ready());

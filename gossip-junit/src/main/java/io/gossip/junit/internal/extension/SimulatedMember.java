@@ -156,6 +156,7 @@ final class SimulatedMember implements TestMember {
         Host next = cluster.simulation().addHost(name + "." + ++moves);
         host.disk().moveTo(next);
         host = next;
+        cluster.simulation().nameServer().publish(name, next);
     }
 
     @Override

@@ -27,6 +27,7 @@ public final class NameServer {
     private final List<Stale> stale = new ArrayList<>();
     private final List<String> failing = new ArrayList<>();
     private final Buffer hostsFile = Buffer.buffer("127.0.0.1 localhost");
+    private final Map<String, Integer> lineOffsets = new HashMap<>();
 
     NameServer(Simulation simulation) {
         this.simulation = simulation;
@@ -37,10 +38,14 @@ public final class NameServer {
         records.put(name, hosts);
     }
 
-    /** Makes the name of a host resolve, also for the clients of Vert.x. Their lookups take no time and have no faults. */
-    public void publish(Host host) {
-        put(host.toString(), () -> List.of(host));
-        hostsFile.appendString("\n" + host.address() + " " + host);
+    /** Makes a name resolve to this host only, also for the clients of Vert.x. Their lookups take no time and have no faults. */
+    public void publish(String name, Host host) {
+        put(name, () -> List.of(host));
+        Integer previous = lineOffsets.put(name, hostsFile.length() + 1);
+        if (previous != null) {
+            hostsFile.setString(previous, "#"); // the running processes share the buffer, which cannot shrink
+        }
+        hostsFile.appendString("\n" + host.address() + " " + name);
     }
 
     Buffer hostsFile() {
