@@ -170,6 +170,13 @@ class ApiReadTest {
     }
 
     @Test
+    void checksThePreconditionOfTheRequestThatRendersTheOpenApiDocument() {
+        assertThat(web.get("/openapi.json", Map.of("If-Match", "\"other\"")).statusCode())
+                .isEqualTo(412);
+        assertThat(web.get("/openapi.json").statusCode()).isEqualTo(200);
+    }
+
+    @Test
     void preservesSlashesInAKey() {
         assertThat(web.get("/api/v1/keys/a/").statusCode()).isEqualTo(404);
         assertThat(web.get("/api/v1/keys//a").statusCode()).isEqualTo(404);

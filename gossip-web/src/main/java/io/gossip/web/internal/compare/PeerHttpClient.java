@@ -18,10 +18,13 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads JSON from another member. It sends only GET requests, without credentials, redirects or compression, and limits
  * the size, the time and the number of connections. No content of an invalid response is passed on.
+ *
+ * <p><b>Threads:</b> confined to one context, with which its connections close.
  */
 public final class PeerHttpClient {
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
@@ -31,7 +34,7 @@ public final class PeerHttpClient {
 
     private final Vertx vertx;
     private final long timeoutMillis;
-    private final HttpClientAgent client;
+    private @Nullable HttpClientAgent client;
 
     public PeerHttpClient(Vertx vertx) {
         this(vertx, REQUEST_TIMEOUT_MILLIS);
@@ -41,12 +44,20 @@ public final class PeerHttpClient {
     public PeerHttpClient(Vertx vertx, long timeoutMillis) {
         this.vertx = vertx;
         this.timeoutMillis = timeoutMillis;
-        HttpClientOptions options = new HttpClientOptions()
-                .setConnectTimeout(CONNECT_TIMEOUT_MILLIS)
-                .setKeepAlive(false)
-                .setDecompressionSupported(false);
-        client = vertx.createHttpClient(
-                options, new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS).setMaxWaitQueueSize(MAX_QUEUED_REQUESTS));
+    }
+
+    /** Most members never compare views, so their start does not load the HTTP client. */
+    private HttpClientAgent client() {
+        if (client == null) {
+            HttpClientOptions options = new HttpClientOptions()
+                    .setConnectTimeout(CONNECT_TIMEOUT_MILLIS)
+                    .setKeepAlive(false)
+                    .setDecompressionSupported(false);
+            client = vertx.createHttpClient(
+                    options,
+                    new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS).setMaxWaitQueueSize(MAX_QUEUED_REQUESTS));
+        }
+        return client;
     }
 
     /**
@@ -67,7 +78,7 @@ public final class PeerHttpClient {
                 .setURI(uri)
                 .setFollowRedirects(false)
                 .putHeader("Accept", "application/json");
-        client.request(options).onComplete(request -> sendRequest(request, maxBytes, body), body::tryFail);
+        client().request(options).onComplete(request -> sendRequest(request, maxBytes, body), body::tryFail);
         return body.future()
                 .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
                 .onFailure(body::tryFail) // resets the request

@@ -2,7 +2,6 @@
 package io.gossip.web.internal.openapi;
 
 import io.gossip.web.internal.routing.HttpResource;
-import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -47,8 +46,8 @@ final class OpenApiTemplateCustomizer {
     }
 
     /** Returns the document, restricted to the given resources. */
-    JsonObject limitedTo(ResourceRouter resources) {
-        Map<String, HttpResource> byPath = resources.all().stream()
+    JsonObject limitedTo(List<HttpResource> resources) {
+        Map<String, HttpResource> byPath = resources.stream()
                 .collect(Collectors.toMap(resource -> resource.path().text(), resource -> resource));
         JsonObject paths = template.getJsonObject("paths");
         for (String path : List.copyOf(paths.fieldNames())) {
