@@ -3,6 +3,7 @@ package io.gossip.web.internal.compare;
 
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.MemberState;
+import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.state.KeyMutation;
@@ -13,12 +14,17 @@ import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,21 +74,48 @@ public final class ClusterViewDiffCalculator {
                 .forEach(
                         member -> local.put(member.identity(), new MemberVersion(member.state(), member.maxVersion())));
         TreeMap<NodeIdentity, MemberVersion> remote = new TreeMap<>();
+        Set<NodeIdentity> lite = new HashSet<>();
+        here.members().stream().filter(MemberPicture::isLite).forEach(member -> lite.add(member.identity()));
         for (Object element : there.getJsonArray("members")) {
             MemberSummary member = MemberSummary.fromJson((JsonObject) element);
             remote.put(member.identity(), new MemberVersion(member));
+            if ("lite".equals(((JsonObject) element).getValue("role"))) {
+                lite.add(member.identity());
+            }
         }
-        dropDeparted(local, remote);
-        dropDeparted(remote, local);
+        dropDeparted(local, remote, lite);
+        dropDeparted(remote, local, lite);
         return compare(
                 local, remote, id -> new JsonObject().put("id", JsonFieldCodec.identity(id)), MemberVersion::toJson);
     }
 
-    /** A member that joins later learns of only a few departed ones, so views never converge on those. */
-    private static void dropDeparted(Map<NodeIdentity, MemberVersion> view, Map<NodeIdentity, MemberVersion> other) {
-        view.entrySet()
-                .removeIf(
-                        member -> member.getValue().state() != MemberState.LIVE && !other.containsKey(member.getKey()));
+    /**
+     * A member that joins later learns of only a few departed ones, so views never converge on those. Any other silent member
+     * may hold data, and is a difference.
+     */
+    private static void dropDeparted(
+            Map<NodeIdentity, MemberVersion> view, Map<NodeIdentity, MemberVersion> other, Set<NodeIdentity> lite) {
+        Map<String, NodeIdentity> latestWithId = latest(view.keySet(), NodeIdentity::nodeId);
+        Map<GossipAddress, NodeIdentity> latestAtAddress = latest(view.keySet(), NodeIdentity::gossipAddress);
+        view.entrySet().removeIf(member -> {
+            NodeIdentity id = member.getKey();
+            boolean wasReplaced = !id.equals(latestWithId.getOrDefault(id.nodeId(), id))
+                    || !id.equals(latestAtAddress.getOrDefault(id.gossipAddress(), id));
+            return !other.containsKey(id)
+                    && switch (member.getValue().state()) {
+                        case LIVE -> false;
+                        case LEFT -> true;
+                        case DEAD ->
+                            wasReplaced
+                                    || lite.contains(id)
+                                    || member.getValue().maxVersion() == 0;
+                    };
+        });
+    }
+
+    private static <K> Map<K, NodeIdentity> latest(Set<NodeIdentity> members, Function<NodeIdentity, K> key) {
+        Comparator<NodeIdentity> byGeneration = Comparator.comparing(NodeIdentity::generation, Long::compareUnsigned);
+        return members.stream().collect(Collectors.toMap(key, Function.identity(), BinaryOperator.maxBy(byGeneration)));
     }
 
     /**

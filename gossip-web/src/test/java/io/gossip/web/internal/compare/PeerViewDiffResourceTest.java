@@ -94,6 +94,26 @@ class PeerViewDiffResourceTest {
     }
 
     @Test
+    void listsASilentDataMemberThatOneViewLacksButNoDepartedOne() {
+        start(member(identity("worker-1", 1, "127.0.0.1:10002"), MemberState.DEAD, 1, entry("gossip:lite", "", 4)));
+        handlers.put(
+                "/api/v1/members",
+                json(members(
+                        summary(SELF, "live", 0),
+                        summary(OTHER, "live", 1),
+                        summary(identity("other", 2, "127.0.0.1:10003"), "dead", 2),
+                        summary(identity("former", 2, "127.0.0.1:10001"), "dead", 2),
+                        summary(identity("worker-2", 1, "127.0.0.1:10004"), "dead", 2)
+                                .put("role", "lite"),
+                        summary(identity("silent", 1, "127.0.0.1:10005"), "dead", 2)
+                                .put("role", "data"))));
+
+        JsonObject diff = compare("node_id=other").bodyAsJsonObject();
+
+        assertThat(diff.getJsonArray("differences")).singleElement().asString().contains("silent");
+    }
+
+    @Test
     void listsKeysThatDiffer() {
         start(member(
                 identity("third", 1, "127.0.0.1:10002"), MemberState.LIVE, 1, entry("a", "1", 1), entry("b", "2", 2)));
