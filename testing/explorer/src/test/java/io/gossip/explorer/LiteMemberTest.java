@@ -10,12 +10,15 @@ import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.GossipLock;
 import io.gossip.junit.Fault;
+import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.NameServer;
 import io.gossip.transport.QuorumRecovery;
 import io.gossip.transport.StartHold;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -34,6 +37,11 @@ class LiteMemberTest {
         STOP,
         KILL,
         POWER_OFF
+    }
+
+    enum Seeds {
+        STARTED_LATE,
+        SLOW_CLOCK
     }
 
     private static Future<GossipLock> lock(Vertx vertx) {
@@ -222,6 +230,81 @@ class LiteMemberTest {
         }
     }
 
+    /** In each case, two data members could take the seed nodes for long known when the worker first can reach one. */
+    @ParameterizedTest
+    @EnumSource
+    void itsLockIsNotGrantedAgainWhenTheSeedNodesOnlySeemOld(Seeds seeds) {
+        for (int seed = 1; seed <= RUNS; seed++) {
+            Fleet.run(seed, fleet -> {
+                fleet.options.setLockLease(ofSeconds(20));
+                fleet.start(3, 1);
+                fleet.at(fleet.workers.get(0), LiteMemberTest::lock);
+                NameServer names = fleet.simulation.nameServer();
+                endAllDataMembers(fleet, End.POWER_OFF);
+                Host first = fleet.newHost("data");
+                Fault cache = names.freeze(Fleet.SEED_NAME);
+                names.put(Fleet.SEED_NAME, () -> List.of(first));
+                names.delay(Fleet.SEED_NAME, ofMillis(300));
+                fleet.options.setSeedNodes(List.of(first.gossipAddress()));
+
+                Member restarted = fleet.launch(fleet.newHost("data"));
+                fleet.launch(fleet.newHost("data"));
+                switch (seeds) {
+                    case STARTED_LATE -> fleet.simulation.sleep(ofMillis(2_950));
+                    case SLOW_CLOCK -> first.jumpClock(ofSeconds(-5));
+                }
+                fleet.launch(first);
+                cache.end();
+
+                fleet.simulation.await(restarted.ready());
+                assertThat(fleet.failureAt(restarted, LiteMemberTest::lock)).isInstanceOf(IllegalStateException.class);
+            });
+        }
+    }
+
+    @Test
+    void asASeedNodeItKeepsItsLockWhileItIsCutOff() {
+        Fleet.run(1, fleet -> {
+            fleet.options.setLockLease(ofSeconds(20));
+            fleet.start(3, 1);
+            Member worker = fleet.workers.get(0);
+            GossipLock held = fleet.at(worker, LiteMemberTest::lock);
+            fleet.options.addSeedNode(worker.host().gossipAddress());
+            fleet.simulation.network().partition(List.of(worker.host()));
+
+            Member restarted = restartAllDataMembers(fleet, End.KILL, false);
+            fleet.simulation.sleep(ofSeconds(6));
+
+            assertThat(held.lost().isComplete()).isFalse();
+            assertThat(fleet.failureAt(
+                            restarted, vertx -> ConsistentData.of(vertx).restart(true)))
+                    .hasMessageContaining("lock-lease");
+            assertThat(fleet.failureAt(restarted, LiteMemberTest::lock)).isInstanceOf(IllegalStateException.class);
+        });
+    }
+
+    @Test
+    void aRestoreWithoutVotersIsRefusedWithinItsLease() {
+        Fleet.run(1, fleet -> {
+            fleet.options.setConsistentDataDir("/data").setLockLease(ofSeconds(20));
+            fleet.start(3, 1);
+            Path backup = fleet.at(
+                    fleet.data.get(0), vertx -> ConsistentData.of(vertx).backup());
+            GossipLock held = fleet.at(fleet.workers.get(0), LiteMemberTest::lock);
+            fleet.options.setConsistentDataDir("/empty");
+            Member restarted = restartAllDataMembers(fleet, End.KILL, false);
+
+            fleet.simulation.sleep(ofSeconds(10));
+            assertThat(fleet.failureAt(
+                            restarted, vertx -> ConsistentData.of(vertx).restore(backup)))
+                    .hasMessageContaining("lock-lease");
+
+            fleet.simulation.sleep(ofSeconds(12));
+            assertThat(held.lost().isComplete()).isTrue();
+            fleet.at(restarted, vertx -> ConsistentData.of(vertx).restore(backup));
+        });
+    }
+
     @Test
     void anEmptyRestartIsRefusedWithinItsLease() {
         Fleet.run(1, fleet -> {
@@ -263,25 +346,35 @@ class LiteMemberTest {
         }
     }
 
-    @Test
-    void aDurableGroupWaitsForTheLeaseOfAWorkerThatIsCutOff() {
-        Fleet.run(1, fleet -> {
-            fleet.options.setConsistentDataDir("/data").setLockLease(ofSeconds(20));
-            fleet.start(3, 1);
-            Member worker = fleet.workers.get(0);
-            GossipLock held = fleet.at(worker, LiteMemberTest::lock);
-            fleet.simulation.network().partition(List.of(worker.host()));
+    @ParameterizedTest
+    @EnumSource
+    void aDurableGroupWaitsForTheLeaseOfAWorkerThatIsCutOff(End end) {
+        for (int seed = 1; seed <= RUNS; seed++) {
+            Fleet.run(seed, fleet -> {
+                fleet.options.setConsistentDataDir("/data").setLockLease(ofSeconds(20));
+                fleet.start(3, 1);
+                Member worker = fleet.workers.get(0);
+                GossipLock held = fleet.at(worker, LiteMemberTest::lock);
+                fleet.simulation.network().partition(List.of(worker.host()));
 
-            Member restarted = restartAllDataMembers(fleet, End.POWER_OFF, false);
-            assertThat(held.lost().isComplete()).isFalse();
+                Member restarted = restartAllDataMembers(fleet, end, false);
+                assertThat(held.lost().isComplete()).isFalse();
 
-            assertThat(fleet.at(restarted, LiteMemberTest::lock).token()).isGreaterThan(held.token());
-            assertThat(held.lost().isComplete()).isTrue();
-        });
+                assertThat(fleet.at(restarted, LiteMemberTest::lock).token()).isGreaterThan(held.token());
+                assertThat(held.lost().isComplete()).isTrue();
+            });
+        }
     }
 
     /** {@return one of the new processes, as soon as it has started} */
     private static Member restartAllDataMembers(Fleet fleet, End end, boolean moves) {
+        endAllDataMembers(fleet, end);
+        fleet.data.replaceAll(old -> fleet.launch(moves ? fleet.newHost("data") : old.host()));
+        fleet.simulation.await(fleet.data.get(0).ready());
+        return fleet.data.get(0);
+    }
+
+    private static void endAllDataMembers(Fleet fleet, End end) {
         fleet.simulation.sleep(ofMillis(fleet.simulation.random("moment").nextInt(6_000, 8_000)));
         for (Member member : fleet.data) {
             switch (end) {
@@ -291,8 +384,5 @@ class LiteMemberTest {
             }
         }
         fleet.data.forEach(member -> fleet.simulation.await(member.ended()));
-        fleet.data.replaceAll(old -> fleet.launch(moves ? fleet.newHost("data") : old.host()));
-        fleet.simulation.await(fleet.data.get(0).ready());
-        return fleet.data.get(0);
     }
 }

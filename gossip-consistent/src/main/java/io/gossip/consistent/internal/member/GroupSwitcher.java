@@ -341,14 +341,17 @@ final class GroupSwitcher {
             }
         }
         view.requireRestartable(self, rivalVoters, unavailableMillis, logs.isComparable(), allowEmpty);
+        return restore(UnaryOperator.identity());
+    }
+
+    /** Only a voter knows which locks are held. Their holders, such as lite members, may be running out of this member's sight. */
+    private void requireLeasesEnded() {
         long remainingMillis = settings.leaseMillis() - unavailableMillis;
-        boolean isEmpty = !view.votes() && !logs.isComparable();
-        if (isEmpty && !groups.peers().clients().isEmpty() && remainingMillis > 0) {
+        if ((voter == null || !voter.votes()) && remainingMillis > 0) {
             throw new IllegalStateException(
-                    "Lite members may still hold locks, which an empty group would grant again. Repeat the restart in "
+                    "Other members may still hold locks, which the new group would grant again. Repeat the restart in "
                             + (remainingMillis + 999) / 1_000 + " s, when their lock-lease has ended");
         }
-        return restore(UnaryOperator.identity());
     }
 
     private void requireNoHiddenLog() {
@@ -366,8 +369,9 @@ final class GroupSwitcher {
         }
     }
 
-    /** Like {@link #restart}, but without its checks. The new group begins with what {@code edit} makes of this member's data. */
+    /** Like {@link #restart}, but it only waits for leases. The new group begins with what {@code edit} makes of this member's data. */
     boolean restore(UnaryOperator<List<List<StateMachineSnapshotEntry>>> edit) {
+        requireLeasesEnded();
         return replaceGroup(groups.next(true), edit.apply(stopAndExport()), false);
     }
 

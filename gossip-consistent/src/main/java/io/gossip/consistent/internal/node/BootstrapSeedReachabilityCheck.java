@@ -5,6 +5,7 @@ import io.gossip.common.internal.seeds.Presence;
 import io.gossip.common.internal.seeds.SeedProbe;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.Workers;
@@ -13,7 +14,9 @@ import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.net.InetAddress;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +59,9 @@ final class BootstrapSeedReachabilityCheck {
      */
     private List<String> unresolved = List.of();
 
+    /** Since when each seed node has been both live and listed. Before that, no running member could find it either. */
+    private final Map<NodeIdentity, Long> listedSinceMillis = new HashMap<>();
+
     private Set<GossipAddress> ruledOut = Set.of();
     private final boolean hasFixedPort;
     private boolean isProbing;
@@ -83,7 +89,7 @@ final class BootstrapSeedReachabilityCheck {
         if (!unresolved.isEmpty()) {
             return "the names of the seed nodes " + unresolved + " do not resolve";
         }
-        if (runningMillis < FOUND_MILLIS && hasFixedPort && seeds.stream().noneMatch(this::hasBeenFound)) {
+        if (!haveBeenFound()) {
             return "the seed nodes have just started, and running members may not have found them yet";
         }
         List<GossipAddress> silent = withoutMember().stream()
@@ -92,11 +98,31 @@ final class BootstrapSeedReachabilityCheck {
         return silent.isEmpty() ? null : "the seed nodes " + silent + " do not respond";
     }
 
-    /** Generations are start times by default. If they mislead, the bootstrap is a second early or late. */
-    private boolean hasBeenFound(GossipAddress seed) {
+    private boolean haveBeenFound() {
+        List<NodeIdentity> live = dataSeeds();
+        if (live.isEmpty()) {
+            return runningMillis >= FOUND_MILLIS || !hasFixedPort;
+        }
+        return live.stream()
+                .anyMatch(seed -> isOldNeighbor(seed)
+                        || runningMillis - listedSinceMillis.getOrDefault(seed, runningMillis) >= FOUND_MILLIS);
+    }
+
+    /** Spares a cluster on one machine the wait. Generations are start times by default, and comparable only on one clock. */
+    private boolean isOldNeighbor(NodeIdentity seed) {
+        NodeIdentity self = node.self();
         long millis = FOUND_MILLIS + SeedlessDuplicateBootstrapGuard.STEP_MILLIS;
-        return !presence.isLiteAt(seed)
-                && presence.liveAt(seed).anyMatch(member -> node.self().generation() - member.generation() >= millis);
+        return seed.gossipAddress().host().equals(self.gossipAddress().host())
+                && (!hasFixedPort || self.generation() - seed.generation() >= millis);
+    }
+
+    private List<NodeIdentity> dataSeeds() {
+        return seeds == null
+                ? List.of()
+                : seeds.stream()
+                        .filter(seed -> !presence.isLiteAt(seed))
+                        .flatMap(presence::liveAt)
+                        .toList();
     }
 
     /** Checks the seed nodes again. Must be called every {@link SeedlessDuplicateBootstrapGuard#STEP_MILLIS} until there is a group. */
@@ -110,6 +136,9 @@ final class BootstrapSeedReachabilityCheck {
         names.onSuccess(missing -> node.withState(ClusterAccess::seedAddresses).onSuccess(resolved -> {
             unresolved = missing;
             seeds = resolved;
+            List<NodeIdentity> live = dataSeeds();
+            listedSinceMillis.keySet().retainAll(live);
+            live.forEach(seed -> listedSinceMillis.putIfAbsent(seed, nowMillis));
             if (isProbeDue) {
                 probe.contactSilent(resolved);
                 if (!isFirst) { // running seed nodes get time to respond, which spares them the probe
@@ -139,8 +168,13 @@ final class BootstrapSeedReachabilityCheck {
      */
     void contactDataSeeds() {
         if (steps++ % STEPS_BETWEEN_LOOKUPS == 0) {
-            NodeInternals.of(node).refreshSeeds();
+            NodeInternals.of(node).refreshSeeds().onSuccess(refreshed -> contactNextDataSeeds());
+        } else {
+            contactNextDataSeeds();
         }
+    }
+
+    private void contactNextDataSeeds() {
         node.withState(ClusterAccess::seedAddresses).onSuccess(resolved -> {
             List<GossipAddress> targets =
                     resolved.stream().filter(seed -> !presence.isLiteAt(seed)).toList();
