@@ -61,6 +61,17 @@ final class ConfigCommandTest {
     }
 
     @Test
+    void warnsAboutAYamlTag() throws IOException {
+        Path file = Files.writeString(directory.resolve("gossip.yaml"), "cluster-id: !ENV CLUSTER\n");
+
+        for (String option : new String[] {"--check", "--config"}) {
+            CommandResult run = CommandResult.of("config", option, file.toString());
+            assertThat(run.status()).isZero();
+            assertThat(run.err()).contains(file + ":1: ignoring a YAML tag");
+        }
+    }
+
+    @Test
     void checksAFile() throws IOException {
         Path good = Files.writeString(directory.resolve("good.yaml"), "fanout: 5\n");
         Path bad = Files.writeString(directory.resolve("bad.yaml"), "fanuot: 5\nseed: a\nphi-threshold: 0\n");

@@ -41,6 +41,15 @@ class IgnoredSettingsTest {
     }
 
     @Test
+    void namesAYamlTagOnce() throws IOException {
+        Path file = Files.writeString(directory.resolve("a.yaml"), "cluster-id: !ENV CLUSTER");
+        variables.put("GOSSIP_CONFIG", file.toString());
+
+        assertThat(warnings(ofProcess())).singleElement().asString().contains("a.yaml:1: ignoring a YAML tag");
+        assertThat(warnings(ofProcess())).isEmpty();
+    }
+
+    @Test
     void namesASettingThatCodeOverrides() {
         variables.putAll(Map.of("GOSSIP_EXPECTED_MEMBERS", "5", "GOSSIP_SEED", "a:1"));
 

@@ -108,8 +108,7 @@ public final class ConfigCommand implements Callable<Integer> {
             throw new ConfigException(errors);
         }
         if (checked != null) {
-            warnAboutClusterId(
-                    ValidatedNodeConfig.of(ConfigSources.ofFile(checked).read()));
+            printWarnings(ValidatedNodeConfig.of(ConfigSources.ofFile(checked).read()));
             streams.line(checked + ": no errors found");
         } else if (task.schema) {
             streams.line(
@@ -119,7 +118,8 @@ public final class ConfigCommand implements Callable<Integer> {
         }
     }
 
-    private void warnAboutClusterId(ValidatedNodeConfig config) {
+    private void printWarnings(ValidatedNodeConfig config) {
+        config.configuration().file().warnings().forEach(streams::printError);
         ClusterIdCheck.warning(config.member().gossip().getNode().getClusterId())
                 .ifPresent(streams::printError);
     }
@@ -127,7 +127,7 @@ public final class ConfigCommand implements Callable<Integer> {
     private void printEffective(ConfigSources sources) {
         ValidatedNodeConfig loaded = ValidatedNodeConfig.of(sources.read());
         sources.warnings(System.getProperties()).forEach(streams::printError);
-        warnAboutClusterId(loaded);
+        printWarnings(loaded);
         streams.line(
                 json
                         ? TextTable.visibleJson(EffectiveConfigFormatter.json(loaded.configuration())

@@ -25,6 +25,7 @@ final class ParsedConfigFileBuilder {
     private final ConfigKeyCatalog keys;
     private final Map<ConfigKey, RawSetting> settings = new LinkedHashMap<>();
     private final List<String> errors = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private final Set<ConfigKey> misspelled = new LinkedHashSet<>();
     private final Set<ConfigKey> malformed = new LinkedHashSet<>();
     private boolean complete = true;
@@ -97,6 +98,11 @@ final class ParsedConfigFileBuilder {
         errors.add(file + ":" + line + ":" + column + ": " + reason);
     }
 
+    /** Reports a part of a line that is ignored. */
+    void warning(int line, String reason) {
+        warnings.add(file + ":" + line + ": " + reason);
+    }
+
     /** Records that an unknown part of the file was not parsed. */
     void markIncomplete() {
         complete = false;
@@ -106,7 +112,7 @@ final class ParsedConfigFileBuilder {
         Set<ConfigKey> invalidKeys = new LinkedHashSet<>(misspelled);
         invalidKeys.removeAll(settings.keySet());
         invalidKeys.addAll(malformed);
-        return new ParsedConfigFile(List.copyOf(settings.values()), errors, invalidKeys, complete, text);
+        return new ParsedConfigFile(List.copyOf(settings.values()), errors, warnings, invalidKeys, complete, text);
     }
 
     private static List<String> append(List<String> texts, String another) {

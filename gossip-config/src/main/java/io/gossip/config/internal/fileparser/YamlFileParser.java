@@ -17,7 +17,7 @@ final class YamlFileParser {
     static void read(String text, ParsedConfigFileBuilder content) throws IOException {
         // Treat yes, no, on and off as strings.
         YAMLFactory factory = new YAMLFactory().enable(YAMLParser.Feature.PARSE_BOOLEAN_LIKE_WORDS_AS_STRINGS);
-        rejectTags(factory, text, content);
+        warnAboutTags(factory, text, content);
         JsonYamlFileParser.read(
                 factory,
                 "YAML",
@@ -27,22 +27,25 @@ final class YamlFileParser {
                 content);
     }
 
-    /** Jackson ignores a tag that it does not know, so {@code !ENV NAME} would silently become the text {@code NAME}. */
-    private static void rejectTags(YAMLFactory factory, String text, ParsedConfigFileBuilder content)
+    /**
+     * Jackson ignores a tag that it does not know, so {@code !ENV NAME} becomes the text {@code NAME}. That is no error,
+     * because releases have accepted tags, and {@code !duration 5s} gives the intended value.
+     */
+    private static void warnAboutTags(YAMLFactory factory, String text, ParsedConfigFileBuilder content)
             throws IOException {
         try (YAMLParser parser = factory.createParser(text)) {
-            int reportedLine = 0;
+            String tagOfMap = null; // Jackson repeats it at the first key
             while (parser.nextToken() != null) {
                 String tag = parser.getTypeId();
                 int line = parser.currentTokenLocation().getLineNr();
                 if (tag != null
-                        && line != reportedLine
+                        && !tag.equals(tagOfMap)
                         && !STANDARD_TAG.matcher(tag).matches()) {
-                    reportedLine = line;
-                    content.error(
+                    content.warning(
                             line,
-                            "custom YAML tags are not supported, so write the value itself, or quote text that starts with '!'");
+                            "ignoring a YAML tag, so the value after it is used as written. Remove the tag, or quote text that starts with '!'");
                 }
+                tagOfMap = parser.isExpectedStartObjectToken() ? tag : null;
             }
         } catch (JsonProcessingException malformed) {
             // The pass that reads the values reports it.

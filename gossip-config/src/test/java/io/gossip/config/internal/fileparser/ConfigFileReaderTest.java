@@ -153,12 +153,6 @@ final class ConfigFileReaderTest {
                 a.json | {"seed": ["a:1", null]}       | 1: seed: item 2: expected HOST:PORT
                 a.yaml | mode: &x slow, interval: *x   | 2: interval: expected a duration like 100ms, 1s, 10m, 24h or PT1S, got an alias
                 a.yaml | phi:\u00a08                       | 1: expected a map of keys and values, got the text 'phi:\u00a08'; replace the no-break space
-                a.yaml | mode: !ENV slow               | 1: custom YAML tags are not supported
-                a.yaml | mode: !!str slow, phi: !x 8   | 2: custom YAML tags are not supported
-                a.yaml | seed: !include [a:1]          | 1: custom YAML tags are not supported
-                a.yaml | set: !merge {a: b}            | 1: custom YAML tags are not supported
-                a.yaml | set: {a: !!binary YQ==}       | 1: custom YAML tags are not supported
-                a.yaml | set: {a: ! b}                 | 1: custom YAML tags are not supported
                 a.yaml | - a                           | 1: expected a map of keys and values, got a list
                 a.yaml | 'phi: 8, ---, phi: 9'         | 3: unexpected content after the first document
                 a.json | {"phi": 8} {}                 | 1: unexpected content after the first document
@@ -181,6 +175,33 @@ final class ConfigFileReaderTest {
                 .asString()
                 .startsWith(file + ":")
                 .contains(error);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "mode: !ENV slow",
+                "interval: !duration 5s",
+                "seed: !hosts [a:1]",
+                "set: !labels {a: b}",
+                "set: {a: !!timestamp 2020-01-01}",
+                "set: {a: ! b}",
+                "--- !gossip \nmode: slow"
+            })
+    void ignoresAYamlTagWithAWarning(String text) throws IOException {
+        assertThat(values(read("a.yaml", text)))
+                .isNotEmpty()
+                .isEqualTo(values(read("a.yaml", text.replaceAll("!\\S* ", ""))));
+        assertThat(content("a.yaml", text).warnings())
+                .singleElement()
+                .asString()
+                .contains("a.yaml:1: ignoring a YAML tag");
+    }
+
+    @Test
+    void acceptsStandardTagsAndQuotedExclamationMarks() throws IOException {
+        assertThat(content("a.yaml", "mode: !!str slow\nset: {a: '!b'}").warnings())
+                .isEmpty();
     }
 
     /** Common mistakes. In the input, {@code ~} stands for a newline and {@code >} for a tab. */

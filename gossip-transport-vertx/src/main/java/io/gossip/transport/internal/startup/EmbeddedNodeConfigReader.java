@@ -39,7 +39,7 @@ public final class EmbeddedNodeConfigReader {
      * @param settings for each key, the setting with the highest precedence, which may be invalid
      * @param fileSource the property or variable that names the file
      */
-    record Found(List<RawSetting> settings, String fileSource, List<String> fileErrors, List<Unknown> unknown) {}
+    record Found(List<RawSetting> settings, String fileSource, ParsedConfigFile file, List<Unknown> unknown) {}
 
     /** A property or variable that has the prefix of the settings, but is none of them. */
     record Unknown(String kind, String name, String value, Optional<String> suggestion) {}
@@ -61,7 +61,7 @@ public final class EmbeddedNodeConfigReader {
      */
     public JsonObject read(Properties properties, Map<String, String> environment) {
         Found found = find(properties, environment);
-        List<String> errors = new ArrayList<>(found.fileErrors());
+        List<String> errors = new ArrayList<>(found.file().errors());
         found.settings().forEach(setting -> errors.addAll(setting.errors()));
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(ErrorMessageSecretRedactor.of(String.join("; ", errors)));
@@ -110,7 +110,7 @@ public final class EmbeddedNodeConfigReader {
                     keys.suggest(key).map(ConfigKey::variable)));
         }
         String fileSource = properties.getProperty(FILE_PROPERTY) != null ? FILE_PROPERTY : ConfigFileReader.VARIABLE;
-        return new Found(settings, fileSource, file.errors(), unknown);
+        return new Found(settings, fileSource, file, unknown);
     }
 
     private List<RawSetting> fromProperties(Properties properties) {

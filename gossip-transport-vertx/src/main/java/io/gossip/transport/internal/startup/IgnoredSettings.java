@@ -53,7 +53,7 @@ public final class IgnoredSettings {
                 new EmbeddedNodeConfigReader(table).find(process.properties(), process.variables());
         List<String> overridden = new ArrayList<>();
         List<String> outOfScope = new ArrayList<>();
-        if (!found.fileErrors().isEmpty() && process.settle(found.fileSource())) {
+        if (!found.file().errors().isEmpty() && process.settle(found.fileSource())) {
             overridden.add(found.fileSource());
         }
         for (RawSetting setting : found.settings()) {
@@ -68,6 +68,7 @@ public final class IgnoredSettings {
         }
 
         List<String> warnings = new ArrayList<>();
+        found.file().warnings().stream().filter(process::settle).forEach(warnings::add);
         if (!overridden.isEmpty()) {
             warnings.add("This member ignores " + list(overridden) + ", because it has other options from code or JSON."
                     + " To use the settings of the process, start from GossipNodeOptions.ofProcess(), and do not"
