@@ -6,14 +6,14 @@ module io.gossip.common {
     requires static micrometer.core;
 
     exports io.gossip.common.status;
-
     exports io.gossip.common.internal.admin to
             io.gossip.cluster,
             io.gossip.web;
     exports io.gossip.common.internal.keys to
             io.gossip.cluster,
             io.gossip.consistent,
-            io.gossip.eventbus;
+            io.gossip.eventbus,
+            io.gossip.web;
     exports io.gossip.common.internal.lifecycle to
             io.gossip.cluster,
             io.gossip.consistent;

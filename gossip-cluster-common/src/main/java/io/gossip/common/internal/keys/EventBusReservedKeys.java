@@ -13,6 +13,9 @@ import java.util.Optional;
 
 /** The reserved keys that a member of the clustered event bus publishes, and the format of their values. */
 public final class EventBusReservedKeys {
+    /** The word in {@code gossip:can} of a cluster manager that works with lite members. */
+    public static final String LITE_CAPABILITY = "lite-members";
+
     /** The event bus address of a member, as JSON. The value is {@code {}} from the join until the address is known. */
     public static final String NODE = ReservedKeys.BUS;
 

@@ -22,9 +22,6 @@ import java.util.stream.Stream;
  * <p><b>Threads:</b> confined to the context of the node.
  */
 public final class Roles {
-    /** The word in {@code gossip:can} of a cluster manager that works with lite members. */
-    public static final String CAPABILITY = "lite-members";
-
     private final MemberTable members;
 
     public Roles(MemberTable members) {
@@ -44,7 +41,7 @@ public final class Roles {
     private boolean isCompatible(Member member) {
         return !isLite()
                 || member.isLite()
-                || member.announced(Capabilities.KEY).contains(CAPABILITY);
+                || member.announced(Capabilities.KEY).contains(EventBusReservedKeys.LITE_CAPABILITY);
     }
 
     private Stream<Member> dataPeers() {

@@ -4,7 +4,6 @@ package io.gossip.cluster.internal.lifecycle;
 import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.EventBusReconnectTrigger;
 import io.gossip.cluster.internal.eventbus.LocalConsumerIdTable;
-import io.gossip.cluster.internal.eventbus.Roles;
 import io.gossip.cluster.internal.maps.EventuallyConsistentMap;
 import io.gossip.cluster.internal.maps.LocalReplicaMapAccess;
 import io.gossip.cluster.internal.maps.MapByteBudgetCalculator;
@@ -262,7 +261,9 @@ public final class ClusterManagerRuntime {
     public Future<Void> join() {
         return runOnNode(access -> {
             hold.begin(access);
-            access.setReserved(ReservedKeys.CAN, Capabilities.with(access.get(ReservedKeys.CAN), Roles.CAPABILITY));
+            access.setReserved(
+                    ReservedKeys.CAN,
+                    Capabilities.with(access.get(ReservedKeys.CAN), EventBusReservedKeys.LITE_CAPABILITY));
             return announce(access, nodeKey(), "{}", announcements)
                     .compose(announced -> joinBarrier.await())
                     .map(passed -> {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
+import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.MemberState;
 import io.gossip.eventbus.ClusterPicture;
@@ -105,7 +106,9 @@ final class MemberSummaryRenderer {
         if (member.isLite()) {
             return Optional.of("lite");
         }
-        return member.value(ReservedKeys.BUS)
+        // A picture omits the keys of the event bus, so a cluster manager is known by its capability.
+        return member.value(ReservedKeys.CAN)
+                .filter(words -> List.of(words.split(",", -1)).contains(EventBusReservedKeys.LITE_CAPABILITY))
                 .or(() -> member.value(ReservedKeys.GROUP))
                 .map(announced -> "data");
     }

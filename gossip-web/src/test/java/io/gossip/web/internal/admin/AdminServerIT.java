@@ -119,6 +119,13 @@ class AdminServerIT {
     }
 
     @Test
+    void namesTheRoleOfAMemberWithoutConsistentData() {
+        int port = start(options("a")).port();
+
+        await("it has a role", () -> get(port, "/api/v1/members").bodyAsString().contains("\"role\":\"data\""));
+    }
+
+    @Test
     void isOffByDefault() {
         Member member = start(options("a").setAdminAddress(null));
 
