@@ -14,7 +14,7 @@ const STATE_ORDER = { dead: 0, left: 1, live: 2 };
 /** The sort key of each column, and its direction after the first click. */
 const COLUMNS = {
   state: { of: (member) => STATE_ORDER[member.state], descending: false },
-  name: { of: (member) => nameOf(member.id.node_id), descending: false },
+  name: { of: nameOrder, descending: false },
   service: { of: (member) => serviceText(member.service), descending: false },
   phi: { of: (member) => member.vitals?.phi ?? -1, descending: true },
   silence: { of: (member) => member.vitals?.silence_ms ?? -1, descending: true },
@@ -22,6 +22,11 @@ const COLUMNS = {
   keys: { of: (member) => member.keys, descending: true },
   version: { of: (member) => member.maxVersion, descending: true },
 };
+
+/** The few data members come before the many lite ones, and worker-9 before worker-10. */
+export function nameOrder({ id, role }) {
+  return (role === 'lite' ? '1' : '0') + nameOf(id.node_id).replace(/\d+/g, (digits) => digits.padStart(10, '0'));
+}
 
 export class MembersPanel {
   #model;

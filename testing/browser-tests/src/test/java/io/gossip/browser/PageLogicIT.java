@@ -79,6 +79,16 @@ class PageLogicIT {
     }
 
     @Test
+    void ordersDataMembersFirstAndNumbersByValue() {
+        Object ordered = call("members-panel.js", """
+                return [['job-10', 'lite'], ['job-9', 'lite'], ['shop', 'data']].map(([node_id, role]) => ({ id: { node_id }, role }))
+                  .sort((a, b) => (m.nameOrder(a) < m.nameOrder(b) ? -1 : 1)).map((one) => one.id.node_id).join();
+                """);
+
+        assertThat(ordered).isEqualTo("shop,job-9,job-10");
+    }
+
+    @Test
     void ordersKeysAsTheNodeDoes() {
         Object ordered = call(
                 "key-list.js",
