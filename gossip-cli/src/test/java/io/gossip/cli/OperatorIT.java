@@ -71,6 +71,18 @@ final class OperatorIT {
     }
 
     @Test
+    void escapesControlCharactersInJson() {
+        LocalNode one = one().start();
+        String value = "a\u009b" + (char) 0x202e;
+        assertThat(one.run("set", "key", value).status()).isZero();
+
+        CommandResult run = one.run("keys", "--json");
+
+        assertThat(run.out()).doesNotContain("\u009b", Character.toString(0x202e));
+        assertThat(json(run).findValuesAsText("value")).contains(value);
+    }
+
+    @Test
     void listsMembersAsATableAndAsJson() {
         LocalNode one = one().start();
         LocalNode two = two(one);

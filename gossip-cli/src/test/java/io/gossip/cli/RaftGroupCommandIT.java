@@ -103,7 +103,7 @@ final class RaftGroupCommandIT {
     }
 
     @Test
-    void restartsGroupAfterLossOfQuorum() {
+    void restartsGroupAfterLossOfQuorum(@TempDir Path directory) throws IOException {
         GossipNode one = start("one", 2);
         GossipNode two = start("two", 2, one);
         serve(one);
@@ -120,6 +120,17 @@ final class RaftGroupCommandIT {
         await(one.reconfigure(one.options().setPhiThreshold(8)));
         await("it names the live voter", () -> group("status").out().contains("live:    one\n"));
         await("the doctor does too", () -> doctor(url).contains("(live voters: one; missing: two)"));
+        String remedy = "'gossip group restart --url " + url + " --node one";
+        Path token = Files.writeString(directory.resolve("token"), "t".repeat(32));
+        assertThat(group("counters").err()).contains(remedy + "'");
+        assertThat(group("status --token-file " + token).err()).contains(remedy + " --token-file " + token + "'");
+        assertThat(group("status --token hidden").err())
+                .contains(remedy + " --token TOKEN'")
+                .doesNotContain("hidden");
+        assertThat(CommandResult.of("doctor", "--timeout=60s", "--url=" + url, "--token-file=" + token)
+                        .out())
+                .contains(remedy + " --token-file " + token + "'")
+                .doesNotContain("gossip remove");
         String released = withoutFindings();
         for (String at : List.of(url, released)) {
             assertThat(doctor(at))
@@ -201,7 +212,9 @@ final class RaftGroupCommandIT {
             assertThat(group(restore + other).err()).contains("must be a file in this member's");
         }
         assertThat(group(restore + "backup-none").err()).contains("no such file");
-        assertThat(group(restore + "backup-short").err()).contains("Cannot restore");
+        assertThat(group(restore + "backup-short").err())
+                .contains("Cannot restore", "is damaged")
+                .containsOnlyOnce("backup-short");
         assertThat(send("POST", "/api/v1/group/backup", "http://elsewhere.example")
                         .statusCode())
                 .isEqualTo(403);

@@ -7,6 +7,7 @@ import io.gossip.config.internal.file.BomAwareTextDecoder;
 import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import io.gossip.config.internal.text.QuoteStripper;
 import io.gossip.web.internal.admin.TokenFile;
+import io.gossip.web.internal.diagnosis.Commands;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -88,6 +89,23 @@ public final class ConnectionOptions {
                 timeout,
                 bearer(),
                 Optional.ofNullable(trusted).map(file -> PemTrustContextFactory.in(file, trustSource)));
+    }
+
+    /** Adds the given credentials to the commands in a remedy. A token stays secret, and variables apply by themselves. */
+    public String addTo(String advice) {
+        return Commands.withOptions(
+                advice,
+                (token == null ? "" : " --token TOKEN")
+                        + option("--token-file", tokenFile)
+                        + option("--tls-trust", tlsTrust));
+    }
+
+    private static String option(String name, @Nullable Path file) {
+        if (file == null) {
+            return "";
+        }
+        // A pipe cannot be read again.
+        return " " + name + " " + (Files.isRegularFile(file) ? Commands.argument(file.toString(), "FILE") : "FILE");
     }
 
     private NodeUrl nodeUrl() {

@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.gossip.cli.client.NodeHttpClient;
 import io.gossip.cli.console.CommandException;
+import io.gossip.cli.console.TextTable;
 import io.gossip.cli.doctor.DiagnosticEvidence.NodeReport;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
+import io.gossip.web.internal.diagnosis.Commands;
 import io.gossip.web.internal.diagnosis.Diagnosis;
 import io.gossip.web.internal.diagnosis.Facts;
 import io.gossip.web.internal.diagnosis.Facts.Usage;
@@ -39,6 +41,20 @@ public final class DiagnosisReader {
                         json.path("down").asBoolean(),
                         json.path("complete").asBoolean()))
                 .orElseGet(this::derive);
+    }
+
+    /** {@return a message of the member, with the restart that it suggests addressed as in a finding} */
+    public String addressRestart(String message) {
+        if (!message.contains(Commands.RESTART)) {
+            return message;
+        }
+        try {
+            HttpEvidenceReader reader = new HttpEvidenceReader(client);
+            return TextTable.visible(Commands.addressRestart(
+                    message, group(optional("group")), reader.node().self(), reader.members(Map.of()), url));
+        } catch (CommandException unanswered) {
+            return message; // it matters more than this failure
+        }
     }
 
     private static Finding finding(JsonNode json) {

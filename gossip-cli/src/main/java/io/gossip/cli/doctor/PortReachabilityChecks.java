@@ -87,11 +87,13 @@ public final class PortReachabilityChecks {
         this.tcp = new TcpProbe(timeout);
     }
 
-    /** {@return the live members whose ports are tested, starting with the node itself} */
+    /** {@return the live members whose ports are tested, with the node itself first and lite members last} */
     static List<ListedMember> tested(NodeIdentity self, List<ListedMember> members) {
         return members.stream()
                 .filter(ListedMember::isLive)
-                .sorted(Comparator.comparing(member -> !member.identity().equals(self)))
+                .sorted(Comparator.comparing(
+                                (ListedMember member) -> !member.identity().equals(self))
+                        .thenComparing(member -> member.hasRole("lite")))
                 .limit(MAX_MEMBERS)
                 .toList();
     }

@@ -4,8 +4,10 @@ package io.gossip.cli.operator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gossip.cli.client.ConnectionOptions;
 import io.gossip.cli.client.NodeHttpClient;
+import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.TextTable;
+import io.gossip.cli.doctor.DiagnosisReader;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -40,7 +42,19 @@ abstract class AbstractHttpApiCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
-        return run(connection.connect());
+        NodeHttpClient node = connection.connect();
+        try {
+            return run(node);
+        } catch (CommandException failure) {
+            String message = String.valueOf(failure.getMessage());
+            String completed = withCommands(node, message);
+            throw completed.equals(message) ? failure : new CommandException(completed, failure);
+        }
+    }
+
+    /** {@return a message of the member, with commands that the user can paste} */
+    final String withCommands(NodeHttpClient node, String message) {
+        return connection.addTo(new DiagnosisReader(node).addressRestart(message));
     }
 
     /** Prints the raw response if {@code --json} is set, and the given text otherwise. */

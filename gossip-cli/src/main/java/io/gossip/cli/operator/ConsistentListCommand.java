@@ -82,7 +82,7 @@ abstract class ConsistentListCommand extends AbstractHttpApiCommand {
                 .path("trouble")
                 .textValue();
         if (trouble != null) {
-            streams.printError("this listing may be out of date: " + TextTable.visible(trouble));
+            streams.printError("this listing may be out of date: " + withCommands(node, TextTable.visible(trouble)));
         }
         return DONE;
     }

@@ -79,6 +79,7 @@ public final class DoctorCommand extends AbstractHttpApiCommand {
                         + " member (live: " + evidence.live("data") + " data, " + evidence.live("lite") + " lite)"));
             }
         }
+        findings.replaceAll(finding -> finding.withAdvice(connection.addTo(finding.advice())));
         findings.sort(Comparator.comparing(Finding::level).reversed());
         boolean healthy = findings.stream().allMatch(finding -> finding.level() == Finding.Level.NOTE);
         if (json) {

@@ -73,8 +73,8 @@ public final class RaftGroupCommand {
                     "group:   " + text(group.path("group")) + "\nleader:  " + text(group.path("leader")) + "\nvoters:  "
                             + voters + liveVoters(group) + "\nrefused: " + text(group.path("refused")) + "\n"
                             + zones(group)
-                            + durability(group) + warnings(group.path("warnings"))
-                            + warnings(group.at("/storage/problems")));
+                            + durability(group) + warnings(node, group.path("warnings"))
+                            + warnings(node, group.at("/storage/problems")));
             if (group.hasNonNull("trouble")) {
                 throw new CommandException(text(group.path("trouble")));
             }
@@ -113,10 +113,11 @@ public final class RaftGroupCommand {
             return lines.append(awaited).toString();
         }
 
-        private static String warnings(JsonNode warnings) {
+        private String warnings(NodeHttpClient node, JsonNode warnings) {
             StringBuilder lines = new StringBuilder();
-            warnings.forEach(
-                    warning -> lines.append("warning: ").append(text(warning)).append('\n'));
+            warnings.forEach(warning -> lines.append("warning: ")
+                    .append(withCommands(node, text(warning)))
+                    .append('\n'));
             return lines.toString();
         }
 

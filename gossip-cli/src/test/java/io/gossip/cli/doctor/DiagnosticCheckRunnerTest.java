@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -297,6 +298,24 @@ final class DiagnosticCheckRunnerTest {
     }
 
     @Test
+    void testsThePortsOfDataMembersBeforeThoseOfLiteOnes() {
+        List<ListedMember> all = IntStream.range(0, 100)
+                .mapToObj(i -> new ListedMember(
+                        identity("m" + i, 1, "10.0.1." + i + ":7000"),
+                        "live",
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(i < 97 ? "lite" : "data")))
+                .toList();
+
+        assertThat(PortReachabilityChecks.tested(all.get(5).identity(), all))
+                .extracting(member -> member.identity().nodeId())
+                .startsWith("m5", "m97", "m98", "m99");
+    }
+
+    @Test
     void notesDeadMembers() {
         members.add(member("three", "10.0.0.3:7000", "dead"));
         assertFinds(
@@ -306,7 +325,7 @@ final class DiagnosticCheckRunnerTest {
         for (int i = 0; i < 6; i++) {
             members.add(member("more-" + i, "10.0.1." + i + ":7000", "dead"));
         }
-        assertFinds(Finding.Level.NOTE, " and 4 more", "restart the members");
+        assertFinds(Finding.Level.NOTE, " and 4 more are dead, the latest since 2026", "restart the members");
     }
 
     @Test

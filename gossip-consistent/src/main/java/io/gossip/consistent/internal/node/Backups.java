@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -51,7 +52,7 @@ public final class Backups {
 
     /** {@return the new file in this member's directory} */
     public CompletableFuture<Path> write() {
-        return run("Cannot write a backup: ", () -> {
+        return run(cause -> "Cannot write a backup: " + cause, () -> {
             Path directory = directory();
             RaftReplicaServer replica = member.replica();
             if (replica == null || !member.view().votes()) {
@@ -114,7 +115,7 @@ public final class Backups {
     /** {@return completes when the new group is stored} */
     public CompletableFuture<Void> restore(Path file) {
         return run(
-                "Cannot restore " + file + ": ",
+                cause -> "Cannot restore " + (cause.contains(file.toString()) ? "the backup" : file) + ": " + cause,
                 () -> Workers.IO
                         .call(environment.context(), () -> Backup.read(machine.disk(), file))
                         .compose(backup -> replaceGroup(backup, file)));
@@ -160,10 +161,10 @@ public final class Backups {
                                         .collect(Collectors.joining(", ")));
     }
 
-    private <T> CompletableFuture<T> run(String failurePrefix, Supplier<Future<T>> task) {
+    private <T> CompletableFuture<T> run(UnaryOperator<String> explain, Supplier<Future<T>> task) {
         if (isBusy) {
             throw new IllegalStateException(
-                    failurePrefix + "another backup or restore is running at this member. Wait for it");
+                    explain.apply("another backup or restore is running at this member. Wait for it"));
         }
         isBusy = true;
         CompletableFuture<T> result = new CompletableFuture<>();
@@ -173,7 +174,7 @@ public final class Backups {
                 result.complete(outcome.result());
             } else {
                 result.completeExceptionally(
-                        new IllegalStateException(failurePrefix + describe(outcome.cause()), outcome.cause()));
+                        new IllegalStateException(explain.apply(describe(outcome.cause())), outcome.cause()));
             }
         });
         return result;

@@ -1,22 +1,72 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.diagnosis;
 
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.group.GroupStatus;
+import io.gossip.web.internal.diagnosis.Facts.ListedMember;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Completes the commands in a remedy, so that an operator can paste them into a shell. */
-final class Commands {
+public final class Commands {
     /** The command that discards data. It is never addressed to a member by default. */
-    static final String RESTART = "'gossip group restart --url URL --node ID";
+    public static final String RESTART = "'gossip group restart --url URL --node ID";
 
     private static final Pattern WITHOUT_URL = Pattern.compile(
             "'(gossip (?:doctor|members|singletons|remove|group (?:status|summary|locks|maps))(?![^']*--url)[^']*)'");
-    private static final Pattern PLAIN = Pattern.compile("\\w[\\w.:/@%+=,~-]*");
-    private static final Pattern QUOTABLE = Pattern.compile("[\\p{L}\\w][\\p{L}\\w.:/@%+=,~\\[\\] -]*");
+    private static final Pattern WITH_URL = Pattern.compile("'(gossip [^']* --url [^']*)'");
+    private static final Pattern PLAIN = Pattern.compile("[\\w./][\\w.:/@%+=,~-]*");
+    private static final Pattern QUOTABLE = Pattern.compile("[\\p{L}\\w./][\\p{L}\\w.:/@%+=,~\\[\\] -]*");
 
     private Commands() {}
 
     static String at(String url, String advice) {
         return WITHOUT_URL.matcher(advice).replaceAll("'$1 --url " + argument(url, "URL") + "'");
+    }
+
+    /** Appends options, each with a leading space, to the commands that contact a member. */
+    public static String withOptions(String advice, String options) {
+        return WITH_URL.matcher(advice).replaceAll("'$1" + Matcher.quoteReplacement(options) + "'");
+    }
+
+    /**
+     * Addresses the restart in a message of the member {@code self}. Unless only one member qualifies, the operator chooses
+     * whose data survives, and gets an example.
+     */
+    public static String addressRestart(
+            String message, GroupStatus group, NodeIdentity self, List<ListedMember> members, String url) {
+        String advice = restartHere(message, url, self.nodeId());
+        if (!advice.contains(RESTART)) {
+            return advice;
+        }
+        List<ListedMember> live = members.stream().filter(ListedMember::isLive).toList();
+        List<String> voters = Facts.liveVoters(group, live.stream().map(ListedMember::identity));
+        Optional<ListedMember> target = live.stream()
+                .filter(member -> voters.isEmpty()
+                        ? member.hasRole("data")
+                        : voters.contains(member.identity().nodeId()))
+                .min(Comparator.comparing(
+                                (ListedMember member) -> !member.identity().equals(self))
+                        .thenComparing(member -> member.http().isEmpty()));
+        String unaddressed = advice.replace(RESTART, "'gossip group restart");
+        if (target.isEmpty()) {
+            return unaddressed;
+        }
+        NodeIdentity chosen = target.get().identity();
+        Optional<String> http =
+                chosen.equals(self) ? Optional.of(url) : target.get().http();
+        String restart = restart(http.orElse("URL"), chosen.nodeId());
+        String legend = http.isPresent()
+                ? ""
+                : ". Replace URL with the HTTP address of " + chosen.nodeId() + ", which it does not advertise";
+        if (voters.size() == 1 && !group.isSplit()) {
+            return advice.replace(RESTART, restart) + legend;
+        }
+        return unaddressed + ". For example, " + restart + "' keeps only the data of that member"
+                + (voters.isEmpty() ? "" : ", a voter of " + group.group()) + legend;
     }
 
     /** {@return the replacement for {@link #RESTART}} */
@@ -30,7 +80,7 @@ final class Commands {
     }
 
     /** Other members choose their names and addresses, so a value that a shell could interpret stays a placeholder. */
-    static String argument(String value, String placeholder) {
+    public static String argument(String value, String placeholder) {
         if (PLAIN.matcher(value).matches()) {
             return value;
         }

@@ -9,7 +9,6 @@ import io.gossip.web.internal.diagnosis.Facts.ListedMember;
 import io.gossip.web.internal.diagnosis.Facts.Usage;
 import io.gossip.web.internal.diagnosis.Finding.Level;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -70,16 +69,7 @@ final class DataRules {
         Finding plain = Finding.ofMessage("group_unavailable", Level.PROBLEM, trouble);
         List<String> live = Facts.liveVoters(group, facts.live().map(ListedMember::identity));
         String text = plain.text() + (group.isSplit() || group.group() == null ? "" : " (" + voters(group, live) + ")");
-        String advice = Commands.restartHere(plain.advice(), url, facts.self().nodeId());
-        if (advice.contains(Commands.RESTART)) {
-            String restart = restart(facts, live, url);
-            if (live.size() == 1 && !group.isSplit()) {
-                advice = advice.replace(Commands.RESTART, restart);
-            } else if (!restart.equals(Commands.RESTART)) { // the operator chooses whose data survives
-                advice += ". For example, " + restart + "' keeps only the data of that member"
-                        + (live.isEmpty() ? "" : ", a voter of " + group.group());
-            }
-        }
+        String advice = Commands.addressRestart(plain.advice(), group, facts.self(), facts.members(), url);
         return Optional.of(new Finding(
                 plain.kind(),
                 plain.level(),
@@ -93,23 +83,6 @@ final class DataRules {
                 group.voters().stream().filter(voter -> !live.contains(voter)).toList();
         return "live voters: " + (live.isEmpty() ? "none" : String.join(", ", live))
                 + (missing.isEmpty() ? "" : "; missing: " + String.join(", ", missing));
-    }
-
-    /** Addresses the restart to a live voter, or without one to a data member. This member is the first choice. */
-    private static String restart(Facts facts, List<String> liveVoters, String url) {
-        List<ListedMember> suitable = facts.live()
-                .filter(member -> liveVoters.isEmpty()
-                        ? member.role().equals(Optional.of("data"))
-                        : liveVoters.contains(member.identity().nodeId()))
-                .toList();
-        if (suitable.stream().anyMatch(member -> member.identity().equals(facts.self()))) {
-            return Commands.restart(url, facts.self().nodeId());
-        }
-        return suitable.stream()
-                .min(Comparator.comparing(member -> member.http().isEmpty()))
-                .map(member -> Commands.restart(
-                        member.http().orElse("URL"), member.identity().nodeId()))
-                .orElse(Commands.RESTART);
     }
 
     private static Optional<Finding> announced(List<Voter> voters) {

@@ -117,6 +117,10 @@ public record Facts(
         public boolean isLive() {
             return state.equals("live");
         }
+
+        public boolean hasRole(String name) {
+            return role.equals(Optional.of(name));
+        }
     }
 
     /** {@return the voters that are live} One that was restarted without its data is not listed by its node id, so it does not count. */

@@ -91,6 +91,10 @@ public record Finding(String kind, Level level, String text, String advice, List
         return folded;
     }
 
+    public Finding withAdvice(String other) {
+        return new Finding(kind, level, text, other, consequences);
+    }
+
     public JsonObject toJson() {
         return JsonObject.of("kind", kind, "level", level.label(), "text", text, "advice", advice)
                 .put("consequences", new JsonArray(consequences));

@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -166,17 +168,26 @@ final class NodeRules {
 
     /** Reports dead members, and whether most listed members are dead or have left. */
     private void deadMembers() {
-        List<ListedMember> dead = dead(facts.members());
-        if (!dead.isEmpty()) {
+        Map<Boolean, List<ListedMember>> byNeed =
+                dead(facts.members()).stream().collect(Collectors.partitioningBy(this::mayBeAwaited));
+        List<ListedMember> awaited = byNeed.getOrDefault(true, List.of());
+        List<ListedMember> others = byNeed.getOrDefault(false, List.of());
+        if (!awaited.isEmpty()) {
             add(
                     "dead_members",
                     Level.NOTE,
-                    Finding.abbreviate(
-                            dead.stream().map(NodeRules::describeDeath).toList()),
+                    describeDeaths(awaited),
+                    "start these members again, each with its consistent-data-dir if it has one, because the Raft group may need them");
+        }
+        if (!others.isEmpty()) {
+            add(
+                    "dead_members",
+                    Level.NOTE,
+                    describeDeaths(others),
                     "restart the members that should be running, and let the others expire after"
                             + " --dead-node-grace-period. To remove one sooner, run 'gossip remove "
-                            + Commands.argument(dead.get(0).identity().nodeId(), "NODE")
-                            + "', and the same at each other live member");
+                            + Commands.argument(others.get(0).identity().nodeId(), "NODE")
+                            + "' and repeat that at each other live member");
         }
         long live = facts.live().count();
         long gone = facts.members().size() - live;
@@ -192,13 +203,26 @@ final class NodeRules {
         }
     }
 
-    /** Returns the dead members that have not restarted under the same node id, most recent first. */
+    /** Only a voter knows the lost voters, so while the group is unavailable, any data member may be one. */
+    private boolean mayBeAwaited(ListedMember member) {
+        return facts.data()
+                .group()
+                .filter(group -> group.voters().contains(member.identity().nodeId())
+                        || (group.trouble() != null && member.hasRole("data")))
+                .isPresent();
+    }
+
+    /** Returns the members that are dead in their latest generation and live in none, most recent first. */
     private static List<ListedMember> dead(List<ListedMember> members) {
         Set<String> running = members.stream()
                 .filter(ListedMember::isLive)
                 .map(member -> member.identity().nodeId())
                 .collect(Collectors.toSet());
-        return members.stream()
+        Map<String, ListedMember> latest = new TreeMap<>();
+        BinaryOperator<ListedMember> later = BinaryOperator.maxBy(
+                Comparator.comparing(member -> member.identity().generation(), Long::compareUnsigned));
+        members.forEach(member -> latest.merge(member.identity().nodeId(), member, later));
+        return latest.values().stream()
                 .filter(member -> member.state().equals("dead")
                         && !running.contains(member.identity().nodeId()))
                 .sorted(Comparator.comparing(
@@ -207,10 +231,12 @@ final class NodeRules {
                 .toList();
     }
 
-    private static String describeDeath(ListedMember member) {
-        return member.identity().nodeId()
-                + member.since()
-                        .map(since -> " has been dead since " + since.truncatedTo(ChronoUnit.SECONDS))
-                        .orElse(" is dead");
+    private static String describeDeaths(List<ListedMember> dead) {
+        String names = Finding.abbreviate(
+                dead.stream().map(member -> member.identity().nodeId()).toList());
+        Optional<String> since = dead.get(0).since().map(time -> " since " + time.truncatedTo(ChronoUnit.SECONDS));
+        return dead.size() == 1
+                ? names + since.map(" has been dead"::concat).orElse(" is dead")
+                : names + " are dead" + since.map(", the latest"::concat).orElse("");
     }
 }

@@ -31,8 +31,12 @@ class DiagnosisTest {
     private final List<Problem> problems = new ArrayList<>();
 
     private static ListedMember member(int i, String state) {
+        return member(i, 1, state);
+    }
+
+    private static ListedMember member(int i, long generation, String state) {
         return new ListedMember(
-                new NodeIdentity("m" + i, 1, GossipAddress.parse("10.0.0." + i + ":7280")),
+                new NodeIdentity("m" + i, generation, GossipAddress.parse("10.0.0." + i + ":7280")),
                 state,
                 Optional.empty(),
                 Optional.of("10.0.0." + i + ":7380"),
@@ -78,7 +82,38 @@ class DiagnosisTest {
     void leavesTheChoiceOfTheSurvivingDataToTheOperator() {
         for (boolean isSplit : List.of(true, false)) {
             assertThat(withTrouble(isSplit).get(0).advice())
-                    .containsSubsequence("--node ID", "For example", "--node m0", "a voter of g");
+                    .containsSubsequence("'gossip group restart'", "For example", "--node m0", "a voter of g");
+        }
+    }
+
+    @Test
+    void judgesAMemberByItsLatestGeneration() {
+        members.set(5, member(5, "dead"));
+        members.set(6, member(6, "dead"));
+        members.addAll(List.of(member(5, 2, "dead"), member(6, 2, "left")));
+
+        assertThat(findings(Facts.Data.NONE)).extracting(Finding::text).containsExactly("m5 is dead");
+    }
+
+    @Test
+    void doesNotSuggestRemovingAMemberThatTheGroupMayAwait() {
+        members.set(0, member(0, "dead"));
+        members.set(5, member(5, "dead"));
+
+        for (GroupStatus group : List.of(
+                new GroupStatus("g", "m1", List.of("m0", "m1", "m2"), true, false, 0, null),
+                new GroupStatus("g", null, List.of("m2"), false, false, 0, NO_QUORUM))) {
+            assertThat(findings(new Facts.Data(
+                            Optional.of(group), List.of(), List.of(), Usage.NONE, Usage.NONE, Usage.NONE, 0)))
+                    .filteredOn(finding -> finding.kind().equals("dead_members"))
+                    .extracting(finding -> finding.text() + ": " + finding.advice())
+                    .satisfiesExactly(
+                            voter -> assertThat(voter)
+                                    .startsWith("m0 is dead: start")
+                                    .doesNotContain("remove"),
+                            worker -> assertThat(worker)
+                                    .startsWith("m5 is dead: ")
+                                    .contains("gossip remove m5"));
         }
     }
 
