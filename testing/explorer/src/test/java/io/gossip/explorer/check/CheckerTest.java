@@ -655,6 +655,23 @@ class CheckerTest {
     }
 
     @Test
+    void aLiteMemberNeverVotesEvenInAnUncommittedConfiguration() {
+        Life worker = start(901, 10);
+        worker.options.setLiteMember(true);
+        worker.groups.put(worker.ready, first);
+        end(three, 50, Ending.CRASHED);
+        succeed(worker, 55, MAP_GET, null, null);
+        assertPasses(Checker.QUORUM);
+
+        first.voters.put(70_000.0, new Group.Voters(Set.of(one, two), Set.of(one, two, worker), one));
+        first.voters.put(71_000.0, voters(one, two));
+        assertFails(Checker.QUORUM);
+
+        worker.options.setLiteMember(false);
+        assertPasses(Checker.QUORUM);
+    }
+
+    @Test
     void aMajorityThatSurvivesACrashResumes() {
         end(one, 50, Ending.CRASHED);
         fail(two, 51, MAP_GET, null);
