@@ -223,12 +223,12 @@ final class DigestMembershipUpdater {
         switch (verdict) {
             case OLD, FIRST, DISOWNED, OUTVOTED -> {}
             case HELD -> reportJump(members.index.at(slot), heartbeat);
-            case RISE, ADOPTED_JUMP -> heartbeatRose(slot, ordinary, context);
+            case RISE, ADOPTED_JUMP -> heartbeatRose(slot, ordinary, isDirect, context);
             case REFUTED -> {
                 // A successor relays its predecessor's last heartbeat from the same address. That corrects a forged
                 // value, but only the next increase shows that an unlisted member is running.
                 if (ordinary || !members.index.at(slot).isUnlisted()) {
-                    heartbeatRose(slot, ordinary, context);
+                    heartbeatRose(slot, ordinary, isDirect, context);
                 }
             }
         }
@@ -264,8 +264,12 @@ final class DigestMembershipUpdater {
         }
     }
 
-    private void heartbeatRose(int slot, boolean ordinary, Context context) {
-        HeartbeatArrivalRecorder.heard(members, slot, context.listenedNanos());
+    private void heartbeatRose(int slot, boolean ordinary, boolean isDirect, Context context) {
+        if (ordinary || isDirect || isStarting(members.index.at(slot), context.nowNanos())) {
+            HeartbeatArrivalRecorder.heard(members, slot, context.listenedNanos());
+        } else {
+            HeartbeatArrivalRecorder.heardOf(members, members.index.at(slot), context.listenedNanos());
+        }
         if (!ordinary) {
             TrackedMember member = members.index.at(slot);
             member.markHeard();
@@ -278,6 +282,11 @@ final class DigestMembershipUpdater {
             }
             members.tryBecomeLive(member, context.listenedNanos(), context.nowNanos());
         }
+    }
+
+    /** Members that start together do not all contact each other, so they depend on relayed heartbeats. */
+    private boolean isStarting(TrackedMember member, long nowNanos) {
+        return !JoinAnnouncementTargetSelector.isOlder(members, member) && !isOld(member.deadSinceNanos(), nowNanos);
     }
 
     /** Returns whether a member is the sender of the digest, and not a predecessor at the sender's address. */
@@ -294,10 +303,10 @@ final class DigestMembershipUpdater {
         }
     }
 
-    /** Returns whether a reported end is so long ago that a rising heartbeat disproves it. */
-    private boolean isOld(long endNanos, long nowNanos) {
+    /** Returns whether a time is so long ago that the heartbeats from before it have spread. */
+    private boolean isOld(long thenNanos, long nowNanos) {
         long intervalNanos = members.config().gossipInterval().toNanos();
-        return nowNanos - endNanos > Math.max(10_000_000_000L, 10 * intervalNanos);
+        return nowNanos - thenNanos > Math.max(10_000_000_000L, 10 * intervalNanos);
     }
 
     private void reportJump(TrackedMember member, long heartbeat) {

@@ -76,11 +76,12 @@ final class JoinAnnouncementTargetSelector {
      */
     private boolean isOneOfFewNewMembers() {
         List<TrackedMember> all = members.inOrder();
-        long young = all.stream().filter(member -> !isOlder(member)).count();
+        long young = all.stream().filter(member -> !isOlder(members, member)).count();
         return young < all.size() && young <= Math.max(FEW_NEW_MEMBERS, all.size() / FEW_NEW_MEMBERS);
     }
 
-    private boolean isOlder(TrackedMember member) {
+    /** Returns whether a member's heartbeat shows that its start is over. */
+    static boolean isOlder(MemberLifecycleRegistry members, TrackedMember member) {
         return Long.compareUnsigned(members.heartbeats.accepted(member.slot()), MAX_STARTUP_HEARTBEAT) > 0;
     }
 }

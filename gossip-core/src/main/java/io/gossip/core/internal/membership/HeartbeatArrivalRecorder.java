@@ -22,6 +22,21 @@ public final class HeartbeatArrivalRecorder {
     }
 
     /**
+     * Records an arrival that may be old: two peers can disagree on the last heartbeat of a member that ended long ago. Also with
+     * quick start, it takes two of these within the max interval to make a member live.
+     */
+    public static void heardOf(MemberLifecycleRegistry members, TrackedMember member, long listenedNanos) {
+        boolean wouldSuffice =
+                members.startsQuickly() && members.detector.silenceNanos(member.slot(), listenedNanos) < 0;
+        if (wouldSuffice && !member.awaitsSecondRise(listenedNanos)) {
+            member.awaitSecondRiseUntil(
+                    listenedNanos + members.config().detector().maxInterval().toNanos());
+        } else {
+            heard(members, member.slot(), listenedNanos);
+        }
+    }
+
+    /**
      * Records arrivals for the first {@code count} slots, and overwrites the array. With quick start, none may be a
      * first arrival.
      */

@@ -447,12 +447,13 @@ public final class MemberLifecycleRegistry {
 
     /** Retires a member because it has a live successor, or reinstates it. The caller then evaluates its liveness. */
     void setRetired(TrackedMember member, boolean retired) {
-        if (member.isRetired() != retired) {
-            if (retired) {
-                member.retire();
-            } else {
-                member.reinstate();
-            }
+        boolean changes = member.isRetired() != retired;
+        if (retired) {
+            member.retire();
+        } else {
+            member.reinstate();
+        }
+        if (changes) {
             index.update(member);
         }
     }

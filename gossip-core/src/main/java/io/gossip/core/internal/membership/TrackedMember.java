@@ -78,6 +78,7 @@ public final class TrackedMember {
     private Origin origin;
     private boolean relayable;
     private int directHeartbeats;
+    private @Nullable Long secondRiseDueNanos;
     private int unverifiedPosition = -1;
 
     private int position;
@@ -191,8 +192,10 @@ public final class TrackedMember {
         return retired;
     }
 
+    /** Earlier heartbeats no longer count, or they would revive a crashed member when its successor stops. */
     void retire() {
         retired = true;
+        unreachable = true;
     }
 
     void reinstate() {
@@ -255,7 +258,7 @@ public final class TrackedMember {
         gone = false;
     }
 
-    /** Returns whether the member's host was found unreachable, and its heartbeat has not risen since. */
+    /** Returns whether the member was retired or its host was found unreachable, and its heartbeat has not risen since. */
     boolean isUnreachable() {
         return unreachable;
     }
@@ -357,6 +360,15 @@ public final class TrackedMember {
 
     void countDirectHeartbeat() {
         directHeartbeats++;
+    }
+
+    /** Returns whether a relayed heartbeat has risen shortly before a time on the detector's clock, without counting as an arrival. */
+    boolean awaitsSecondRise(long listenedNanos) {
+        return secondRiseDueNanos != null && listenedNanos - secondRiseDueNanos <= 0;
+    }
+
+    void awaitSecondRiseUntil(long listenedNanos) {
+        secondRiseDueNanos = listenedNanos;
     }
 
     /** Returns the position in {@link UnverifiedMemberSet}, or -1. */

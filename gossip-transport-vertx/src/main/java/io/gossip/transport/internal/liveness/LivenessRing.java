@@ -62,6 +62,22 @@ final class LivenessRing {
         return reported.filter(this::contains).map(Member::identity);
     }
 
+    /**
+     * {@return the members on the ring at whose address a later generation is live, if the event may have revealed that} A
+     * machine that reboots quickly has closed no connection, and is not silent either.
+     */
+    Stream<NodeIdentity> displaced(MemberEvent event) {
+        if (!event.concerns(ReservedKeys.LIFE_LINE)) {
+            return Stream.empty();
+        }
+        GossipAddress address = event.member().identity().gossipAddress();
+        return members.at(address)
+                .filter(this::contains)
+                .map(Member::identity)
+                .filter(former -> members.liveAt(address)
+                        .anyMatch(other -> IdentitySuccessionRule.hasTakenAddress(other.identity(), former)));
+    }
+
     /** {@return whether more than one other member is live, on the ring or not} */
     boolean hasThirdMember() {
         return members.others(true).filter(Member::isLive).limit(2).count() == 2;

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,7 +119,7 @@ public final class TcpConnectionCrashDetector {
         node.write(ReservedKeys.LIFE_LINE, Integer.toString(network.acceptWith(this::accepted)));
     }
 
-    /** Checks reported crashes, and updates the connections to the neighbours. */
+    /** Checks reported crashes and displaced members, and updates the connections to the neighbours. */
     public void changed(List<MemberEvent> events) {
         if (isStopped
                 || events.stream()
@@ -129,10 +130,10 @@ public final class TcpConnectionCrashDetector {
         silenceReports.changed(events);
         withdrawRefutedReports(events);
         events.stream()
-                .flatMap(ring::reportedCrashes)
+                .flatMap(event -> Stream.concat(ring.reportedCrashes(event), ring.displaced(event)))
                 .distinct()
-                .forEach(reported ->
-                        timers.setTimer(1 + random.nextInt(MAX_JITTER_MILLIS), () -> verify(reported, false)));
+                .forEach(suspect ->
+                        timers.setTimer(1 + random.nextInt(MAX_JITTER_MILLIS), () -> verify(suspect, false)));
         Set<NodeIdentity> neighbours = ring.neighbours();
         outgoing.values().removeIf(link -> {
             boolean isObsolete = !neighbours.contains(link.neighbour);

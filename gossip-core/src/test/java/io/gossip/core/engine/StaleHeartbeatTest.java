@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.engine;
+
+import static io.gossip.core.engine.VirtualCluster.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.core.identity.NodeIdentity;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Peers can disagree on the last heartbeat of a crashed member, which looks like an increase to a node that never met it. */
+class StaleHeartbeatTest {
+    private final VirtualCluster cluster = new VirtualCluster(5);
+    private final VirtualCluster.Node node = cluster.start("node", 1, 1, Map.of(), b -> b.quickStart(true), 2);
+    private final VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(2);
+    private final VirtualCluster.ScriptedPeer place = cluster.scriptedPeer(9);
+    private final NodeIdentity other = place.identity("other", 5);
+
+    @ParameterizedTest
+    @CsvSource({"500, 0", "500, 15", "5, 15"})
+    void takesTwoRelayedIncreases(long heartbeat, int knownSeconds) {
+        seed.syn(node, entry(other, heartbeat));
+        cluster.run(Duration.ofSeconds(knownSeconds));
+
+        seed.syn(node, entry(other, heartbeat + 3));
+        cluster.run(VirtualCluster.INTERVAL);
+        assertThat(node.live()).doesNotContain("other");
+
+        seed.syn(node, entry(other, heartbeat + 6));
+        assertThat(node.live()).contains("other");
+    }
+
+    @Test
+    void twoRelayedIncreasesThatAreFarApartAreNotEnough() {
+        seed.syn(node, entry(other, 500));
+        seed.syn(node, entry(other, 503));
+        cluster.run(Duration.ofSeconds(15));
+        seed.syn(node, entry(other, 506));
+
+        assertThat(node.live()).doesNotContain("other");
+    }
+
+    @Test
+    void oneDirectIncreaseIsEnough() {
+        seed.syn(node, entry(other, 500));
+        place.syn(node, entry(other, 503));
+
+        assertThat(node.live()).contains("other");
+    }
+
+    @Test
+    void oneRelayedIncreaseIsEnoughForAMemberThatIsStarting() {
+        seed.syn(node, entry(other, 5));
+        seed.syn(node, entry(other, 8));
+
+        assertThat(node.live()).contains("other");
+    }
+}
