@@ -14,6 +14,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxTestContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -233,8 +234,61 @@ class ExpectedAssertionTest {
         assertThat(new AtomicReference<>(count > 0 ? null : future.cause())).doesNotHaveNullValue();
     }
 
+    @ClusterTest(members = 1)
+    void assertsOnHugeAndCyclicLists(TestCluster cluster) {
+        Future<?> future = failed(cluster);
+        List<Object> cyclic = new ArrayList<>();
+        cyclic.addAll(Collections.nCopies(1000, cyclic));
+        assertFalse(cyclic.isEmpty());
+        assertFalse(Collections.nCopies(Integer.MAX_VALUE, "x").isEmpty());
+        cluster.awaitFailure(future);
+    }
+
+    @ClusterTest(members = 1)
+    void waitsForManyFutures(TestCluster cluster) {
+        List<Future<?>> futures = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            futures.add(failing(cluster));
+        }
+        cluster.await(() -> futures.stream().allMatch(future -> future.failed()));
+    }
+
+    @ClusterTest(members = 1)
+    void rulesOutASuccess(TestCluster cluster) {
+        Future<?> future = failed(cluster);
+        assertTrue(!future.succeeded() && future.failed(), "It is " + future);
+    }
+
     static class Losing {
         private int count;
+
+        @ClusterTest(members = 1)
+        void waitsForEitherOutcome(TestCluster cluster) {
+            Future<?> future = failed(cluster);
+            cluster.await(() -> future.succeeded() || future.failed());
+            cluster.await(() -> future.result() != null || future.cause() != null);
+            assertTrue(future.failed() || future.succeeded());
+        }
+
+        @ClusterTest(members = 1)
+        void checksAnotherElement(TestCluster cluster) {
+            List<Future<?>> futures = List.of(failed(cluster), Future.succeededFuture());
+            assertTrue(futures.get(1).succeeded());
+        }
+
+        @ClusterTest(members = 1)
+        void mentionsItInAMessage(TestCluster cluster) {
+            List<Throwable> errors = new ArrayList<>();
+            failing(cluster).onFailure(errors::add);
+            settle(cluster);
+            assertEquals(0, count, "Errors: " + errors);
+            assertEquals(0, count, () -> "Errors: " + errors);
+        }
+
+        @ClusterTest(members = 1)
+        void assertsInAFirstStage(TestCluster cluster) {
+            var unused = CompletableFuture.runAsync(() -> fail(MESSAGE), Runnable::run);
+        }
 
         @ClusterTest(members = 1)
         void printsTheStack(TestCluster cluster) {
@@ -372,7 +426,7 @@ class ExpectedAssertionTest {
 
         assertThat(summary.getTestsSucceededCount()).isZero();
         assertThat(summary.getFailures())
-                .hasSize(17)
+                .hasSize(21)
                 .allSatisfy(failure -> assertThat(failure.getException())
                         .hasMessageContainingAll(MESSAGE, "cluster.awaitFailure(future)"));
     }

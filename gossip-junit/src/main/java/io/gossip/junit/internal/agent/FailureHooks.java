@@ -17,8 +17,11 @@ public final class FailureHooks {
         /** A statement of test code has read this. */
         void read(@Nullable Object value);
 
-        /** The statement asks whether or why a future has failed. */
-        void askedForFailure();
+        /** The statement asks whether or why a future has failed. With a method reference, it may ask the elements of a container. */
+        void askedForFailure(boolean ofElements);
+
+        /** The statement has read this many of its last values only for the message of an assertion. */
+        void described(int count);
 
         /** The statement checks what it has read. */
         void checked();
@@ -67,10 +70,17 @@ public final class FailureHooks {
         }
     }
 
-    public static void askedForFailure() {
+    public static void described(int count) {
         Observer observer = OBSERVER.get();
         if (observer != null) {
-            observer.askedForFailure();
+            observer.described(count);
+        }
+    }
+
+    public static void askedForFailure(boolean ofElements) {
+        Observer observer = OBSERVER.get();
+        if (observer != null) {
+            observer.askedForFailure(ofElements);
         }
     }
 

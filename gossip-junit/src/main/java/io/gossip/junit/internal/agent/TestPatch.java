@@ -2,6 +2,7 @@
 package io.gossip.junit.internal.agent;
 
 import java.security.ProtectionDomain;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
@@ -32,7 +34,12 @@ record TestPatch(ProtectionDomain tests) implements Patch {
             FUTURE + "(failed|cause)|" + STAGE + "(get|join)|.*\\.(isCompletedExceptionally|failsWithin)");
     private static final Pattern RECOVERS =
             Pattern.compile(FUTURE + "(recover|otherwise.*|transform|compose)|" + STAGE + "(exceptionally|handle).*");
-    private static final Pattern CHAINS = Pattern.compile(STAGE + "(then|when|exceptionally|handle).*");
+    private static final Pattern CHAINS =
+            Pattern.compile(STAGE + "(then|when|exceptionally|handle|run|supply|accept|apply).*");
+
+    /** Matches the owner and the descriptor of an assertion whose last argument is its message. */
+    private static final Pattern HAS_MESSAGE =
+            Pattern.compile("org/junit/jupiter/api/Assertions\\..*/(String|Supplier);\\).*");
 
     /** Compilers put these into the middle of a statement. */
     private static final Pattern IMPLICIT = Pattern.compile(".*\\.(<init>|requireNonNull)|kotlin/jvm/internal/.*");
@@ -40,6 +47,8 @@ record TestPatch(ProtectionDomain tests) implements Patch {
     private static final Set<String> FAILURES_OF_STAGES =
             Set.of("java/util/concurrent/CompletionException", "java/util/concurrent/ExecutionException");
     private static final List<String> MARKERS = List.of("io/vertx/", "io/gossip/", "Throwable", "concurrent/Complet");
+    private static final String BUILDER = "java/lang/StringBuilder";
+    private static final String LOAD_PROBES = "$jacocoInit";
     private static final String HOOKS = Type.getInternalName(FailureHooks.class);
 
     @Override
@@ -54,7 +63,7 @@ record TestPatch(ProtectionDomain tests) implements Patch {
 
     @Override
     public MethodVisitor rewrite(String method, MethodVisitor next) {
-        return method.startsWith("<") ? next : new Statements(next);
+        return method.startsWith("<") || method.equals(LOAD_PROBES) ? next : new Statements(next);
     }
 
     private static final class Statements extends MethodVisitor {
@@ -64,6 +73,23 @@ record TestPatch(ProtectionDomain tests) implements Patch {
         /** A frame names an object under construction by the label of its allocation, and a hook may come between the two. */
         private final Map<Object, Object> allocations = new HashMap<>();
 
+        /** The value of {@link #reads} at each variable that the code has loaded since the last frame. An operand begins with one. */
+        private final List<Integer> operands = new ArrayList<>();
+
+        private int reads;
+        private int readsBeforeBuilder = -1;
+
+        /** The value of {@link #reads} before the concatenation or lambda that may be a message; otherwise negative. */
+        private int messageStart = -1;
+
+        /** Where the code continues after a probe that JaCoCo has put on a branch, which it inverts for that. */
+        private @Nullable Label afterProbe;
+
+        private boolean isLoadingProbes;
+        private int probesVariable = -1;
+        private boolean isAtProbe;
+        private boolean isAtAlternative;
+        private boolean asksForResult;
         private Label position = new Label();
         private @Nullable Label lineStart;
         private @Nullable Label lastJump;
@@ -89,7 +115,9 @@ record TestPatch(ProtectionDomain tests) implements Patch {
 
         @Override
         public void visitJumpInsn(int opcode, Label target) {
-            lastJump = opcode == Opcodes.GOTO ? null : target;
+            afterProbe = opcode == Opcodes.GOTO && isAtProbe ? lastJump : null;
+            lastJump = opcode == Opcodes.GOTO && afterProbe == null ? null : target;
+            isAtProbe = false;
             super.visitJumpInsn(opcode, target);
         }
 
@@ -102,8 +130,16 @@ record TestPatch(ProtectionDomain tests) implements Patch {
             if (passed.containsKey(position)) {
                 check(passed.get(position));
             }
+            operands.clear();
+            readsBeforeBuilder = -1;
+            messageStart = -1;
+            isAtAlternative = !position.equals(afterProbe) && lastJump != null && !position.equals(lastJump);
             if (stackCount == 0 && position.equals(lineStart)) {
-                endStatement();
+                if (position.equals(afterProbe)) {
+                    call("statementEnded");
+                } else {
+                    endStatement();
+                }
             }
         }
 
@@ -120,6 +156,9 @@ record TestPatch(ProtectionDomain tests) implements Patch {
                 super.visitLabel(allocation);
                 allocations.putIfAbsent(position, allocation);
                 underConstruction++;
+                if (type.equals(BUILDER)) {
+                    readsBeforeBuilder = reads;
+                }
             }
             super.visitTypeInsn(opcode, type);
         }
@@ -127,6 +166,13 @@ record TestPatch(ProtectionDomain tests) implements Patch {
         @Override
         public void visitVarInsn(int opcode, int index) {
             super.visitVarInsn(opcode, index);
+            if (isLoadingProbes || index == probesVariable) { // coverage must not change a verdict
+                isLoadingProbes = false;
+                probesVariable = index;
+                return;
+            }
+            isAtAlternative = false;
+            operands.add(reads);
             if (opcode == Opcodes.ALOAD && underConstruction == 0) { // no method may get an unfinished object
                 showTopOfStack("read");
             } else if (opcode == Opcodes.ASTORE) {
@@ -137,6 +183,9 @@ record TestPatch(ProtectionDomain tests) implements Patch {
         @Override
         public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
             super.visitFieldInsn(opcode, owner, name, descriptor);
+            if (opcode == Opcodes.GETSTATIC) {
+                operands.add(reads);
+            }
             if (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC) {
                 endStatement();
             } else if (isReference(Type.getType(descriptor))) {
@@ -150,15 +199,34 @@ record TestPatch(ProtectionDomain tests) implements Patch {
             if (discards || opcode == Opcodes.RETURN || opcode == Opcodes.ARETURN) {
                 endStatement();
             }
+            if (opcode == Opcodes.ICONST_1 && isAtAlternative && (asksForSuccess || asksForResult)) {
+                call("statementEnded"); // the "true" of a condition such as succeeded() || failed(), which accepts a
+                // success too
+            }
+            isAtAlternative = false;
+            isAtProbe = opcode == Opcodes.BASTORE && probesVariable >= 0;
             super.visitInsn(opcode);
+            if (opcode == Opcodes.AALOAD) {
+                showTopOfStack("read");
+            }
+        }
+
+        @Override
+        public void visitLdcInsn(Object value) {
+            messageStart = -1;
+            isLoadingProbes = value instanceof ConstantDynamic constant
+                    && constant.getName().equals("$jacocoData");
+            super.visitLdcInsn(value);
         }
 
         @Override
         public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
             super.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
+            int first = operands.size() - Type.getArgumentTypes(descriptor).length;
+            messageStart = first >= 0 && first < operands.size() ? operands.get(first) : -1;
             for (Object argument : arguments) {
                 if (argument instanceof Handle method && is(ASKS_FOR_FAILURE, method.getOwner(), method.getName())) {
-                    call("askedForFailure");
+                    askForFailure(true);
                 }
             }
         }
@@ -171,15 +239,22 @@ record TestPatch(ProtectionDomain tests) implements Patch {
             boolean recovers = is(RECOVERS, owner, name) && !(name.equals("compose") && arguments == 1);
             isAfterImplicitCall = is(IMPLICIT, owner, name);
             asksForSuccess |= name.equals("succeeded"); // outside a check, it only selects the successes
+            asksForResult |= name.equals("result");
             if (name.equals("<init>")) {
                 underConstruction--;
             }
             if (lastJump != null && is(FAILS, owner, name)) {
                 passed.put(lastJump, asksForSuccess);
             }
-            if (is(ASKS_FOR_FAILURE, owner, name)) {
-                call("askedForFailure");
+            if (is(ASKS_FOR_FAILURE, owner, name) && !name.equals("cause")) { // the cause is read as a result
+                askForFailure(false);
             }
+            if (messageStart >= 0 && is(HAS_MESSAGE, owner, descriptor)) {
+                super.visitLdcInsn(reads - messageStart);
+                call("described", "(I)V");
+            }
+            messageStart = owner.equals(BUILDER) && name.equals("toString") ? readsBeforeBuilder : -1;
+            isLoadingProbes = name.equals(LOAD_PROBES);
             if (checks) {
                 check(asksForSuccess);
             }
@@ -192,7 +267,9 @@ record TestPatch(ProtectionDomain tests) implements Patch {
                 call("recovered", "(Ljava/lang/Object;Ljava/lang/Object;)V");
             }
             if (isReference(result)) {
-                showTopOfStack(is(CHAINS, owner, name) ? "chained" : "read");
+                // Whether a task of the common pool has failed by now depends on the machine.
+                boolean isPooled = name.endsWith("Async") && !descriptor.contains("/Executor;");
+                showTopOfStack(is(CHAINS, owner, name) && !isPooled ? "chained" : "read");
                 if (checks) { // assertThrows reads during the call
                     call("checked");
                 }
@@ -213,18 +290,26 @@ record TestPatch(ProtectionDomain tests) implements Patch {
 
         private void check(boolean ofSuccess) {
             if (ofSuccess) {
-                call("askedForFailure");
+                askForFailure(false);
             }
             call("checked");
         }
 
+        private void askForFailure(boolean ofElements) {
+            super.visitInsn(ofElements ? Opcodes.ICONST_1 : Opcodes.ICONST_0);
+            call("askedForFailure", "(Z)V");
+        }
+
         private void endStatement() {
+            asksForResult = false;
+            readsBeforeBuilder = -1;
             lastJump = null;
             asksForSuccess = false;
             call("statementEnded");
         }
 
         private void showTopOfStack(String hook) {
+            reads++;
             super.visitInsn(Opcodes.DUP);
             call(hook, "(Ljava/lang/Object;)V");
         }

@@ -6,6 +6,7 @@ import io.gossip.junit.internal.simulation.Timeline;
 import io.gossip.junit.internal.vertx.SimulationThread;
 import io.gossip.junit.internal.vertx.VirtualProcess;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +44,7 @@ final class Failures implements FailureHooks.Observer {
     private final Reads reads = new Reads();
     private final List<Recovery> recoveries = new ArrayList<>();
     private final Map<Throwable, String> undelivered = new LinkedHashMap<>();
+    private final Map<String, List<Throwable>> byText = new HashMap<>();
     private final Set<Throwable> delivered = new HashSet<>();
     private @Nullable AssertionError unhandled;
     private int pruneAt;
@@ -57,9 +59,14 @@ final class Failures implements FailureHooks.Observer {
     @Override
     public void caught(Throwable failure) {
         reads.clear();
-        assertionsIn(failure)
-                .filter(assertion -> !delivered.contains(assertion))
-                .forEach(assertion -> undelivered.putIfAbsent(assertion, place()));
+        assertionsIn(failure).forEach(assertion -> {
+            if (!delivered.contains(assertion) && undelivered.putIfAbsent(assertion, place()) == null) {
+                Stream.of(assertion.getMessage(), assertion.toString())
+                        .filter(text -> text != null && !text.isEmpty())
+                        .forEach(text -> byText.computeIfAbsent(text, key -> new ArrayList<>())
+                                .add(assertion));
+            }
+        });
     }
 
     @Override
@@ -82,8 +89,13 @@ final class Failures implements FailureHooks.Observer {
     }
 
     @Override
-    public void askedForFailure() {
-        reads.askForFailure();
+    public void askedForFailure(boolean ofElements) {
+        reads.askForFailure(ofElements);
+    }
+
+    @Override
+    public void described(int count) {
+        reads.forgetLast(count);
     }
 
     @Override
@@ -94,17 +106,17 @@ final class Failures implements FailureHooks.Observer {
     @Override
     public void checked() {
         if (!undelivered.isEmpty()) {
-            reads.contents().forEach(this::expected);
+            reads.forEach(this::expected);
         }
     }
 
     @Override
     public void expected(@Nullable Object value) {
         if (value instanceof String text) {
-            List.copyOf(undelivered.keySet()).stream()
-                    .filter(assertion -> !text.isEmpty()
-                            && (text.equals(assertion.getMessage()) || text.equals(assertion.toString())))
-                    .forEach(this::deliver);
+            List<Throwable> assertions = byText.remove(text);
+            if (assertions != null) {
+                assertions.forEach(this::deliver);
+            }
         } else {
             deliver(value instanceof Throwable failure ? failure : Reads.failureOf(value));
         }
@@ -112,6 +124,9 @@ final class Failures implements FailureHooks.Observer {
 
     @Override
     public void recovered(Object source, @Nullable Object outcome) {
+        if (outcome == null) { // a mock, which must get no call while it is being stubbed
+            return;
+        }
         if (recoveries.size() > pruneAt) {
             recoveries.removeIf(recovery -> Reads.hasSucceeded(recovery.source()));
             pruneAt = 2 * recoveries.size();

@@ -2,91 +2,135 @@
 package io.gossip.junit.internal.extension;
 
 import io.vertx.core.AsyncResult;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.ConcurrentModificationException;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The last values that a statement of test code has read. It never changes them, and looks only into the containers of the JDK. */
 final class Reads {
-    private static final int MAX_VALUES = 32;
+    private static final int MAX_VALUES = 10_000;
     private static final int MAX_DEPTH = 3;
 
-    private final @Nullable Object[] values = new Object[MAX_VALUES];
-    private long count;
-    private boolean asksForFailure;
+    private final List<@Nullable Object> values = new ArrayList<>();
+
+    /** How deep in containers a future reveals its failure. By default none does: the statement may only ask whether it is complete. */
+    private int futureDepth = -1;
 
     void add(@Nullable Object value) {
-        values[(int) (count++ % MAX_VALUES)] = value;
+        if (values.size() == 2 * MAX_VALUES) {
+            values.subList(0, MAX_VALUES).clear();
+        }
+        values.add(value);
     }
 
-    /** Without this, a future reveals nothing, because the statement may only ask whether it is complete. */
-    void askForFailure() {
-        asksForFailure = true;
+    void forgetLast(int count) {
+        values.subList(Math.max(0, values.size() - count), values.size()).clear();
+    }
+
+    void askForFailure(boolean ofElements) {
+        futureDepth = Math.max(futureDepth, ofElements ? MAX_DEPTH : 0);
     }
 
     void clear() {
-        count = 0;
-        asksForFailure = false;
+        values.clear();
+        futureDepth = -1;
     }
 
     void copyFrom(Reads other) {
-        System.arraycopy(other.values, 0, values, 0, MAX_VALUES);
-        count = other.count;
-        asksForFailure = other.asksForFailure;
+        values.clear();
+        values.addAll(other.values);
+        futureDepth = other.futureDepth;
     }
 
-    /** {@return the values, with what they contain now in place of the containers} */
-    Stream<Object> contents() {
-        return Arrays.stream(values.clone()).limit(count).flatMap(value -> contents(value, MAX_DEPTH));
-    }
-
-    private Stream<Object> contents(@Nullable Object value, int depth) {
-        if (value == null || depth < 0) {
-            return Stream.empty();
-        }
-        return value instanceof Throwable || value instanceof String
-                ? Stream.of(value)
-                : parts(value).flatMap(part -> contents(part, depth - 1));
-    }
-
-    private Stream<?> parts(Object value) {
-        if (value instanceof Object[] array) {
-            return Arrays.stream(array);
-        } else if (value instanceof AtomicReference<?> reference) {
-            return Stream.ofNullable(reference.get());
-        } else if (value instanceof Optional<?> optional) {
-            return optional.stream();
-        } else if (value.getClass().getName().startsWith("java.")
-                && (value instanceof Map<?, ?> map ? map.values() : value) instanceof Collection<?> elements) {
-            try {
-                return Arrays.stream(elements.toArray());
-            } catch (ConcurrentModificationException outdatedView) {
-                return Stream.empty();
+    /** Shows the exceptions, texts and revealing futures among the values and in their containers. */
+    void forEach(Consumer<Object> action) {
+        int revealing = futureDepth;
+        Set<@Nullable Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Object root : values.toArray()) {
+            List<?> level = seen.add(root) ? Collections.singletonList(root) : List.of();
+            for (int depth = 0; depth <= MAX_DEPTH && !level.isEmpty(); depth++) {
+                for (Object value : level) {
+                    if (value instanceof Throwable
+                            || value instanceof String
+                            || (value != null && depth <= revealing)) {
+                        action.accept(value);
+                    }
+                }
+                level = elements(level);
             }
         }
-        return asksForFailure ? Stream.ofNullable(failureOf(value)) : Stream.empty();
+    }
+
+    /** {@return all elements, or none if there are too many} A part of them would depend on the order of a hash table. */
+    private static List<?> elements(List<?> containers) {
+        List<@Nullable Object> elements = new ArrayList<>();
+        try {
+            for (Object container : containers) {
+                if (container != null && !(container instanceof String)) {
+                    Collection<?> parts = parts(container);
+                    if (parts.size() > MAX_VALUES - elements.size()) {
+                        return List.of();
+                    }
+                    elements.addAll(parts);
+                }
+            }
+            return elements;
+        } catch (RuntimeException unreadable) { // an outdated view, or a wrapper around a collection of the application
+            return List.of();
+        }
+    }
+
+    private static Collection<?> parts(Object value) {
+        if (value instanceof Object[] array) {
+            return Arrays.asList(array);
+        } else if (value instanceof AtomicReference<?> reference) {
+            return Collections.singletonList(reference.get());
+        } else if (value instanceof Optional<?> optional) {
+            return optional.stream().toList();
+        } else if (isFrom("java.", value)
+                && (value instanceof Map<?, ?> map ? map.values() : value) instanceof Collection<?> elements) {
+            return elements;
+        }
+        return List.of();
     }
 
     /** {@return the failure of a future of Vert.x or the JDK; null if the value is not a failed one} */
     static @Nullable Throwable failureOf(@Nullable Object value) {
-        if (value instanceof CompletableFuture<?> stage) {
-            CompletableFuture<?> future = stage.toCompletableFuture();
-            return future.isCompletedExceptionally()
-                    ? future.handle((result, failure) -> failure).join()
-                    : null;
+        CompletableFuture<?> stage = asStage(value);
+        if (stage != null && stage.isCompletedExceptionally()) {
+            return stage.handle((result, failure) -> failure).join();
         }
-        return value instanceof AsyncResult<?> outcome ? outcome.cause() : null;
+        return value instanceof AsyncResult<?> outcome && isReal(outcome) ? outcome.cause() : null;
     }
 
     static boolean hasSucceeded(@Nullable Object future) {
-        return future instanceof CompletableFuture<?> stage
-                ? stage.toCompletableFuture().isDone() && failureOf(stage) == null
-                : future instanceof AsyncResult<?> outcome && outcome.succeeded();
+        CompletableFuture<?> stage = asStage(future);
+        return stage != null
+                ? stage.isDone() && !stage.isCompletedExceptionally()
+                : future instanceof AsyncResult<?> outcome && isReal(outcome) && outcome.succeeded();
+    }
+
+    /** The result is null for a mock too. */
+    private static @Nullable CompletableFuture<?> asStage(@Nullable Object value) {
+        return value instanceof CompletableFuture<?> stage ? stage.toCompletableFuture() : null;
+    }
+
+    /** A mock would record the calls. */
+    private static boolean isReal(AsyncResult<?> outcome) {
+        return isFrom("io.vertx.", outcome) && !outcome.getClass().getName().contains("Mock");
+    }
+
+    private static boolean isFrom(String prefix, Object value) {
+        return value.getClass().getName().startsWith(prefix);
     }
 }
