@@ -16,6 +16,8 @@ final class SessionCluster implements AutoCloseable {
     /** The members count as idle when together they use less than this share of one core. */
     private static final double IDLE_CORES = 0.2;
 
+    private static final double IDLE_WORKER_CORES = 0.015;
+
     private final Side side;
     private final int firstIndex;
     private final RunSettings settings;
@@ -87,12 +89,19 @@ final class SessionCluster implements AutoCloseable {
             deadline.pollUntil(POLL_INTERVAL, () -> member.clusterSize() == size());
         }
         for (int i = 0; i < MAX_IDLE_POLLS; i++) {
-            long before = sum(SessionServerProcess::cpuNanos);
+            long before = cpuNanos();
             deadline.sleep(POLL_INTERVAL);
-            if (sum(SessionServerProcess::cpuNanos) - before < IDLE_CORES * POLL_INTERVAL.toNanos()) {
+            if (cpuNanos() - before < (IDLE_CORES + settings.workers() * IDLE_WORKER_CORES) * POLL_INTERVAL.toNanos()) {
                 return;
             }
         }
+    }
+
+    /** Includes the workers, whose JIT compilers stay busy for a while after each change of the membership. */
+    private long cpuNanos() {
+        return started.subList(0, size()).stream()
+                .mapToLong(SessionServerProcess::cpuNanos)
+                .sum();
     }
 
     @Override

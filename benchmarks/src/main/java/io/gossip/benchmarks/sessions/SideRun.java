@@ -29,6 +29,9 @@ final class SideRun {
     /** Longer than it takes to report a member as lagging. */
     private static final Duration PROBE_AFTER_JOIN = Duration.ofMillis(1_500);
 
+    /** Lets the JIT compilers finish what the previous step has caused. */
+    private static final Duration PAUSE_BEFORE_STARTS = Duration.ofSeconds(10);
+
     private static final double BYTES_PER_MIB = 1 << 20;
 
     private interface Step {
@@ -166,6 +169,7 @@ final class SideRun {
     /** Starts one worker after the other, and returns the last one, which keeps running. */
     private SessionServerProcess timeWorkerStarts(SessionMetric metric) throws IOException {
         List<Double> seconds = new ArrayList<>();
+        deadline.sleep(PAUSE_BEFORE_STARTS);
         while (true) {
             cluster.awaitStable();
             long begin = System.nanoTime();
