@@ -284,9 +284,11 @@ final class DigestMembershipUpdater {
         }
     }
 
-    /** Members that start together do not all contact each other, so they depend on relayed heartbeats. */
+    /** Members that start together do not all contact each other, so they depend on relayed heartbeats. Their fast rounds last one interval. */
     private boolean isStarting(TrackedMember member, long nowNanos) {
-        return !JoinAnnouncementTargetSelector.isOlder(members, member) && !isOld(member.deadSinceNanos(), nowNanos);
+        return !JoinAnnouncementTargetSelector.isOlder(members, member)
+                && nowNanos - member.deadSinceNanos()
+                        <= members.config().gossipInterval().toNanos();
     }
 
     /** Returns whether a member is the sender of the digest, and not a predecessor at the sender's address. */
@@ -303,10 +305,10 @@ final class DigestMembershipUpdater {
         }
     }
 
-    /** Returns whether a time is so long ago that the heartbeats from before it have spread. */
-    private boolean isOld(long thenNanos, long nowNanos) {
+    /** Returns whether a reported end is so long ago that a rising heartbeat disproves it. */
+    private boolean isOld(long endNanos, long nowNanos) {
         long intervalNanos = members.config().gossipInterval().toNanos();
-        return nowNanos - thenNanos > Math.max(10_000_000_000L, 10 * intervalNanos);
+        return nowNanos - endNanos > Math.max(10_000_000_000L, 10 * intervalNanos);
     }
 
     private void reportJump(TrackedMember member, long heartbeat) {

@@ -20,7 +20,7 @@ class StaleHeartbeatTest {
     private final NodeIdentity other = place.identity("other", 5);
 
     @ParameterizedTest
-    @CsvSource({"500, 0", "500, 15", "5, 15"})
+    @CsvSource({"500, 0", "500, 15", "5, 2"})
     void takesTwoRelayedIncreases(long heartbeat, int knownSeconds) {
         seed.syn(node, entry(other, heartbeat));
         cluster.run(Duration.ofSeconds(knownSeconds));
