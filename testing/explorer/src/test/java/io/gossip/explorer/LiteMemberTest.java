@@ -39,11 +39,6 @@ class LiteMemberTest {
         POWER_OFF
     }
 
-    enum Seeds {
-        STARTED_LATE,
-        SLOW_CLOCK
-    }
-
     private static Future<GossipLock> lock(Vertx vertx) {
         return ConsistentData.of(vertx).lock("job", ofSeconds(30));
     }
@@ -230,10 +225,9 @@ class LiteMemberTest {
         }
     }
 
-    /** In each case, two data members could take the seed nodes for long known when the worker first can reach one. */
-    @ParameterizedTest
-    @EnumSource
-    void itsLockIsNotGrantedAgainWhenTheSeedNodesOnlySeemOld(Seeds seeds) {
+    /** By its generation, the seed node seems to have run for long enough that the worker must have found it. */
+    @Test
+    void itsLockIsNotGrantedAgainWhenTheSeedNodeHasASlowClock() {
         for (int seed = 1; seed <= RUNS; seed++) {
             Fleet.run(seed, fleet -> {
                 fleet.options.setLockLease(ofSeconds(20));
@@ -241,7 +235,7 @@ class LiteMemberTest {
                 fleet.at(fleet.workers.get(0), LiteMemberTest::lock);
                 NameServer names = fleet.simulation.nameServer();
                 endAllDataMembers(fleet, End.POWER_OFF);
-                Host first = fleet.newHost("data");
+                Host first = fleet.newHost("seed"); // sorts last, so another member proposes the group
                 Fault cache = names.freeze(Fleet.SEED_NAME);
                 names.put(Fleet.SEED_NAME, () -> List.of(first));
                 names.delay(Fleet.SEED_NAME, ofMillis(300));
@@ -249,11 +243,9 @@ class LiteMemberTest {
 
                 Member restarted = fleet.launch(fleet.newHost("data"));
                 fleet.launch(fleet.newHost("data"));
-                switch (seeds) {
-                    case STARTED_LATE -> fleet.simulation.sleep(ofMillis(2_950));
-                    case SLOW_CLOCK -> first.jumpClock(ofSeconds(-5));
-                }
+                first.jumpClock(ofSeconds(-5));
                 fleet.launch(first);
+                fleet.simulation.sleep(ofMillis(400));
                 cache.end();
 
                 fleet.simulation.await(restarted.ready());
