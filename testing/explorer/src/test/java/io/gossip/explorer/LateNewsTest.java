@@ -53,6 +53,36 @@ class LateNewsTest {
     }
 
     @Test
+    void membersThatJoinTogetherDoNotCountEachOtherInPlaceOfAServingOne() {
+        for (int round : List.of(1, 4, 14)) {
+            Simulation.run(round, simulation -> {
+                List<Host> hosts = IntStream.range(0, 5)
+                        .mapToObj(number -> simulation.addHost("m" + number))
+                        .toList();
+                GossipNodeOptions options = new GossipNodeOptions().setFanout(2).setPushPauseMillis(200);
+                hosts.subList(0, 3).forEach(seed -> options.addSeedNode(seed.gossipAddress()));
+                List<Member> serving = hosts.subList(2, 5).stream()
+                        .map(host -> host.start(options))
+                        .toList();
+                simulation.sleep(ofSeconds(30));
+
+                List<Future<List<String>>> views = hosts.subList(0, 2).stream()
+                        .map(host -> host.start(options))
+                        .map(member ->
+                                member.ready().map(ready -> member.manager().getNodes()))
+                        .toList();
+
+                for (Future<List<String>> view : views) {
+                    assertThat(simulation.await(view))
+                            .containsAll(serving.stream()
+                                    .map(member -> member.manager().getNodeId())
+                                    .toList());
+                }
+            });
+        }
+    }
+
+    @Test
     void theAddressOfAMemberIsAwaitedForALimitedTime() {
         Simulation.run(1, simulation -> {
             Host seed = simulation.addHost("seed");

@@ -50,6 +50,9 @@ public final class EventBusMemberAndConsumerRegistry {
     /** Spares the many connections of a joining member a check of the other end. */
     private static final long ESTABLISHED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** The time in which a running member responds to a joining one. A crashed member delays a join no longer than this. */
+    private static final long GREETING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private static final int CROWDED_CONSUMERS = 256;
     private static final long WEIGHT_DELAY_MILLIS = 500;
 
@@ -176,8 +179,24 @@ public final class EventBusMemberAndConsumerRegistry {
     /** {@return the size of the bus according to the join acknowledgements} A new lite member does not make up for a missing data member. */
     public int largestReportedSize() {
         int lite = presentLite();
-        return largestReported(JoinAcknowledgement::members, present.size() - lite)
-                + largestReported(JoinAcknowledgement::liteMembers, lite);
+        return largestReported(JoinAcknowledgement::members, present.size() - lite + unheard(false))
+                + largestReported(JoinAcknowledgement::liteMembers, lite + unheard(true));
+    }
+
+    /**
+     * {@return the number of serving members of one role that have just been listed, and are not live yet} They matter only while another
+     * member joins, which the acknowledgements may not count, and which would then make up for one of them.
+     */
+    private int unheard(boolean isLite) {
+        if (others().allMatch(member -> infos.containsKey(nodeId(member)))) {
+            return 0;
+        }
+        long nowNanos = nanoClock.getAsLong();
+        return (int) members.members().stream()
+                .filter(member -> !member.wasEverLive() && !member.isProbablyGone() && member.isLite() == isLite)
+                .filter(member ->
+                        infos.containsKey(nodeId(member)) && nowNanos - member.listedAtNanos() < GREETING_NANOS)
+                .count();
     }
 
     private int largestReported(ToIntFunction<JoinAcknowledgement> count, int own) {
