@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.diagnosis;
 
+import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.web.internal.diagnosis.Facts.ListedMember;
@@ -15,6 +16,7 @@ public final class Commands {
     /** The command that discards data. It is never addressed to a member by default. */
     public static final String RESTART = "'gossip group restart --url URL --node ID";
 
+    private static final String SECURE = "https://";
     private static final Pattern WITHOUT_URL = Pattern.compile(
             "'(gossip (?:doctor|members|singletons|remove|group (?:status|summary|locks|maps))(?![^']*--url)[^']*)'");
     private static final Pattern WITH_URL = Pattern.compile("'(gossip [^']* --url [^']*)'");
@@ -58,15 +60,32 @@ public final class Commands {
         NodeIdentity chosen = target.get().identity();
         Optional<String> http =
                 chosen.equals(self) ? Optional.of(url) : target.get().http();
-        String restart = restart(http.orElse("URL"), chosen.nodeId());
-        String legend = http.isPresent()
+        Optional<String> safe = http.filter(address -> chosen.equals(self) || mayGetToken(chosen, address, url));
+        String restart = restart(safe.orElse("URL"), chosen.nodeId());
+        String legend = safe.isPresent()
                 ? ""
-                : ". Replace URL with the HTTP address of " + chosen.nodeId() + ", which it does not advertise";
+                : ". Replace URL with the HTTP address of " + chosen.nodeId()
+                        + http.map(address -> ". Use " + argument(address, "the advertised one")
+                                        + " only if you trust it with your token")
+                                .orElse(", which it does not advertise");
         if (voters.size() == 1 && !group.isSplit()) {
             return advice.replace(RESTART, restart) + legend;
         }
         return unaddressed + ". For example, " + restart + "' keeps only the data of that member"
                 + (voters.isEmpty() ? "" : ", a voter of " + group.group()) + legend;
+    }
+
+    /** A pasted command sends the operator's token, so it must neither go to another host than the member's nor drop TLS. */
+    private static boolean mayGetToken(NodeIdentity member, String advertised, String url) {
+        if (url.startsWith(SECURE) && !advertised.startsWith(SECURE)) {
+            return false;
+        }
+        try {
+            GossipAddress address = GossipAddress.parse(advertised.replaceFirst("^https?://", ""));
+            return address.host().equals(member.gossipAddress().host());
+        } catch (IllegalArgumentException notAnIpAddress) {
+            return false;
+        }
     }
 
     /** {@return the replacement for {@link #RESTART}} */

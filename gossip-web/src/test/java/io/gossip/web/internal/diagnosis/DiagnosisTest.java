@@ -126,6 +126,28 @@ class DiagnosisTest {
     }
 
     @Test
+    void addressesNoCommandToAnotherHostOrWithoutTls() {
+        assertThat(restartOfVoterThatAdvertises("https://10.0.0.2:7380"))
+                .contains("--url https://10.0.0.2:7380 --node m2");
+        assertThat(List.of("10.0.0.2:7380", "https://10.0.0.3:7380", "https://other.example:7380"))
+                .allSatisfy(http -> assertThat(restartOfVoterThatAdvertises(http))
+                        .containsSubsequence("--url URL --node m2", http));
+    }
+
+    private String restartOfVoterThatAdvertises(String http) {
+        ListedMember voter = new ListedMember(
+                members.get(2).identity(),
+                "live",
+                Optional.empty(),
+                Optional.of(http),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of("data"));
+        GroupStatus group = new GroupStatus("g", null, List.of("m1", "m2"), false, false, 0, NO_QUORUM);
+        return Commands.addressRestart(NO_QUORUM, group, members.get(99).identity(), List.of(voter), "https://worker");
+    }
+
+    @Test
     void staysShortWithAHundredMembers() {
         for (int i = 0; i < 99; i++) {
             problems.add(new Problem(Kind.CLOCK_SKEW, "The clock of m" + i + " differs. Synchronize it"));
