@@ -12,13 +12,16 @@ import java.util.function.Supplier;
 
 /**
  * Shuts the process down gracefully on SIGINT and SIGTERM. It exits with status 0 if the members have stopped, and
- * with 1 if that has failed or timed out.
+ * with 4 if that has failed or timed out.
  *
  * <p><b>Threads:</b> thread-safe.
  */
 final class ShutdownHook {
     /** Covers the rest of a slow start, the leave and a hung disk, within the 25 s that our packages give a stop. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+
+    /** Not 1, so that a supervisor need not restart a member that was told to leave. */
+    private static final int STOP_FAILED = 4;
 
     private final Thread thread;
 
@@ -69,7 +72,7 @@ final class ShutdownHook {
     }
 
     private static void stopAndHalt(Supplier<? extends CompletionStage<?>> stop) {
-        int status = 1;
+        int status = STOP_FAILED;
         try {
             status = awaitStop(stop, STOP_TIMEOUT);
         } finally {
@@ -90,7 +93,7 @@ final class ShutdownHook {
         } catch (ExecutionException | InterruptedException | RuntimeException e) {
             log("Graceful shutdown failed: " + FailureMessageFormatter.reason(e), e);
         }
-        return 1;
+        return STOP_FAILED;
     }
 
     private static void log(String text, Exception e) {

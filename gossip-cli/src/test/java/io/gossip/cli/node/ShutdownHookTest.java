@@ -13,8 +13,8 @@ class ShutdownHookTest {
     void onlyCompletedStopGivesStatusZero() {
         assertThat(status(CompletableFuture.completedFuture("stopped"))).isZero();
         assertThat(status(CompletableFuture.failedFuture(new IOException("expected by the test"))))
-                .isOne();
-        assertThat(status(new CompletableFuture<>())).isOne();
+                .isEqualTo(4);
+        assertThat(status(new CompletableFuture<>())).isEqualTo(4);
     }
 
     private static int status(CompletableFuture<?> stop) {
