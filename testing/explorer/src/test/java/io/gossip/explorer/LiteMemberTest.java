@@ -23,11 +23,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class LiteMemberTest {
@@ -252,6 +254,31 @@ class LiteMemberTest {
                 assertThat(fleet.failureAt(restarted, LiteMemberTest::lock)).isInstanceOf(IllegalStateException.class);
             });
         }
+    }
+
+    /** The worker contacts its twelve seed addresses in turn. The delays spread the restart over such a turn. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 400, 800, 1_200, 1_600, 2_000})
+    void itsLockIsNotGrantedAgainAtLiteralSeedsWhileALookupHangs(int delayMillis) {
+        Fleet.run(1, fleet -> {
+            fleet.options.setLockLease(ofSeconds(20));
+            fleet.start(3, 0);
+            List<Host> spares =
+                    Stream.generate(() -> fleet.newHost("data")).limit(9).toList();
+            spares.forEach(spare -> fleet.options.addSeedNode(spare.gossipAddress()));
+            fleet.start(0, 1);
+            fleet.at(fleet.workers.get(0), LiteMemberTest::lock);
+            fleet.simulation.nameServer().delay(Fleet.SEED_NAME, ofSeconds(60));
+            endAllDataMembers(fleet, End.POWER_OFF);
+            fleet.simulation.sleep(ofMillis(1_000 + delayMillis));
+
+            List<Host> hosts = spares.subList(0, 3);
+            fleet.options.setSeedNodes(hosts.stream().map(Host::gossipAddress).toList());
+            Member restarted = hosts.stream().map(fleet::launch).toList().get(0);
+
+            fleet.simulation.await(restarted.ready());
+            assertThat(fleet.failureAt(restarted, LiteMemberTest::lock)).isInstanceOf(IllegalStateException.class);
+        });
     }
 
     @Test

@@ -63,6 +63,7 @@ final class BootstrapSeedReachabilityCheck {
     private final Map<NodeIdentity, Long> listedSinceMillis = new HashMap<>();
 
     private Set<GossipAddress> ruledOut = Set.of();
+    private Future<Void> lookup = Future.succeededFuture();
     private final boolean hasFixedPort;
     private boolean isProbing;
     private long runningMillis;
@@ -167,9 +168,9 @@ final class BootstrapSeedReachabilityCheck {
      * they must hear of that group within {@link #FOUND_MILLIS}, even if they have new addresses or their predecessors still seem live.
      */
     void contactDataSeeds() {
-        if (steps++ % STEPS_BETWEEN_LOOKUPS == 0) {
-            NodeInternals.of(node).refreshSeeds().onSuccess(refreshed -> contactNextDataSeeds());
-        } else {
+        if (steps++ % STEPS_BETWEEN_LOOKUPS == 0 && lookup.isComplete()) {
+            lookup = NodeInternals.of(node).refreshSeeds().onSuccess(refreshed -> contactNextDataSeeds());
+        } else { // also while the name server hangs, because the known addresses may still be right
             contactNextDataSeeds();
         }
     }
