@@ -26,7 +26,7 @@ public final class FailureHooks {
         /** The statement checks what it has read. */
         void checked();
 
-        /** What follows belongs to another statement. */
+        /** The statement has ended, so later reads belong to another one. */
         void statementEnded();
 
         /** The test expects this exception, or the failure of this future. */
