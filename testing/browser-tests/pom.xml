@@ -60,6 +60,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-test-kit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
       <scope>test</scope>
@@ -108,6 +113,7 @@
                     <exclude>io.gossip:*</exclude>
                   </excludes>
                   <includes>
+                    <include>io.gossip:gossip-test-kit:*:*:test</include>
                     <include>io.gossip:gossip-core</include>
                     <include>io.gossip:gossip-config</include>
                     <include>io.gossip:gossip-transport-vertx</include>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.browser;
 
+import io.gossip.testkit.Waiting;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import org.openqa.selenium.By;
@@ -23,6 +23,7 @@ import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
+import org.openqa.selenium.remote.http.ClientConfig;
 
 /**
  * The system's headless Chromium; nothing is downloaded. {@code -Dgossip.chromium} and {@code -Dgossip.chromedriver}
@@ -32,7 +33,9 @@ final class Browser implements AutoCloseable {
     private static final String BINARY = System.getProperty("gossip.chromium", "/usr/bin/chromium");
     private static final String DRIVER = System.getProperty("gossip.chromedriver", "/usr/bin/chromedriver");
     private static final Path SCREENSHOTS = Path.of("target", "screenshots");
-    private static final long TIMEOUT_SECONDS = 60;
+
+    /** axe takes about 30 s of CPU time for the API page, and a busy machine may give the browser a tenth of a core. */
+    private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(10);
 
     private final ChromeDriver driver;
 
@@ -54,13 +57,14 @@ final class Browser implements AutoCloseable {
                 .addArguments("--window-size=1440,1180")
                 .addArguments(arguments);
         options.setCapability(ChromeOptions.LOGGING_PREFS, logs);
+        options.setScriptTimeout(SCRIPT_TIMEOUT);
         ChromeDriverService service = new ChromeDriverService.Builder()
                 .usingDriverExecutable(Path.of(DRIVER).toFile())
                 .withSilent(true)
                 .build();
-        ChromeDriver driver = new ChromeDriver(service, options);
-        driver.manage().timeouts().scriptTimeout(Duration.ofSeconds(60));
-        return new Browser(driver);
+        // The driver's HTTP client must wait longer than a script, whose timeout names the cause.
+        ClientConfig client = ClientConfig.defaultConfig().readTimeout(SCRIPT_TIMEOUT.multipliedBy(2));
+        return new Browser(new ChromeDriver(service, options, client));
     }
 
     /** Opens the dashboard and waits until it is connected. */
@@ -147,14 +151,10 @@ final class Browser implements AutoCloseable {
     }
 
     void await(String what, Supplier<Boolean> condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-        while (!condition.get()) {
-            if (System.nanoTime() - deadline > 0) {
-                screenshot("failure");
-                throw new AssertionError("did not happen within " + TIMEOUT_SECONDS + " s: " + what
-                        + "; the page shows: " + text("body"));
-            }
-        }
+        Waiting.until(condition::get, () -> {
+            screenshot("failure");
+            return what + "; the page shows: " + text("body");
+        });
     }
 
     /** Saves a screenshot as {@code target/screenshots/NAME.png}. */

@@ -6,6 +6,7 @@ import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.ServiceOffer;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.web.GossipServer;
 import io.gossip.web.GossipServerOptions;
@@ -17,8 +18,6 @@ import io.vertx.core.eventbus.MessageConsumer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /** Real members on UDP in one Vert.x instance, each with an HTTP interface, on free loopback ports. */
@@ -46,11 +45,7 @@ final class DashboardCluster implements AutoCloseable {
     }
 
     static <T> T await(Future<T> future) {
-        try {
-            return future.await(60, TimeUnit.SECONDS);
-        } catch (TimeoutException late) {
-            throw new AssertionError("no result within 60 s", late);
-        }
+        return Waiting.result(future);
     }
 
     static DashboardCluster of(String... nodeIds) {

@@ -8,6 +8,7 @@ import io.gossip.browser.DashboardCluster.Member;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.KeysPublication;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.UdpTransport;
@@ -83,7 +84,7 @@ class DashboardIT {
 
         DashboardCluster.await(second.service().set("deploy/version", "1.4.2"));
 
-        long at = published.orTimeout(60, SECONDS).join();
+        long at = published.orTimeout(Waiting.TIMEOUT_SECONDS, SECONDS).join();
         browser.await("the key", () -> browser.text("#key-view").contains("deploy/version"));
         browser.await("the event", () -> browser.text("#event-view").contains("deploy/version = 1.4.2"));
         System.out.println("key shown " + millisSince(at) + " ms after its publication");
@@ -396,7 +397,7 @@ class DashboardIT {
 
             mortals.unplug(1);
 
-            long at = published.orTimeout(60, SECONDS).join();
+            long at = published.orTimeout(Waiting.TIMEOUT_SECONDS, SECONDS).join();
             browser.await(
                     "the death",
                     () -> browser.text("#dead-count").equals("1")
