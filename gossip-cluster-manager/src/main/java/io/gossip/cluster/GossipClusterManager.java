@@ -58,8 +58,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A verticle finds the manager with {@link #of}.
  *
- * <p>By default, maps are eventually consistent: every member has a copy of every entry, and the last write wins. A
- * write that exceeds {@link GossipNodeOptions#setMaxMapBytes} fails with {@link MapFullException}. The join fails
+ * <p>By default, maps are eventually consistent: every data member has a copy of every entry, and the last write wins.
+ * A write that exceeds {@link GossipNodeOptions#setMaxMapBytes} fails with {@link MapFullException}. The join fails
  * rather than leave the member with only some of the entries, and {@link ClusterHealthCheck} reports degraded states.
  *
  * <p>Locks, counters and conditional map operations, such as {@code putIfAbsent}, need consensus. To enable them, add
