@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.browser;
 
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.KeysPublication;
@@ -8,6 +11,7 @@ import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.web.GossipServer;
 import io.gossip.web.GossipServerOptions;
 import io.gossip.web.GossipWebOptions;
@@ -17,6 +21,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -41,6 +46,13 @@ final class DashboardCluster implements AutoCloseable {
 
         int httpPort() {
             return server.httpPort();
+        }
+
+        /** Makes the member report the problems, as if it had a cluster manager. */
+        void report(Problem... problems) {
+            ClusterManagerStatus status = new ClusterManagerStatus(
+                    List.of(problems), List.of(), 0, 1 << 20, List.of(), List.of(), 0, Map.of());
+            NodeInternals.of(server.node()).attach(ClusterManagerStatusSupplier.class, () -> status);
         }
     }
 

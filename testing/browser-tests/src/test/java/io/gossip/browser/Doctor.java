@@ -7,21 +7,21 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Runs {@code gossip doctor} against the member whose dashboard is open. */
 final class Doctor {
     private Doctor() {}
 
-    static String run(Browser browser) {
+    static String run(Browser browser, String... options) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        List<String> arguments = new ArrayList<>(List.of(
+                "doctor", "--timeout=60s", "--probe-timeout=10s", "--url=" + browser.run("return location.origin")));
+        arguments.addAll(List.of(options));
         CommandTreeBuilder.create(new CommandStreams(InputStream.nullInputStream(), out, out))
-                .execute(
-                        "doctor",
-                        "--timeout=60s",
-                        "--probe-timeout=10s",
-                        "--url=" + browser.run("return location.origin"));
+                .execute(arguments.toArray(String[]::new));
         return bytes.toString(StandardCharsets.UTF_8);
     }
 

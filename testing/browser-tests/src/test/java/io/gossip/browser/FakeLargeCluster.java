@@ -1,10 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.browser;
 
-import io.gossip.core.engine.ClusterAccess;
-import io.gossip.core.engine.EngineStats;
-import io.gossip.core.engine.GossipConfig;
-import io.gossip.core.engine.Gossiper;
 import io.gossip.core.engine.MemberVitals;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
@@ -15,47 +11,19 @@ import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
-import io.gossip.core.wire.ProtocolVersion;
-import io.gossip.eventbus.ClusterPicture;
-import io.gossip.eventbus.GossipAddresses;
-import io.gossip.eventbus.GossipCodecs;
-import io.gossip.eventbus.GossipService;
-import io.gossip.eventbus.KeysPublication;
-import io.gossip.eventbus.NodeStatus;
-import io.gossip.eventbus.Readiness;
-import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
-import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
-import io.gossip.transport.TransportHealth;
-import io.gossip.transport.store.StoreHealth;
-import io.gossip.web.GossipWebOptions;
-import io.gossip.web.GossipWebVerticle;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Random;
 
 /** A scripted node with many members, keys and changes, behind a real HTTP interface. */
 final class FakeLargeCluster implements AutoCloseable {
-    private final Vertx vertx = Vertx.vertx();
-    private final GossipAddresses addresses = new GossipAddresses(GossipAddresses.DEFAULT_PREFIX);
     private final List<MemberSnapshot> members = new ArrayList<>();
-    private final List<MemberVitals> vitals = new ArrayList<>();
-    private final GossipWebVerticle web = new GossipWebVerticle(new GossipWebOptions().setPort(0));
-    private final EngineStats stats;
-    private final NodeIdentity self;
     private final long[] versions;
-    private final LocalMemberRegistryEntry member;
-    private long sequence;
+    private final ScriptedNode node;
 
     FakeLargeCluster(int memberCount, int keyCount) {
         this(memberCount, keyCount, 0, 0);
@@ -68,8 +36,7 @@ final class FakeLargeCluster implements AutoCloseable {
      * @param httpPortOfSecond the HTTP port that the second member advertises, or 0 for none
      */
     FakeLargeCluster(int memberCount, int keyCount, int self, int httpPortOfSecond) {
-        this.self = identity(self);
-        GossipCodecs.register(vertx);
+        List<MemberVitals> vitals = new ArrayList<>();
         for (int i = 0; i < memberCount; i++) {
             NodeIdentity identity = identity(i);
             List<KeyMutation> entries = entries(i, i == 0 ? keyCount : 1);
@@ -87,17 +54,11 @@ final class FakeLargeCluster implements AutoCloseable {
         }
         versions =
                 members.stream().mapToLong(member -> member.node().maxVersion()).toArray();
-        Gossiper engine = new Gossiper(GossipConfig.builder(this.self, "large").build(), Map.of(), new Random(1), 0);
-        stats = Objects.requireNonNull(engine.withState(ClusterAccess::stats, 0).value());
-        member = VertxLocalMemberRegistry.claim(vertx, addresses);
-        member.setService((GossipService) Proxy.newProxyInstance(
-                FakeLargeCluster.class.getClassLoader(), new Class<?>[] {GossipService.class}, this::invoke));
-        member.snapshots().reset(picture());
-        DashboardCluster.await(vertx.deployVerticle(web));
+        node = new ScriptedNode(new ClusterSnapshot("large", identity(self), members, List.of()), vitals, Map.of());
     }
 
     int httpPort() {
-        return web.actualPort();
+        return node.httpPort();
     }
 
     String nodeId(int index) {
@@ -107,17 +68,12 @@ final class FakeLargeCluster implements AutoCloseable {
     /** Changes a key of a random member at the given interval. A tenth of the changes go to the first member. */
     void changeEvery(long millis) {
         Random random = new Random(7);
-        vertx.setPeriodic(millis, tick -> {
+        node.vertx().setPeriodic(millis, tick -> {
             int index = random.nextInt(10) == 0 ? 0 : random.nextInt(members.size());
             long version = ++versions[index];
             KeyChange change = new KeyChange(
                     key(index == 0 ? random.nextInt(500) : 0), "now " + version, version, KeyChange.Kind.SET);
-            synchronized (this) {
-                sequence++;
-                member.snapshots()
-                        .apply(new KeysPublication(
-                                sequence, "large", identity(index), false, version, 0, List.of(change)));
-            }
+            node.publish(identity(index), change);
         });
     }
 
@@ -147,7 +103,7 @@ final class FakeLargeCluster implements AutoCloseable {
         return entries;
     }
 
-    private static MemberVitals vitals(NodeIdentity identity, int index) {
+    static MemberVitals vitals(NodeIdentity identity, int index) {
         return new MemberVitals(
                 identity,
                 index % 50 == 49 ? MemberState.DEAD : MemberState.LIVE,
@@ -158,31 +114,8 @@ final class FakeLargeCluster implements AutoCloseable {
                 index);
     }
 
-    private ClusterPicture picture() {
-        return ClusterPicture.of(sequence, new ClusterSnapshot("large", self, members, List.of()));
-    }
-
-    private synchronized Object invoke(Object service, Method method, Object[] arguments) throws Throwable {
-        return switch (method.getName()) {
-            case "onlyIf" -> service;
-            case "snapshot" -> Future.succeededFuture(picture());
-            case "status" -> Future.succeededFuture(status());
-            default ->
-                method.isDefault()
-                        ? InvocationHandler.invokeDefault(service, method, arguments)
-                        : Future.failedFuture(method.getName());
-        };
-    }
-
-    private NodeStatus status() {
-        TransportHealth health = new TransportHealth(TransportHealth.State.OPEN, 0, 0, 0, Optional.empty());
-        Readiness readiness = new Readiness(true, "no seed node is configured");
-        StoreHealth store = new StoreHealth(StoreHealth.State.NONE, 0, Optional.empty());
-        return new NodeStatus(sequence, "large", self, ProtocolVersion.V0, health, store, stats, vitals, readiness);
-    }
-
     @Override
     public void close() {
-        DashboardCluster.await(vertx.close());
+        node.close();
     }
 }

@@ -4,14 +4,8 @@ package io.gossip.browser;
 import static io.gossip.browser.DashboardCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
-import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
-import io.gossip.transport.internal.node.NodeInternals;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the part of the dashboard that is visible without scrolling: the health status comes first, and no panel is empty. */
@@ -34,11 +28,11 @@ class FirstScreenIT {
             assertThat(browser.find("#services").isDisplayed()).isFalse();
             assertThat(browser.accessibilityViolations()).isEmpty();
 
-            report(member, NO_QUORUM);
+            member.report(NO_QUORUM);
             browser.awaitText("#verdict", "reports 1 problem");
             assertThat(browser.accessibilityViolations()).isEmpty();
 
-            report(member, NO_QUORUM, NO_DATA);
+            member.report(NO_QUORUM, NO_DATA);
             browser.awaitText("#verdict", "down, with 2 problems");
             assertThat(browser.text("#problems"))
                     .containsSubsequence("no data", "check the peer port", "no quorum", "start the voters");
@@ -54,39 +48,5 @@ class FirstScreenIT {
             await(member.server().close());
             browser.await("the verdict is gone", () -> !browser.find("#health").isDisplayed());
         }
-    }
-
-    /** The explorer's {@code HealthTest} causes each problem, and checks that the manual lists exactly these kinds. */
-    @Test
-    void showsEveryProblemExactlyAsTheDoctorDoes() {
-        try (DashboardCluster cluster = DashboardCluster.of("shop-1");
-                Browser browser = Browser.open()) {
-            DashboardCluster.Member member = cluster.member(0);
-            // The first round omits the kinds that hide the facts, or turn other problems into consequences.
-            for (EnumSet<Kind> kinds : List.of(
-                    EnumSet.complementOf(EnumSet.of(Kind.OFFLINE, Kind.LOOP_BLOCKED, Kind.LOOP_STOPPED)),
-                    EnumSet.allOf(Kind.class))) {
-                report(
-                        member,
-                        kinds.stream()
-                                .map(kind -> new Problem(kind, "It has <" + kind + ">. Run 'gossip group status'"))
-                                .toArray(Problem[]::new));
-                browser.openPage(member.httpPort());
-                browser.awaitText("#verdict", "down");
-
-                assertThat(Doctor.onPage(browser))
-                        .isEqualTo(Doctor.run(browser))
-                        .contains(kinds.stream()
-                                .map(kind -> ": it has <" + kind + ">\n")
-                                .toList())
-                        .contains("advice: run 'gossip group status --url http://127.0.0.1:" + member.httpPort() + "'");
-            }
-        }
-    }
-
-    private static void report(DashboardCluster.Member member, Problem... problems) {
-        ClusterManagerStatus status =
-                new ClusterManagerStatus(List.of(problems), List.of(), 0, 1 << 20, List.of(), List.of(), 0, Map.of());
-        NodeInternals.of(member.server().node()).attach(ClusterManagerStatusSupplier.class, () -> status);
     }
 }
