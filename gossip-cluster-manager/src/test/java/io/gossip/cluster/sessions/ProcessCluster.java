@@ -91,7 +91,13 @@ final class ProcessCluster extends Cluster<MemberHandle> {
 
     /** Starts a member with a fixed address and one seed node, as on a host of its own, and waits until it is ready. */
     MemberHandle startAt(String address, String seed) {
-        return awaitReady(launch(Release.CURRENT, address, List.of(seed)));
+        return awaitReady(launch(Release.CURRENT, address, List.of(seed), new JsonObject()));
+    }
+
+    /** Starts a member with consistent data and one seed node on the loopback, and waits until it is ready. */
+    MemberHandle startWithConsistentData(Release release, int expectedMembers, String seed) {
+        return awaitReady(
+                launch(release, "127.0.0.1:0", List.of(seed), JsonObject.of("expectedMembers", expectedMembers)));
     }
 
     /** Starts a member, which is one of the {@link #members()} only after {@link #awaitReady}. */
@@ -99,7 +105,8 @@ final class ProcessCluster extends Cluster<MemberHandle> {
         return launch(
                 release,
                 network == null ? "127.0.0.1:0" : network.address(started.size()) + ":" + GOSSIP_PORT,
-                ready.stream().map(MemberHandle::address).toList());
+                ready.stream().map(MemberHandle::address).toList(),
+                new JsonObject());
     }
 
     MemberHandle awaitReady(MemberHandle member) {
@@ -109,7 +116,7 @@ final class ProcessCluster extends Cluster<MemberHandle> {
         return member;
     }
 
-    private MemberHandle launch(Release release, String address, List<String> seeds) {
+    private MemberHandle launch(Release release, String address, List<String> seeds, JsonObject moreSettings) {
         String memberName = "pod-" + (started.size() + 1);
         JsonObject settings = new JsonObject()
                 .put("cluster", clusterId)
@@ -118,7 +125,8 @@ final class ProcessCluster extends Cluster<MemberHandle> {
                 .put("peerPort", network == null ? 0 : PEER_PORT)
                 .put("seeds", new JsonArray(seeds))
                 .put("randomSeed", randomSeed)
-                .put("monitored", release == Release.CURRENT);
+                .put("monitored", release == Release.CURRENT)
+                .mergeIn(moreSettings);
         // Without the second option, a full collection leaves some garbage in place.
         List<String> options = List.of("-Xmx" + heapMiB + "m", "-XX:MarkSweepAlwaysCompactCount=1");
         List<String> java =

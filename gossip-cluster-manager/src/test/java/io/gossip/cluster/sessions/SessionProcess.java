@@ -34,15 +34,18 @@ public final class SessionProcess {
     private static final DeliveryOptions DELIVERY = new DeliveryOptions().setSendTimeout(120_000);
 
     private final Vertx vertx;
+    private final GossipClusterManager manager;
     private final GossipNode node;
     private final AsyncMap<String, Buffer> sessions;
     private final SessionValues values;
     private final boolean monitored;
 
-    private SessionProcess(Vertx vertx, GossipNode node, AsyncMap<String, Buffer> sessions, JsonObject settings) {
+    private SessionProcess(
+            Vertx vertx, GossipClusterManager manager, AsyncMap<String, Buffer> sessions, JsonObject settings) {
         this.vertx = vertx;
-        this.node = node;
+        this.manager = manager;
         this.sessions = sessions;
+        node = Objects.requireNonNull(manager.node());
         values = new SessionValues(settings.getLong("randomSeed"));
         monitored = settings.getBoolean("monitored");
     }
@@ -61,13 +64,12 @@ public final class SessionProcess {
                 vertx.sharedData().<String, Buffer>getClusterWideMap(MAP).await();
         int sessionsWhenReady = sessions.size().await();
 
-        GossipNode node = Objects.requireNonNull(manager.node());
-        SessionProcess process = new SessionProcess(vertx, node, sessions, settings);
+        SessionProcess process = new SessionProcess(vertx, manager, sessions, settings);
         process.consume(settings.getString("name")).await();
         Context context = vertx.getOrCreateContext();
         MemberProgram.serve(
                 new JsonObject()
-                        .put("address", node.self().gossipAddress().toString())
+                        .put("address", process.node.self().gossipAddress().toString())
                         .put("sessions", sessionsWhenReady)
                         .put("version", GossipClusterManager.class.getPackage().getImplementationVersion()),
                 task -> context.runOnContext(now -> task.run()),
@@ -81,6 +83,9 @@ public final class SessionProcess {
                 .setListenAddress(settings.getString("address"))
                 .setLifeLinePort(settings.getInteger("peerPort"));
         settings.getJsonArray("seeds").forEach(seed -> options.addSeedNode(seed.toString()));
+        if (settings.containsKey("expectedMembers")) {
+            options.setExpectedMembers(settings.getInteger("expectedMembers")).setPhiThreshold(1_000);
+        }
         return options;
     }
 
@@ -102,6 +107,14 @@ public final class SessionProcess {
                         .map(Message::body);
             case "lagging" ->
                 Future.succeededFuture(JsonObject.of("members", new AcknowledgementProbe(node).laggingMembers()));
+            case "nodes" -> Future.succeededFuture(JsonObject.of("outcomes", new JsonArray(manager.getNodes())));
+            case "group" ->
+                node.group()
+                        .orElseThrow()
+                        .status()
+                        .map(status ->
+                                JsonObject.of("outcomes", new JsonArray(status.voters()), "trouble", status.trouble()));
+            case "close" -> vertx.close().map(new JsonObject());
             case "heap" -> vertx.executeBlocking(() -> JsonObject.of("bytes", heapAfterGc()));
             default -> throw new IllegalArgumentException("Unknown command: " + command);
         };
