@@ -9,6 +9,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.message.Message;
+import io.gossip.core.reconcile.Digest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -228,6 +229,46 @@ class DepartedMembersTest {
         seed.handle(new Input.ProcessGone(crashed.identity()));
         rounds(10);
         assertThat(seed.live()).containsExactly("m1", "m3");
+    }
+
+    /** Two processes can have one node id, so the voter may still be running behind a partition. */
+    @Test
+    void fullListRemovesAVoterWhoseNodeIdWasTakenLast() {
+        limit = 4;
+        Node seed = start();
+        Node voter = start();
+        announce(voter, ReservedKeys.GROUP, "group voter");
+        rounds(3);
+        voter.stop();
+        rounds(50);
+        started++;
+        cluster.start(voter.identity().nodeId(), started, started, Map.of(), config -> config, 1);
+        NodeIdentity worker = churn(1, End.SILENT_LITE).get(0);
+        assertThat(listed(seed)).containsExactlyInAnyOrder(voter.identity(), worker);
+
+        start();
+        assertThat(listed(seed)).containsExactly(voter.identity());
+
+        start();
+        assertThat(listed(seed)).isEmpty();
+        assertThat(seed.live()).hasSize(limit);
+    }
+
+    @Test
+    void unverifiedSendersTakeThePlacesOfAtMostTwentyDepartedMembersAtOnce() {
+        limit = 100; // a quarter of which is open to unverified members
+        Node seed = start();
+        List<NodeIdentity> departed = churn(limit - 1, End.LEAVE);
+
+        for (int port = 3_000; port < 3_025; port++) {
+            VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(port);
+            sender.post(seed, new Message.Syn(Digest.of(List.of(entry(sender.identity("x" + port, 1), 1))), "test"));
+        }
+        rounds(1);
+
+        assertThat(departed)
+                .filteredOn(member -> !listed(seed).contains(member))
+                .hasSize(20);
     }
 
     @Test
