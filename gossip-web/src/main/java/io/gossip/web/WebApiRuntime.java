@@ -149,7 +149,8 @@ final class WebApiRuntime implements LocalNodeViewListener {
         members.addTo(resources, new MemberRemovalResource(cluster, service));
         new KeyResources(vertx, reads, preconditions).addTo(resources);
         new ServiceKeyOwnersResource(reads).addTo(resources);
-        new NodeStatusResource(statuses, constraints.maxDatagramBytes(), System::currentTimeMillis).addTo(resources);
+        new NodeStatusResource(statuses, cluster, constraints.maxDatagramBytes(), System::currentTimeMillis)
+                .addTo(resources);
         new FailureDetectorStatusResource(vertx, statuses).addTo(resources);
         new EventBusTopologyResource(new CachedNodeQuery<>(service::bus, STATUS_MAX_AGE, System::nanoTime))
                 .addTo(resources);

@@ -54,8 +54,8 @@ public final class RaftGroupCommand {
             description = {
                 "Show the status of the Raft group.",
                 "Prints the group id, the leader, the voters and their zones, the number of rejected"
-                        + " operations, the stored log, and warnings. Exits with status 1 if consistent operations are failing on"
-                        + " the contacted member."
+                        + " operations, the member's role, the stored log, and warnings. Exits with status 1 if consistent"
+                        + " operations are failing on the contacted member."
             })
     static final class Status extends AbstractHttpApiCommand {
         Status(CommandStreams streams) {
@@ -72,7 +72,7 @@ public final class RaftGroupCommand {
                     response,
                     "group:   " + text(group.path("group")) + "\nleader:  " + text(group.path("leader")) + "\nvoters:  "
                             + voters + liveVoters(group) + "\nrefused: " + text(group.path("refused")) + "\n"
-                            + zones(group)
+                            + role(group) + zones(group)
                             + durability(group) + warnings(node, group.path("warnings"))
                             + warnings(node, group.at("/storage/problems")));
             if (group.hasNonNull("trouble")) {
@@ -85,6 +85,10 @@ public final class RaftGroupCommand {
             StringJoiner live = new StringJoiner(", ").setEmptyValue("none");
             group.path("live_voters").forEach(voter -> live.add(text(voter)));
             return group.has("live_voters") ? "\nlive:    " + live : "";
+        }
+
+        private static String role(JsonNode group) {
+            return group.has("role") ? "role:    " + text(group.path("role")) + "\n" : "";
         }
 
         private static String zones(JsonNode group) {

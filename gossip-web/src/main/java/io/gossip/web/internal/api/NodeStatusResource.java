@@ -9,6 +9,7 @@ import io.gossip.eventbus.internal.json.NodeStatusJsonWriter;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.store.StoreHealth;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
+import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
 import io.gossip.web.internal.routing.HttpResource;
@@ -27,12 +28,17 @@ import java.util.function.LongSupplier;
  */
 public final class NodeStatusResource {
     private final CachedNodeQuery<NodeStatus> statuses;
+    private final LocalNodeViewTracker cluster;
     private final int maxDatagramBytes;
     private final LongSupplier wallClockMillis;
 
     public NodeStatusResource(
-            CachedNodeQuery<NodeStatus> statuses, int maxDatagramBytes, LongSupplier wallClockMillis) {
+            CachedNodeQuery<NodeStatus> statuses,
+            LocalNodeViewTracker cluster,
+            int maxDatagramBytes,
+            LongSupplier wallClockMillis) {
         this.statuses = statuses;
+        this.cluster = cluster;
         this.maxDatagramBytes = maxDatagramBytes;
         this.wallClockMillis = wallClockMillis;
     }
@@ -79,7 +85,16 @@ public final class NodeStatusResource {
                 .put("bad_clusters", stats.badClusters())
                 .put("bad_cluster_answers", badClusterResponses(stats))
                 .put("answered", stats.answered())
-                .put("superseded", stats.superseded());
+                .put("superseded", stats.superseded())
+                .mergeIn(ownRole(cluster));
+    }
+
+    /** {@return the field {@code role} of this member as the member list has it, or no field} */
+    static JsonObject ownRole(LocalNodeViewTracker cluster) {
+        return cluster.self()
+                .flatMap(self -> MemberSummaryRenderer.listed(self).role())
+                .map(role -> JsonObject.of("role", role))
+                .orElseGet(JsonObject::new);
     }
 
     static long badClusterResponses(EngineStats stats) {

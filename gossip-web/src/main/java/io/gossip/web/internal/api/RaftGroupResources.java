@@ -70,6 +70,7 @@ public final class RaftGroupResources {
                 .put("refused", status.refused())
                 .put("trouble", status.trouble())
                 .put("warnings", new JsonArray(status.warnings()))
+                .mergeIn(NodeStatusResource.ownRole(cluster))
                 .mergeIn(storage.fields(status));
     }
 

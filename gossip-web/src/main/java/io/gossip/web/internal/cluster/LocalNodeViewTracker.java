@@ -7,6 +7,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipService;
+import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
@@ -105,6 +106,11 @@ public final class LocalNodeViewTracker {
             ClusterPicture picture = current(); // throws the reason if the node has stopped meanwhile
             return result.succeeded() ? Future.succeededFuture(picture) : Future.failedFuture(result.cause());
         });
+    }
+
+    /** Returns this member as of the latest snapshot, if there is one. */
+    public Optional<MemberPicture> self() {
+        return Optional.ofNullable(view).map(ClusterView::current).flatMap(picture -> picture.member(picture.self()));
     }
 
     /** Returns the generation of the node, if one is running. */
