@@ -96,6 +96,29 @@ class ResponseSizeTest {
         assertThat(node.valueOf(node, ReservedKeys.STATE)).isEqualTo(ReservedKeys.LEAVING);
     }
 
+    /** The member closes after this one ACK, and states that the peer lacks entirely would otherwise come first. */
+    @Test
+    void leaveIsNotDisplacedByTheStatesOfOthers() {
+        VirtualCluster.Node other = cluster.start("other", 1, 1, Map.of(), b -> b);
+        VirtualCluster.Node node = cluster.start("a", 1, 2, Map.of(), b -> b.maxDatagramBytes(1_232), 1, 9);
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
+        IntStream.range(0, 300).forEach(i -> other.with(x -> x.set("k" + i, text(8))));
+        node.with(x -> x.set("k", "v"));
+        cluster.runUntil(() -> node.valueOf(other, "k299") != null, Duration.ofSeconds(20));
+        long version = node.with(x -> x.node(x.self()).orElseThrow().maxVersion());
+
+        node.handle(new Input.LeaveRequested());
+        node.handle(new Input.GossipRequested(VirtualCluster.address(9)));
+        seed.post(
+                node,
+                new Message.SynAck(Digest.of(List.of(new NodeDigest(node.identity(), 1, 0, version))), Delta.EMPTY));
+        cluster.run(Duration.ofMillis(10));
+
+        assertThat(seed.last(Message.Ack.class).delta().nodeDeltas())
+                .extracting(NodeDelta::identity)
+                .containsExactly(node.identity(), other.identity());
+    }
+
     @Test
     void partialDigestListsSelfThenLiveThenDeadMembers() {
         VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);

@@ -3,6 +3,7 @@ package io.gossip.core.internal.dissemination;
 
 import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.engine.Profile;
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
@@ -31,6 +32,7 @@ public final class DeltaContentPolicy implements DeltaPolicy {
     private final boolean protectsRustPeers;
     private GossipAddress target;
     private boolean mentionedOnly;
+    private boolean isLeaving;
     private @Nullable Digest digest;
 
     DeltaContentPolicy(MemberLifecycleRegistry members, EffectBuffer effects, EngineCounters counters) {
@@ -50,6 +52,10 @@ public final class DeltaContentPolicy implements DeltaPolicy {
     DeltaContentPolicy towards(GossipAddress address, boolean mentionedOnly) {
         target = address;
         this.mentionedOnly = mentionedOnly;
+        isLeaving = members.self
+                .value(ReservedKeys.STATE)
+                .filter(ReservedKeys.LEAVING::equals)
+                .isPresent();
         digest = null;
         return this;
     }
@@ -88,7 +94,8 @@ public final class DeltaContentPolicy implements DeltaPolicy {
                 || member.identity().gossipAddress().equals(target)) {
             return Standing.EXCLUDED;
         }
-        return member.wasEverLive() && !member.isLive() ? Standing.LAST : Standing.NORMAL;
+        // A leaving node closes after one ACK to each peer, in which nothing may displace its leave.
+        return isLeaving || (member.wasEverLive() && !member.isLive()) ? Standing.LAST : Standing.NORMAL;
     }
 
     @Override
