@@ -206,6 +206,7 @@ class ApplicationsIT {
                         await(map.put("key-" + i, "x".repeat(20_000)));
                     }
                 })
+                .cause()
                 .isInstanceOfAny(MapFullException.class, StateLimitException.class);
     }
 
