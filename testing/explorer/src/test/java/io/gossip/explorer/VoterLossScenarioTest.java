@@ -53,6 +53,7 @@ class VoterLossScenarioTest {
                 .count();
         assertThat(increments).isPositive();
         assertThat(counter.get(counter.size() - 1).result).isEqualTo(Long.toString(increments));
+        assertThat(counter.get(counter.size() - 1).group).isNotNull();
         assertThat(outcome.history().holds.stream()
                         .filter(hold -> hold.name.equals("lock"))
                         .map(hold -> hold.token))

@@ -53,7 +53,7 @@ final class Linearizability {
                 verdict.judge(
                         hasOrder(key, Operation::hasSucceeded),
                         Harm.LOST_CONSISTENT_DATA,
-                        forLoss(history, exemptions, key),
+                        forLoss(history, exemptions, key, Map.of()),
                         () -> key.stream()
                                 .map(Operation::toString)
                                 .collect(Collectors.joining("\n  ", "No order explains:\n  ", "")));
@@ -62,22 +62,46 @@ final class Linearizability {
         return verdict;
     }
 
-    /** {@return why the groups that served a key may disagree} Each must still explain its own results, and those that its founder had a copy of. */
-    private static @Nullable Reason forLoss(History history, Exemptions exemptions, List<Operation> key) {
-        Map<Operation, Group> served = new LinkedHashMap<>();
-        Set<Group> groups = new LinkedHashSet<>();
+    /**
+     * {@return why the groups that served a key may disagree} An operation without a label was served by one of the groups that its member
+     * belonged to meanwhile, so each of those is tried.
+     *
+     * @param served the operations whose group has been chosen
+     */
+    private static @Nullable Reason forLoss(
+            History history, Exemptions exemptions, List<Operation> key, Map<Operation, Group> served) {
         for (Operation operation : key) {
-            Group group = history.groups.get(operation.group);
-            if (operation.hasSucceeded() && group != null) {
-                served.put(operation, group);
-                groups.add(group);
-            } else if (operation.hasSucceeded()) {
-                Stream.of(operation.invoked, operation.returned + History.SAMPLE_MILLIS)
-                        .map(operation.life::groupAt)
-                        .filter(Objects::nonNull)
-                        .forEach(groups::add);
+            if (operation.hasSucceeded() && !served.containsKey(operation)) {
+                for (Group group : servers(history, operation)) {
+                    Map<Operation, Group> chosen = new LinkedHashMap<>(served);
+                    chosen.put(operation, group);
+                    Reason reason = forLoss(history, exemptions, key, chosen);
+                    if (reason != null) {
+                        return reason;
+                    }
+                }
+                return null;
             }
         }
+        return forDisagreement(exemptions, key, served);
+    }
+
+    /** {@return the groups that may have served an operation} */
+    private static List<Group> servers(History history, Operation operation) {
+        Group labelled = history.groups.get(operation.group);
+        return labelled != null
+                ? List.of(labelled)
+                : Stream.of(operation.invoked, operation.returned + History.SAMPLE_MILLIS)
+                        .map(operation.life::groupAt)
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .toList();
+    }
+
+    /** Each group must still explain its own results, and those that its founder had a copy of. */
+    private static @Nullable Reason forDisagreement(
+            Exemptions exemptions, List<Operation> key, Map<Operation, Group> served) {
+        Set<Group> groups = new LinkedHashSet<>(served.values());
         Reason reason = null;
         for (Group group : groups) {
             Predicate<Operation> isBinding = operation -> {

@@ -102,6 +102,7 @@ public final class Runner {
         simulation.timeline().note("audit");
         clients.audit();
         awaitResponses();
+        simulation.sleep(ofMillis(History.SAMPLE_MILLIS)); // an operation learns its group after it has returned
         history.ended = cluster.now();
     }
 

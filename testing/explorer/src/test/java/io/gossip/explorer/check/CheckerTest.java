@@ -403,6 +403,36 @@ class CheckerTest {
     }
 
     @Test
+    void aReadWithoutALabelBindsAGroupOfItsMember() {
+        succeed(one, 10, MAP_PUT, "a", null);
+        found("second", 190, first, three);
+        recover("no quorum", false, 190_000, null);
+        succeed(three, 200, MAP_GET, null, null).group = null;
+        assertExcused(Checker.LINEARIZABILITY, Reason.OPERATOR);
+
+        first.copied.put(three, 11_000.0);
+        assertFails(Checker.LINEARIZABILITY);
+    }
+
+    @Test
+    void aReadDuringARestartMustFitOneOfTheTwoGroups() {
+        succeed(one, 10, MAP_PUT, "a", null);
+        found("second", 190, first, three);
+        recover("no quorum", false, 190_000, null);
+        Operation read = succeed(three, 189, MAP_GET, null, null);
+        read.returned = 191_000;
+        read.group = null;
+        assertExcused(Checker.LINEARIZABILITY, Reason.OPERATOR);
+
+        read.result = "never written";
+        assertFails(Checker.LINEARIZABILITY);
+
+        read.result = null;
+        three.groups.clear();
+        assertFails(Checker.LINEARIZABILITY);
+    }
+
+    @Test
     void aRestartedGroupKeepsWhatItsFounderHad() {
         succeed(one, 10, MAP_PUT, "a", null);
         found("second", 190, first, three);
