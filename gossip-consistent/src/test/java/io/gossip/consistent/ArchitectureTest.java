@@ -85,6 +85,8 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackage(INTERNAL + ".vertx")
+                .and()
+                .doNotHaveSimpleName("LogGapWorkaround") // reads one private field of MicroRaft
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.vertx..internal..", "io.vertx..impl..", "io.netty..", "java.lang.reflect..")

@@ -19,6 +19,7 @@ import io.gossip.consistent.internal.microraft.ReplicaStore;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.timer.TimerScheduler;
 import io.microraft.MembershipChangeMode;
+import io.microraft.model.log.SnapshotChunk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs a real Raft node on a journal. The test plays the other replicas. */
 class RestoredNodeTest {
@@ -149,6 +153,57 @@ class RestoredNodeTest {
                     .build());
         }
         assertThat(node.progress().get(1).silentMillis()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    /** A loop over the largest index would take centuries. The other indexes pass 2^31 and 2^32. */
+    @ParameterizedTest
+    @CsvSource({"0, 4000000000000000000", "5, 4000000000000000000", "5, 6", "5, 2147483640", "0, 4294967290"})
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void anEmptyOrStaleLogContinuesAfterASnapshotOfAnyIndex(int staleEntries, long index) throws IOException {
+        begin("a", "b");
+        PatchedMicroRaftNode node = restart();
+        for (int i = 1; i <= staleEntries; i++) {
+            append(node, i, Math.min(i, 3));
+        }
+
+        SnapshotChunk chunk =
+                (SnapshotChunk) ((List<?>) snapshot(1, index, set(index)).getOperation()).get(0);
+        node.receive(FACTORY.createInstallSnapshotRequestBuilder()
+                .setGroupId("g")
+                .setSender(B)
+                .setTerm(1)
+                .setSenderLeader(true)
+                .setSnapshotTerm(1)
+                .setSnapshotIndex(index)
+                .setTotalSnapshotChunkCount(1)
+                .setSnapshotChunk(chunk)
+                .setSnapshottedMembers(List.of(B))
+                .setGroupMembersView(FACTORY.createRaftGroupMembersViewBuilder()
+                        .setLogIndex(0)
+                        .setMembers(List.of(SELF, B))
+                        .setVotingMembers(List.of(SELF, B))
+                        .build())
+                .build());
+        assertThat(value).isEqualTo(index);
+        for (long next = index + 1; next <= index + 25; next++) {
+            append(node, next, next);
+        }
+        assertThat(value).isEqualTo(index + 25);
+
+        append(restart(), index + 26, index + 26);
+        assertThat(value).isEqualTo(index + 26);
+    }
+
+    private static void append(PatchedMicroRaftNode node, long index, long commitIndex) {
+        node.receive(FACTORY.createAppendEntriesRequestBuilder()
+                .setGroupId("g")
+                .setSender(B)
+                .setTerm(1)
+                .setPreviousLogTerm(index == 1 ? 0 : 1)
+                .setPreviousLogIndex(index - 1)
+                .setCommitIndex(commitIndex)
+                .setLogEntries(List.of(entry(1, index, set(index))))
+                .build());
     }
 
     private ReplicaStore begin(String... voters) {
