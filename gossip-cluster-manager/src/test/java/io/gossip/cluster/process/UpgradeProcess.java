@@ -46,7 +46,7 @@ public final class UpgradeProcess {
     public static void main(String[] args) {
         String nodeId = args[0];
         int port = Integer.parseInt(args[1]);
-        GossipClusterManager manager = new GossipClusterManager(new GossipNodeOptions()
+        GossipClusterManager manager = new GossipClusterManager(GossipNodeOptions.ofProcess()
                 .setNodeId(nodeId)
                 .setListenAddress("127.0.0.1:" + port)
                 .setSeedNodes(Arrays.asList(args).subList(2, args.length))
