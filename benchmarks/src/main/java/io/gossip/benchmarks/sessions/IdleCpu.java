@@ -92,8 +92,7 @@ final class IdleCpu {
         return during(Duration.ofSeconds(settings.idleSeconds()), clusters, deadline);
     }
 
-    private static List<Double> during(Duration period, List<SessionCluster> clusters, Deadline deadline)
-            throws IOException {
+    static List<Double> during(Duration period, List<SessionCluster> clusters, Deadline deadline) throws IOException {
         List<IdleCpu> measurements = new ArrayList<>();
         for (SessionCluster cluster : clusters) {
             measurements.add(new IdleCpu(cluster));

@@ -26,6 +26,7 @@ record RunSettings(
         int measuredSeconds,
         int idleSeconds,
         int idleMaps,
+        int idleAgeSeconds,
         int turns,
         int joins,
         int timeLimitSeconds,
@@ -70,6 +71,7 @@ record RunSettings(
                 takeNumber(options, "--seconds", 15, 0, MAX_SECONDS),
                 takeNumber(options, "--idle", 10, 0, MAX_SECONDS),
                 takeNumber(options, "--idle-maps", 0, 0, Integer.MAX_VALUE),
+                takeNumber(options, "--idle-age", 0, 0, MAX_SECONDS),
                 takeNumber(options, "--turns", 0, 0, MAX_SECONDS),
                 takeNumber(options, "--joins", 3, 0, MAX_JOINS),
                 takeNumber(options, "--time-limit", 900, 1, MAX_SECONDS),
@@ -82,6 +84,10 @@ record RunSettings(
         }
         if (settings.idleMaps() > 0 && settings.idleSeconds() == 0) {
             throw new IllegalArgumentException("--idle-maps needs --idle of at least 1");
+        }
+        if (settings.idleAgeSeconds() > 0
+                && (settings.idleSeconds() == 0 || settings.sides().size() != 2)) {
+            throw new IllegalArgumentException("--idle-age needs two sides, and --idle of at least 1");
         }
         if (settings.workers() > 0
                 && (settings.joins() == 0

@@ -52,6 +52,10 @@ public final class SessionBenchmark {
             out.print(IdleComparison.run(settings));
             return;
         }
+        if (settings.idleAgeSeconds() > 0) {
+            out.print(IdleAges.run(settings));
+            return;
+        }
         List<SideResult> results = measureAll(settings);
         out.println(new SessionReport(settings, results).toMarkdown());
         System.exit(results.stream().allMatch(result -> result.failures().isEmpty()) ? 0 : EXIT_SIDE_FAILED);
