@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * <p><b>Threads:</b> all methods can be called from any thread. Handlers run, and futures complete, on the context on
  * which the view was created. Handlers that are registered directly in the callback of {@link #follow} miss no change.
  * A handler that blocks or awaits delays only its own view, so give slow work its own view in a worker or
- * virtual-thread verticle. When a thousand publications are waiting for such a handler, the view skips to the latest
+ * virtual-thread verticle. When a thousand publications, or 32 MiB of them, are waiting, the view skips to the latest
  * snapshot: it reports the latest value of each key, but not the intermediate ones.
  */
 public interface ClusterView {

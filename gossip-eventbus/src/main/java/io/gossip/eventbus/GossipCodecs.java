@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.eventbus.internal.json.JsonEventBusCodec;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
@@ -20,9 +19,7 @@ public final class GossipCodecs {
             new Entry<>(MemberList.class, "member-list", MemberList::toJson, MemberList::fromJson),
             new Entry<>(KeyList.class, "key-list", KeyList::toJson, KeyList::fromJson),
             new Entry<>(WriteReply.class, "write", WriteReply::toJson, WriteReply::fromJson),
-            new Entry<>(NodeStatus.class, "status", NodeStatus::toJson, GossipCodecs::neverFromJson),
-            new Entry<>(
-                    SnapshotUpdate.class, "picture", shown -> shown.picture().toJson(), GossipCodecs::neverFromJson));
+            new Entry<>(NodeStatus.class, "status", NodeStatus::toJson, GossipCodecs::neverFromJson));
 
     private static final String USERS = "io.gossip.eventbus.codecs";
 
@@ -88,11 +85,10 @@ public final class GossipCodecs {
         }
     }
 
-    // Messages of these types never leave the Vert.x instance, so they are never decoded.
+    // Messages of this type never leave the Vert.x instance, so they are never decoded.
     @SuppressWarnings("TypeParameterUnusedInFormals")
     private static <T> T neverFromJson(JsonObject json) {
-        throw new UnsupportedOperationException(
-                "a NodeStatus or snapshot update cannot be received from another Vert.x instance;"
-                        + " send its toJson() instead, or deliver it with DeliveryOptions.setLocalOnly(true)");
+        throw new UnsupportedOperationException("a NodeStatus cannot be received from another Vert.x instance;"
+                + " send its toJson() instead, or deliver it with DeliveryOptions.setLocalOnly(true)");
     }
 }

@@ -381,7 +381,6 @@ public class GossipVerticle extends VerticleBase {
         // Publishing runs the application's interceptors, which must stay off the event loop of a cluster manager's
         // node.
         Executor publishing = NodeInternals.of(node).callbacks().executor();
-        member.snapshots().setNotificationExecutor(publishing);
         ClusterChangePublisher publisher = new ClusterChangePublisher(
                 node.clusterId(), publicationSink(member, addresses, publishing, options.isJsonPublications()));
         return consumer.completion()

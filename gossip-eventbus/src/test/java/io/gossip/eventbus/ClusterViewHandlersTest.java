@@ -30,6 +30,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the events that a view passes to its handlers. */
 class ClusterViewHandlersTest {
@@ -247,7 +249,32 @@ class ClusterViewHandlersTest {
         assertThat(seen).containsExactly(1L, 2L, 3L);
     }
 
-    /** A worker verticle that blocks when it receives its first snapshot. */
+    @ParameterizedTest
+    @CsvSource({"WORKER, 3000, 1", "EVENT_LOOP, 3000, 1", "WORKER, 700, 60000"})
+    void aBlockedViewSkipsToTheLatestSnapshot(ThreadingModel model, long last, int valueLength) throws Exception {
+        CountDownLatch entered = new CountDownLatch(1);
+        CountDownLatch blocked = new CountDownLatch(1);
+        List<Long> seen = Collections.synchronizedList(new ArrayList<>());
+        BlockingViewer viewer = new BlockingViewer(entered, blocked, seen);
+        Waiting.result(node.vertx.deployVerticle(viewer, new DeploymentOptions().setThreadingModel(model)));
+        ClusterView view = Waiting.result(viewer.view.future());
+        List<KeyEvent> reported = Collections.synchronizedList(new ArrayList<>());
+        view.onKeys("", reported::add);
+        node.publish(Samples.joined(1, B));
+        assertThat(entered.await(Waiting.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
+
+        String value = "v".repeat(valueLength);
+        for (long sequence = 2; sequence <= last; sequence++) {
+            node.publish(Samples.keys(sequence, B, Samples.set("k", value, sequence)));
+        }
+        blocked.countDown();
+
+        node.assertCatchesUp(view);
+        assertThat(seen).containsExactly(1L, last);
+        assertThat(reported).extracting(KeyEvent::version).containsExactly(last);
+    }
+
+    /** A verticle that blocks when it receives its first snapshot. */
     private static final class BlockingViewer extends VerticleBase {
         private final Promise<ClusterView> view = Promise.promise();
         private final CountDownLatch entered;

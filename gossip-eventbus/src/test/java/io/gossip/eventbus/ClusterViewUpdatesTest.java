@@ -6,6 +6,7 @@ import static io.gossip.eventbus.Samples.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.ClusterSnapshot;
+import io.gossip.eventbus.internal.inprocess.InProcessSnapshotPublisher;
 import io.gossip.testkit.RandomSeed;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Promise;
@@ -103,11 +104,10 @@ class ClusterViewUpdatesTest {
         ClusterView view = node.follow();
         List<Long> sequences = Collections.synchronizedList(new ArrayList<>());
         view.onChange(picture -> sequences.add(picture.sequence()));
-        List<Runnable> late = node.delayNotifications();
-        node.publish(Samples.joined(1, B));
+        InProcessSnapshotPublisher replaced = node.publisher();
         node.restart(Samples.alone(10));
 
-        late.forEach(Runnable::run);
+        replaced.apply(Samples.joined(1, B));
         node.publish(Samples.keys(11, A, Samples.set("x", "1", 2)));
 
         node.assertCatchesUp(view);

@@ -3,12 +3,11 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.eventbus.internal.inprocess.InProcessSnapshotPublisher;
 import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Random;
 
 /** A member whose publications the test supplies. */
@@ -64,11 +63,8 @@ final class ScriptedNode implements AutoCloseable {
         publish(Samples.keys(actual.sequence() + 1, Samples.A, Samples.set("last", "", 1)));
     }
 
-    /** Holds back the notifications of the present member until the test runs them. */
-    List<Runnable> delayNotifications() {
-        List<Runnable> delayed = new ArrayList<>();
-        member.snapshots().setNotificationExecutor(delayed::add);
-        return delayed;
+    InProcessSnapshotPublisher publisher() {
+        return member.snapshots();
     }
 
     /** Replaces the member with a new one at the same prefix. */

@@ -9,10 +9,11 @@ import io.gossip.eventbus.KeyEvent;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.Registration;
+import io.gossip.eventbus.internal.inprocess.Footprint;
 import io.gossip.eventbus.internal.inprocess.InProcessSnapshotPublisher;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
-import io.gossip.eventbus.internal.vertx.ConsumerDiscardHandlerInstaller;
+import io.gossip.transport.internal.vertx.Mailbox;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -27,13 +28,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The implementation of {@link ClusterView}, which follows whichever member has an address prefix.
  *
- * <p>Each update carries a complete snapshot by reference. If updates are discarded because a handler is slow, the view
- * therefore needs no resynchronization, and its handlers miss only the intermediate states.
+ * <p>Updates wait in a bounded {@link Mailbox}, and each carries a complete snapshot by reference. If the mailbox overflows because a
+ * handler is slow, the view therefore needs no resynchronization, and its handlers miss only the intermediate states.
  *
  * <p><b>Threads:</b> confined to its context. Methods that other threads call read volatile fields or switch to that
  * context.
  */
 public final class DefaultClusterView implements ClusterView {
+    /** Makes the limit in bytes also limit the number of updates. */
+    private static final long MIN_UPDATE_BYTES = Footprint.MAX_BYTES / Mailbox.CAPACITY + 1;
+
     private final Vertx vertx;
     private final Context context;
     private final GossipAddresses addresses;
@@ -45,11 +49,11 @@ public final class DefaultClusterView implements ClusterView {
     private final HandlerList<ClusterPicture> changes;
     private final PendingAwaitTracker conditions;
     private final Promise<ClusterView> first = Promise.promise();
-    private @Nullable MessageConsumer<SnapshotUpdate> updates;
+    private @Nullable MessageConsumer<Object> lifetime;
+    private volatile Registration updates = () -> {};
     private @Nullable FallbackClusterViewSynchronizer fallbackSynchronizer;
     private volatile @Nullable SnapshotUpdate latest;
-    private volatile boolean catchUpScheduled;
-    private boolean closed;
+    private volatile boolean closed;
 
     private DefaultClusterView(Vertx vertx, Context context, GossipAddresses addresses) {
         this.vertx = vertx;
@@ -78,33 +82,27 @@ public final class DefaultClusterView implements ClusterView {
     }
 
     private void start() {
-        MessageConsumer<SnapshotUpdate> consumer = InProcessSnapshotPublisher.follow(vertx, addresses, this::onUpdate);
-        updates = consumer;
+        Mailbox<SnapshotUpdate> mailbox = new Mailbox<>(
+                task -> context.runOnContext(nothing -> task.run()),
+                this::onUpdate,
+                update -> addresses,
+                Footprint.MAX_BYTES,
+                update -> Math.max(MIN_UPDATE_BYTES, Footprint.of(update)));
+        updates = InProcessSnapshotPublisher.follow(vertx, addresses, mailbox::add);
+        // This consumer receives nothing. Its end is how the public API of Vert.x reports that the view's owner has
+        // ended.
+        MessageConsumer<Object> consumer =
+                vertx.eventBus().localConsumer(addresses.prefix() + ".picture", message -> {});
+        lifetime = consumer;
         consumer.endHandler(undeployed -> end());
-        ConsumerDiscardHandlerInstaller.onDiscard(consumer, this::scheduleCatchUp);
         consumer.completion().onComplete(registered -> begin(), first::tryFail);
     }
 
-    // Schedules one catch-up for all updates that are discarded while a handler is busy. It can run on any thread.
-    private void scheduleCatchUp() {
-        if (!catchUpScheduled) {
-            catchUpScheduled = true;
-            context.runOnContext(nothing -> {
-                catchUpScheduled = false;
-                catchUp();
-            });
-        }
-    }
-
     private void begin() {
-        catchUp();
+        VertxLocalMemberRegistry.latest(vertx, addresses).ifPresent(this::onUpdate);
         if (latest == null && !closed) {
             fallbackSynchronizer = new FallbackClusterViewSynchronizer(vertx, addresses, this::onUpdate);
         }
-    }
-
-    private void catchUp() {
-        VertxLocalMemberRegistry.latest(vertx, addresses).ifPresent(this::onUpdate);
     }
 
     private void onUpdate(SnapshotUpdate next) {
@@ -232,6 +230,7 @@ public final class DefaultClusterView implements ClusterView {
 
     private void end() {
         closed = true;
+        updates.close();
         if (fallbackSynchronizer != null) {
             fallbackSynchronizer.close();
         }
@@ -245,8 +244,8 @@ public final class DefaultClusterView implements ClusterView {
 
     private Future<Void> stop() {
         end();
-        MessageConsumer<SnapshotUpdate> consumer = updates;
-        updates = null;
+        MessageConsumer<Object> consumer = lifetime;
+        lifetime = null;
         return consumer == null ? Future.succeededFuture() : consumer.unregister();
     }
 }

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * replies and publishes at a member's addresses, such as a test double. This class requests a snapshot, applies the
  * publications, and requests a new snapshot after a gap. It stops as soon as a local member claims the prefix.
  *
+ * <p>It subscribes only once such a source has replied. A view that merely waits for its member would otherwise queue that member's
+ * first publications, and Vert.x would log a warning for each one that it discards.
+ *
  * <p><b>Threads:</b> confined to the view's context.
  */
 final class FallbackClusterViewSynchronizer {
@@ -27,7 +30,7 @@ final class FallbackClusterViewSynchronizer {
     private final Vertx vertx;
     private final GossipAddresses addresses;
     private final Consumer<SnapshotUpdate> view;
-    private final List<MessageConsumer<ClusterPublication>> publications;
+    private List<MessageConsumer<ClusterPublication>> publications = List.of();
     private @Nullable ClusterPicture picture;
     private long lastSequence;
     private boolean closed;
@@ -36,11 +39,15 @@ final class FallbackClusterViewSynchronizer {
         this.vertx = vertx;
         this.addresses = addresses;
         this.view = view;
+        requestSnapshot();
+    }
+
+    private void subscribe() {
         publications = Stream.of(addresses.members(), addresses.keys())
                 .map(address -> vertx.eventBus()
                         .<ClusterPublication>localConsumer(address, message -> onPublication(message.body())))
                 .toList();
-        requestSnapshot();
+        requestSnapshot(); // the first one may lack a publication from before the subscription
     }
 
     void close() {
@@ -64,7 +71,12 @@ final class FallbackClusterViewSynchronizer {
     }
 
     private void onSnapshot(ClusterPicture snapshot) {
-        if (!closeIfReplaced()) {
+        if (closeIfReplaced()) {
+            return;
+        }
+        if (publications.isEmpty()) {
+            subscribe();
+        } else {
             update(snapshot, null);
             if (lastSequence > snapshot.sequence()) { // publications are not buffered during the request
                 requestSnapshot();
