@@ -15,6 +15,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.state.KeyMutation;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.internal.discovery.PeriodicSeedRefresher;
 import io.gossip.transport.internal.environment.Environment;
@@ -169,7 +170,7 @@ final class EngineDriver {
             announce(ReservedKeys.LITE, "");
         }
         String abilities = engine.config().abilities();
-        String always = Member.RESUME + "," + Member.ARCHIVE;
+        String always = String.join(",", Member.RESUME, Member.ARCHIVE, Member.AGES);
         announce(ReservedKeys.CAN, abilities.isEmpty() ? always : abilities + "," + always);
         announce(ReservedKeys.PROTOCOL, ProtocolVersion.codes());
         String zone = options.getZone();
@@ -613,6 +614,10 @@ final class EngineDriver {
 
     MemberTable members() {
         return members;
+    }
+
+    List<KeyMutation> keys(NodeIdentity member, String prefix) {
+        return engine.readClosed(access -> access.keys(member, prefix), environment.nanoTime());
     }
 
     Future<Void> observeMembers(Consumer<List<MemberEvent>> reader) {

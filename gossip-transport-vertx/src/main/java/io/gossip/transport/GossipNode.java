@@ -13,6 +13,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.Handover;
@@ -590,6 +591,11 @@ public final class GossipNode {
         @Override
         public MemberTable members() {
             return driver.members();
+        }
+
+        @Override
+        public List<KeyMutation> keys(NodeIdentity member, String prefix) {
+            return driver.keys(member, prefix);
         }
 
         @Override

@@ -215,7 +215,7 @@ final class CallScopedClusterAccess implements ClusterAccess {
         double timeout = members.detector.detectionTimeoutNanos(slot);
         long silence = members.detector.silenceNanos(slot, listenedNanos);
         long removedIn =
-                member.deadSinceNanos() + members.config().deadNodeGrace().toNanos() - nowNanos;
+                member.graceSinceNanos() + members.config().deadNodeGrace().toNanos() - nowNanos;
         return new MemberVitals(
                 member.identity(),
                 member.state(),

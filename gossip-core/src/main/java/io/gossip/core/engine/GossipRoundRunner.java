@@ -169,9 +169,18 @@ final class GossipRoundRunner {
         evaluateLiveness(nowNanos);
         probeSuspects(targets, nowNanos);
         members.departed.roundEnds(versions.version() == ProtocolVersion.V2, nowNanos);
+        reportAges(nowNanos);
         admission.sweep(nowNanos);
-        limiter.roundEnds();
+        limiter.roundEnds(nowNanos);
         liveNodes.check();
+    }
+
+    private void reportAges(long nowNanos) {
+        String report = members.ages.roundEnds(
+                LocalWriteValidator.maxBytes(members.config(), members.self.identity()), nowNanos);
+        if (report != null) {
+            localState.announce(ReservedKeys.DEAD, report, nowNanos);
+        }
     }
 
     /**

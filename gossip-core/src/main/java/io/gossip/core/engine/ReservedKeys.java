@@ -37,6 +37,9 @@ public final class ReservedKeys {
     /** The neighbours whose hosts have just stopped responding to a member, one identity per line. They may still be running. */
     public static final String SILENT = PREFIX + "silent";
 
+    /** The time for which members have been dead, one member per line. It is written for those that join later. */
+    public static final String DEAD = PREFIX + "dead";
+
     /** The comma-separated capabilities that a member has beyond chitchat's. See {@link GossipConfig#abilities()}. */
     public static final String CAN = PREFIX + "can";
 

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -152,6 +153,31 @@ class StateLimitTest {
         awaitCopy(joiner, node);
         cluster.run(Duration.ofSeconds(3));
         assertThat(copy(joiner, first).maxVersion()).as("not relayed").isZero();
+    }
+
+    @Test
+    void smallEntriesOfDeadMembersAreEvictedByTheirHeapAndThoseOfLiveOnesAreNot() {
+        Node node = start(1, LIMIT);
+        Node large = start(2, LIMIT, 1);
+        Node small = start(3, LIMIT, 1);
+        Map<Node, Integer> counts = Map.of(node, 5_500, large, 1_500, small, 100);
+        for (Node owner : List.of(node, large, small)) {
+            IntStream.range(0, counts.getOrDefault(owner, 0)).forEach(i -> owner.with(a -> a.set("k" + i, "v")));
+        }
+        awaitCopy(node, large);
+        awaitCopy(node, small);
+        cluster.run(Duration.ofSeconds(3));
+        assertThat(stats(node).evictions()).isZero();
+
+        large.stop();
+        await(() -> node.live().size() == 2);
+        assertThat(node.valueOf(large, "k0")).isNotNull();
+        small.stop();
+        await(() -> node.live().size() == 1);
+        cluster.run(Duration.ofSeconds(3));
+
+        assertThat(copy(node, large).entries()).isEmpty();
+        assertThat(node.valueOf(small, "k0")).isNotNull();
     }
 
     @ParameterizedTest

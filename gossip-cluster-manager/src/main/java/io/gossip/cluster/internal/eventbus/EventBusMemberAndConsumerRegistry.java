@@ -8,6 +8,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.state.KeyMutation;
 import io.gossip.transport.internal.timer.TimerScheduler;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.NodeListener;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -35,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * The registry of the clustered event bus's consumers. It also tells Vert.x which members of the member table are on the bus.
  *
  * <p>A member is <em>present</em> while it is live and has joined the bus. Only the consumers of present members are
- * returned. The address of a member stays available for longer, so that a reply in flight can still be delivered.
+ * indexed, because the index takes more heap than their keys. It is built from the keys whenever a member becomes present.
+ * The address of a member stays available for longer, so that a reply in flight can still be delivered.
  *
  * <p>An update lists all consumers of an address, so one update per change would take quadratic time. But the bus routes to members,
  * and uses their numbers of consumers only as weights. For a <em>crowded</em> address, changes of the weights therefore share one
@@ -67,6 +70,7 @@ public final class EventBusMemberAndConsumerRegistry {
     }
 
     private final MemberTable members;
+    private final BiFunction<NodeIdentity, String, List<KeyMutation>> keysByPrefix;
     private final Roles roles;
     private final String ownNodeId;
     private final LongSupplier nanoClock;
@@ -78,7 +82,7 @@ public final class EventBusMemberAndConsumerRegistry {
     /** The last event bus address of each listed member, by Vert.x node id. */
     private final Map<String, NodeInfo> infos = new HashMap<>();
 
-    /** The encoded sequence numbers of each member's consumers, by address. */
+    /** The encoded sequence numbers of each present member's consumers, by address. */
     private final Map<Member, Map<String, String>> consumers = new HashMap<>();
 
     private final Map<String, Set<Member>> byAddress = new HashMap<>();
@@ -101,8 +105,13 @@ public final class EventBusMemberAndConsumerRegistry {
     private volatile @Nullable RegistrationListener keyedRoutes;
     private volatile @Nullable NodeListener nodeListener;
 
-    public EventBusMemberAndConsumerRegistry(MemberTable members, LongSupplier nanoClock, TimerScheduler timers) {
+    public EventBusMemberAndConsumerRegistry(
+            MemberTable members,
+            BiFunction<NodeIdentity, String, List<KeyMutation>> keysByPrefix,
+            LongSupplier nanoClock,
+            TimerScheduler timers) {
         this.members = members;
+        this.keysByPrefix = keysByPrefix;
         this.roles = new Roles(members);
         this.nanoClock = nanoClock;
         this.timers = timers;
@@ -294,7 +303,9 @@ public final class EventBusMemberAndConsumerRegistry {
 
     private void keyChanged(Member member, String key, @Nullable String value) {
         if (key.startsWith(EventBusReservedKeys.CONSUMERS)) {
-            setConsumers(member, key.substring(EventBusReservedKeys.CONSUMERS.length()), value);
+            if (notified.containsKey(member.identity())) {
+                setConsumers(member, key.substring(EventBusReservedKeys.CONSUMERS.length()), value);
+            }
         } else if (EventBusReservedKeys.isNodeKey(key) && value != null) {
             // The address is kept when the key is deleted, so a member that leaves still gets the replies in flight.
             infos.compute(
@@ -341,7 +352,14 @@ public final class EventBusMemberAndConsumerRegistry {
             return false;
         }
         notified.compute(member.identity(), (same, former) -> isPresent ? nodeId : null);
-        allAddressesChanged(member);
+        if (isPresent) {
+            keysByPrefix
+                    .apply(member.identity(), EventBusReservedKeys.CONSUMERS)
+                    .forEach(entry -> keyChanged(member, entry.key(), entry.value()));
+        } else {
+            allAddressesChanged(member);
+            forgetConsumers(member);
+        }
         NodeListener listener = nodeListener;
         if (listener != null && isOther(member)) {
             membershipNotifications.add(isPresent ? () -> listener.nodeAdded(nodeId) : () -> listener.nodeLeft(nodeId));

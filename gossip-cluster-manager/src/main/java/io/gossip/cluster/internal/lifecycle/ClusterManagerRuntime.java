@@ -179,6 +179,7 @@ public final class ClusterManagerRuntime {
                             Context context = vertx.getOrCreateContext();
                             EventBusMemberAndConsumerRegistry members = new EventBusMemberAndConsumerRegistry(
                                     NodeInternals.of(node).members(),
+                                    NodeInternals.of(node)::keys,
                                     environment::nanoTime,
                                     (millis, task) -> TimerHandleFactory.setTimer(context, millis, task));
                             onCreated.accept(members);

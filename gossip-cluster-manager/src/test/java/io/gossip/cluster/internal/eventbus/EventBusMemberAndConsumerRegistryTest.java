@@ -9,6 +9,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.state.KeyChange;
+import io.gossip.core.state.NodeState;
 import io.vertx.core.spi.cluster.NodeListener;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
@@ -23,9 +24,10 @@ class EventBusMemberAndConsumerRegistryTest implements NodeListener {
     private final NodeIdentity other = new NodeIdentity("b", 1, GossipAddress.parse("127.0.0.1:2"));
     private final MemberTable table =
             new MemberTable(new NodeIdentity("a", 1, GossipAddress.parse("127.0.0.1:1")), id -> false, 0);
+    private final NodeState stored = new NodeState(other);
     private final Queue<Runnable> timers = new ArrayDeque<>();
-    private final EventBusMemberAndConsumerRegistry members =
-            new EventBusMemberAndConsumerRegistry(table, () -> 0, (millis, task) -> {
+    private final EventBusMemberAndConsumerRegistry members = new EventBusMemberAndConsumerRegistry(
+            table, (member, prefix) -> stored.visible(prefix), () -> 0, (millis, task) -> {
                 timers.add(task);
                 return () -> timers.remove(task);
             });
@@ -69,6 +71,19 @@ class EventBusMemberAndConsumerRegistryTest implements NodeListener {
     private void consumers(int count) {
         KeyChange.Kind kind = count == 0 ? KeyChange.Kind.DELETED : KeyChange.Kind.SET;
         keys(false, 3, 0, new KeyChange(EventBusReservedKeys.CONSUMERS + "news", "1-" + count, 3, kind));
+    }
+
+    @Test
+    void theConsumersOfADeadMemberAreDroppedAndReadAgainWhenItReturns() {
+        consumers(3);
+        List<Integer> sizes = listen();
+        members.changed(table.apply(List.of(new ClusterEvent.MemberDead(other)), 0));
+        stored.set(EventBusReservedKeys.CONSUMERS + "sport", "1-2", 0);
+
+        members.changed(table.apply(List.of(new ClusterEvent.MemberAlive(other)), 0));
+
+        assertThat(sizes).containsExactly(0, 2);
+        assertThat(members.registrations("news")).isEmpty();
     }
 
     @Test

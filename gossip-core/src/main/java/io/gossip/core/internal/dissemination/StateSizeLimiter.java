@@ -20,6 +20,8 @@ import io.gossip.core.state.NodeDelta;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.state.ReplicaGrowthLimit;
 import io.gossip.core.state.VersionedValue;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * that never rejects. A larger allowance at receivers would only move the point at which the ordered stream blocks.
  * Reading ahead costs a transfer of the skipped data, but needs no memory for it and no cooperation from the writer.
  *
+ * <p>Small entries take more heap than they count. That must not reject live data, but the keys of dead members pile up without
+ * anybody's intent. Each round therefore also evicts them while the estimated heap of the state exceeds the limit.
+ *
  * <p>Unverified members cause no eviction and get no reserve, since anyone can invent them. The footprint that senders
  * can cause is at most the limit plus the total reserve.
  */
@@ -57,6 +62,21 @@ public final class StateSizeLimiter {
 
     /** A rescan delays new control keys until it has caught up, so it must have time to finish. */
     private static final int RESCAN_PAUSE_ROUNDS = 30;
+
+    /** The heap of an entry beside its text: 104 bytes in the table, and two strings with their arrays and padding. */
+    private static final int ENTRY_HEAP_BYTES = 200;
+
+    /** A cluster manager's indexes of a live member's bus address take about this multiple of its footprint. */
+    private static final int BUS_INDEX_FACTOR = 2;
+
+    /** No entry takes more heap than this multiple of its footprint. */
+    private static final int MAX_HEAP_FACTOR = 2 + BUS_INDEX_FACTOR;
+
+    /** Dead members may take this fraction of the limit in heap, however much the live ones take. */
+    private static final int DEAD_SHARE_DIVISOR = 8;
+
+    /** The time in which a joining member becomes live, and the last keys of a leaving one reach all others. */
+    private static final int SPREADING_ROUNDS = 10;
 
     private final MemberLifecycleRegistry members;
     private final SignatureVerificationScheduler verification;
@@ -208,7 +228,7 @@ public final class StateSizeLimiter {
     private static boolean isEvictedBefore(TrackedMember one, TrackedMember other) {
         return one.isUnverified() != other.isUnverified()
                 ? one.isUnverified()
-                : one.deadSinceNanos() - other.deadSinceNanos() < 0;
+                : one.graceSinceNanos() - other.graceSinceNanos() < 0;
     }
 
     private void evict(TrackedMember member, long nowNanos) {
@@ -253,9 +273,47 @@ public final class StateSizeLimiter {
      * Re-arms the notice after a round without rejected data, if there is capacity. Rejected data is offered again in
      * each round.
      */
-    public void roundEnds() {
+    public void roundEnds(long nowNanos) {
+        if (members.cluster.footprint() > limit() / MAX_HEAP_FACTOR) {
+            evictForHeap(nowNanos);
+        }
         reportedCap &= capped || members.cluster.footprint() > limit() / 10 * 9;
         capped = false;
+    }
+
+    private void evictForHeap(long nowNanos) {
+        boolean hasBus = members.self.get(ReservedKeys.BUS) != null || members.self.get(ReservedKeys.BUS_LITE) != null;
+        long liveBytes = heapBytes(members.self, hasBus);
+        long deadBytes = 0;
+        List<TrackedMember> dead = new ArrayList<>();
+        for (TrackedMember member : members.inOrder()) {
+            if (member.isUnverified() || member.node.entryCount() == 0) {
+                continue;
+            }
+            if (member.isLive()) {
+                liveBytes += heapBytes(member.node, hasBus);
+            } else {
+                deadBytes += heapBytes(member.node, false);
+                dead.add(member);
+            }
+        }
+        long roomBytes = Math.max(limit() - liveBytes, limit() / DEAD_SHARE_DIVISOR);
+        long spreadingNanos =
+                SPREADING_ROUNDS * members.config().gossipInterval().toNanos();
+        dead.sort(Comparator.comparingLong(member -> member.graceSinceNanos() - nowNanos));
+        for (TrackedMember member : dead) {
+            if (deadBytes <= roomBytes || nowNanos - member.graceSinceNanos() < spreadingNanos) {
+                return;
+            }
+            deadBytes -= heapBytes(member.node, false);
+            evict(member, nowNanos);
+        }
+    }
+
+    private static long heapBytes(NodeState node, boolean isIndexed) {
+        return node.stateBytes()
+                + (long) ENTRY_HEAP_BYTES * node.entryCount()
+                + (isIndexed ? BUS_INDEX_FACTOR * node.busAddressFootprint() : 0);
     }
 
     private String usage() {

@@ -220,11 +220,11 @@ public final class DepartedMembers {
                 || (other.wasEverLive() && other.deadSinceNanos() - member.deadSinceNanos() > 0);
     }
 
-    private List<TrackedMember> absent() {
+    List<TrackedMember> absent() {
         return verified().filter(member -> !member.isLive()).toList();
     }
 
-    private Stream<TrackedMember> live() {
+    Stream<TrackedMember> live() {
         return verified().filter(TrackedMember::isLive);
     }
 

@@ -41,6 +41,7 @@ public final class MemberLifecycleRegistry {
     public final ValidatedHeartbeatTable heartbeats;
     public final NonLiveMemberKeyEvictor evicted = new NonLiveMemberKeyEvictor(this);
     public final DepartedMembers departed = new DepartedMembers(this);
+    public final AgeReports ages = new AgeReports(this);
     public final DigestSenderIdentifier sender;
 
     private Hearing hearing;
@@ -193,6 +194,7 @@ public final class MemberLifecycleRegistry {
         }
         boolean first = !member.wasEverLive();
         member.markLive();
+        ages.memberBecameLive();
         livenessVersion++;
         setScheduledForDeletion(member, false);
         setArchived(member, false);
@@ -312,6 +314,7 @@ public final class MemberLifecycleRegistry {
     /** Applies the announced interval and the graceful leave after a member's keys have changed. */
     public void keysChanged(TrackedMember member, long nowNanos) {
         if (!member.isEvicted()) { // a member that has left stays left without its keys
+            ages.keysChanged();
             applyAnnouncedInterval(member);
             applyLeave(member, nowNanos);
             if (!member.isLite() && member.shown().value(ReservedKeys.LITE).isPresent()) {

@@ -86,7 +86,8 @@ public final class MemberLivenessEvaluator {
             members.unlist(member);
         }
         if (!live) {
-            age(member, nowNanos - member.deadSinceNanos());
+            member.standsAt(members.heartbeats.accepted(member.slot()), nowNanos);
+            age(member, nowNanos - member.graceSinceNanos());
         }
     }
 

@@ -60,6 +60,7 @@ public final class TrackedMember {
     private MemberState state = MemberState.DEAD;
     private boolean everLive;
     private long deadSinceNanos;
+    private @Nullable Age age;
     private boolean retired;
     private boolean unlisted;
     private boolean leaving;
@@ -170,7 +171,31 @@ public final class TrackedMember {
         return deadSinceNanos;
     }
 
+    /** Returns when the grace period began. Only an inherited age puts that before {@link #deadSinceNanos()}. */
+    public long graceSinceNanos() {
+        return age != null && age.sinceNanos() - deadSinceNanos < 0 ? age.sinceNanos() : deadSinceNanos;
+    }
+
+    /** Returns the age. Call it only after the member was evaluated as not live. */
+    Age age() {
+        return Objects.requireNonNull(age);
+    }
+
+    /** Records the heartbeat of a member that is not live. A greater one resets the age. */
+    void standsAt(long heartbeat, long nowNanos) {
+        if (age == null || !age.holdsFor(heartbeat)) {
+            age = new Age(heartbeat, nowNanos);
+        }
+    }
+
+    void inherit(Age reported) {
+        if (!everLive && reported.sinceNanos() - age().sinceNanos() < 0) {
+            age = reported;
+        }
+    }
+
     void markLive() {
+        age = null;
         state = MemberState.LIVE;
         everLive = true;
         replaced = false;

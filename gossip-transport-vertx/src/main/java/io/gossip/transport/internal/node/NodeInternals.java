@@ -5,6 +5,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.state.KeyMutation;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupPart;
@@ -109,6 +110,9 @@ public abstract class NodeInternals {
 
     /** Returns the node's member table, which may be read only on the node's context. */
     public abstract MemberTable members();
+
+    /** Returns the visible keys of a listed member that start with a prefix. Call it on the node's context. */
+    public abstract List<KeyMutation> keys(NodeIdentity member, String prefix);
 
     /**
      * Calls a reader on the node's context, first with events that describe the current state, and then with those of
