@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * ConsistentData#singletons()} reports who runs it.
  *
  * <p>The locks that a stopped instance still holds are {@linkplain GossipLock#lost lost}. They are released one lease after its event
- * loops have responded and its blocking tasks have ended.
+ * loops have responded and its blocking tasks have ended. {@link #setKeepLocks} turns that off.
  *
  * <p><b>Threads:</b> configure it on one thread, before it is deployed.
  */
@@ -45,6 +45,7 @@ public final class ClusterSingleton extends VerticleBase {
     private Duration stopTimeout = Duration.ofSeconds(10);
     private long stopMarginMillis;
     private Duration maxBlockedTime;
+    private boolean keepsLocks;
     private @Nullable DeploymentOptions options;
 
     /**
@@ -140,6 +141,20 @@ public final class ClusterSingleton extends VerticleBase {
     }
 
     /**
+     * Sets whether the locks that were requested on the contexts of an instance stay held when it stops, like those of any other
+     * verticle. Use it if the singleton passes locks on, or shares futures with verticles that take locks: the handlers of a future
+     * run on the context that created it, so their locks count as the singleton's, and would be released while they are in use.
+     * In return, a lock that the instance never releases stays held until this member leaves or loses its lease.
+     *
+     * @param keep by default false. It does not affect the lock that decides which member runs the singleton
+     * @return this singleton
+     */
+    public ClusterSingleton setKeepLocks(boolean keep) {
+        keepsLocks = keep;
+        return this;
+    }
+
+    /**
      * Sets the options with which the verticle is deployed. By default it runs on an event loop, with this verticle's configuration.
      *
      * @param deploymentOptions copied
@@ -176,7 +191,7 @@ public final class ClusterSingleton extends VerticleBase {
                 name,
                 limits,
                 (token, node) -> new LocalSingletonVerticleDeployment(
-                                name, token, factory, vertx, node, data.locks(), limits)
+                                name, token, factory, vertx, node, data.locks(), keepsLocks, limits)
                         .deploy(own));
     }
 

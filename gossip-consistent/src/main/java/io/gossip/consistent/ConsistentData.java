@@ -241,7 +241,7 @@ public final class ConsistentData implements GroupPart {
      *     if it is free. However short the timeout is, the group gets 2 s to report whether the lock is free
      * @return the lock. Fails with {@link java.util.concurrent.TimeoutException} if others held it until the timeout,
      *     with {@link OverloadedException} if too many requests are waiting, and with {@link IllegalStateException} if
-     *     there is no quorum, or if the calling verticle is undeployed while it waits or is a singleton that has stopped
+     *     there is no quorum, or if the calling verticle is undeployed while it waits
      * @throws IllegalArgumentException if the name contains an unpaired surrogate or exceeds 500,000 characters
      */
     public Future<GossipLock> lock(String name, Duration timeout) {

@@ -24,7 +24,7 @@ public interface GossipLock extends Lock {
      * the lock is granted to another member. A paused member learns of it when it resumes.
      *
      * <p>The caller's own event loop watches the lease, so a stall of the node's loop does not delay the future. It also completes when
-     * the instance of a {@link ClusterSingleton} that took the lock has stopped.
+     * the instance of a {@link ClusterSingleton} that took the lock has stopped, unless it {@linkplain ClusterSingleton#setKeepLocks keeps its locks}.
      */
     Future<Void> lost();
 }

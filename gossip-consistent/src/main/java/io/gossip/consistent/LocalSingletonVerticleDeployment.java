@@ -45,6 +45,7 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
     private final Vertx vertx;
     private final Executor node;
     private final Locks locks;
+    private final boolean keepsLocks;
     private final SingletonStopTimeouts limits;
     private final Environment environment;
     private final CompletableFuture<Void> expiring = new CompletableFuture<>();
@@ -85,6 +86,7 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
             Vertx vertx,
             Executor node,
             Locks locks,
+            boolean keepsLocks,
             SingletonStopTimeouts limits) {
         this.name = name;
         this.token = token;
@@ -92,6 +94,7 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
         this.vertx = vertx;
         this.node = node;
         this.locks = locks;
+        this.keepsLocks = keepsLocks;
         this.limits = limits;
         this.environment = Environment.of(vertx);
     }
@@ -199,6 +202,7 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
         VerticleTreeUndeployer verticles = new VerticleTreeUndeployer(name, context, locks::ownerOf, LOG);
         tree = verticles;
         locks.singletonStarts(
+                name,
                 context,
                 () -> stopNanos.get() != null
                         || isStopCalled.get()
@@ -206,7 +210,7 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
         TimerHandle watch = locks.lease().watch(context, limits.marginMillis(), millis -> checkLease(context, millis));
         finished.future().onComplete(done -> {
             watch.cancel();
-            locks.singletonEnded(name, verticles.contexts());
+            locks.singletonEnded(name, verticles.contexts(), keepsLocks);
         });
     }
 

@@ -5,12 +5,13 @@ import io.vertx.core.Context;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A verticle, or an instance of a singleton with all its verticles, and the locks that it holds or waits for. Thread-safe. */
 final class LockOwner {
-    /** The instance of a singleton, which owns the locks of its verticles too. */
-    record Singleton(LockOwner owner, BooleanSupplier isStopping) {}
+    /** The instance of a singleton, which owns the locks of its verticles too. {@code onLateRequest} gets those requested after its end. */
+    record Singleton(LockOwner owner, BooleanSupplier isStopping, Consumer<RaftLockHandle> onLateRequest) {}
 
     private final Context context;
     private final @Nullable Singleton singleton;
@@ -31,11 +32,11 @@ final class LockOwner {
         return singleton;
     }
 
-    /** Records a request. A stopped singleton gets no lock. Another verticle's context still does, because shared code may run on it. */
+    /** Records a request. One that follows the end has no owner, because the code of other verticles may run on this context. */
     void add(RaftLockHandle lock) {
         put(lock, context);
         if (singleton != null && !singleton.owner().put(lock, context)) {
-            lock.withdraw();
+            singleton.onLateRequest().accept(lock);
         }
     }
 

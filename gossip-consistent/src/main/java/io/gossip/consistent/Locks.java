@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A lock belongs to the verticle on whose context it was requested, and that context stores the {@link LockOwner} under this
  * object. An undeployed verticle keeps its locks, because it may have passed them on. A singleton does not, because the library
  * chooses when to stop it, and its next instance needs the same locks.
+ *
+ * <p>The context is only evidence: a cached future runs the handlers of every verticle on the context that created it. So no request is
+ * refused for its context, and {@link ClusterSingleton#setKeepLocks} turns the release off.
  */
 final class Locks {
     private final GossipRaftMemberEnvironment environment;
@@ -75,9 +79,9 @@ final class Locks {
         context.put(this, owner);
         Deployments.whenUndeployed(context, () -> {
             Set<RaftLockHandle> held = owner.end().keySet();
-            boolean willBeReleased = Deployments.isVertxClosing(context)
+            boolean isHandledElsewhere = Deployments.isVertxClosing(context)
                     || (singleton != null && singleton.isStopping().getAsBoolean());
-            if (!held.isEmpty() && !willBeReleased) {
+            if (!held.isEmpty() && !isHandledElsewhere) {
                 environment.warn("The verticle " + Deployments.name(context) + " was undeployed without releasing "
                         + OrphanedLocks.describe(held) + ". A lock stays held until it is released or this member"
                         + " leaves. Unless the verticle has passed it on, release it before stop() completes");
@@ -87,20 +91,37 @@ final class Locks {
     }
 
     /** Makes a singleton's instance the owner of the locks that its verticle and the descendants will request. */
-    void singletonStarts(Context root, BooleanSupplier isStopping) {
-        register(root, new Singleton(new LockOwner(root, null), isStopping));
+    void singletonStarts(String name, Context root, BooleanSupplier isStopping) {
+        AtomicBoolean hasWarned = new AtomicBoolean();
+        register(root, new Singleton(new LockOwner(root, null), isStopping, lock -> {
+            if (!hasWarned.getAndSet(true)) {
+                environment.warn("Code on the context of the stopped singleton '" + name + "' requested "
+                        + OrphanedLocks.describe(List.of(lock)) + ", which will not be released automatically."
+                        + " If that is the singleton's own work, make its stop() wait for it. If it shares futures"
+                        + " with other verticles, use ClusterSingleton.setKeepLocks(true) to protect their locks");
+            }
+        }));
     }
 
-    /** Revokes the locks of a singleton's instance. {@code tree} has the contexts of its verticles, root first. */
-    void singletonEnded(String name, List<Context> tree) {
+    /** Revokes the locks of a singleton's instance, unless it keeps them. {@code tree} has the contexts of its verticles, root first. */
+    void singletonEnded(String name, List<Context> tree, boolean keepsLocks) {
         LockOwner root = tree.get(0).get(this);
         Map<RaftLockHandle, Context> held =
                 Objects.requireNonNull(root.singleton()).owner().end();
-        if (!held.isEmpty()) {
+        if (held.isEmpty()) {
+            return;
+        }
+        if (!keepsLocks) {
             Set<Context> contexts = new LinkedHashSet<>(tree);
             contexts.addAll(held.values());
             held.keySet().forEach(RaftLockHandle::revoke);
             onNode(() -> orphans.add(name, held.keySet(), contexts));
+        } else if (!Deployments.isVertxClosing(tree.get(0))) {
+            environment.warn(
+                    "The singleton '" + name + "' stopped without releasing "
+                            + OrphanedLocks.describe(held.keySet())
+                            + ". With setKeepLocks(true), a lock stays held until it is"
+                            + " released or this member leaves. Unless another verticle uses it, release it before stop() completes");
         }
     }
 

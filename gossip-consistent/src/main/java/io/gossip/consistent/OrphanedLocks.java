@@ -103,7 +103,8 @@ final class OrphanedLocks implements LockHealth {
             instances.remove(this);
             if (!locks.isEmpty()) {
                 environment.warn("Releasing " + describe(locks) + " of the stopped singleton '" + singleton
-                        + "'. To avoid this delay, make its stop() wait until its locks are released");
+                        + "'. To avoid this delay, make its stop() wait until its locks are released."
+                        + " If other verticles may still use them, call ClusterSingleton.setKeepLocks(true)");
                 locks.forEach(RaftLockHandle::release);
             }
         }

@@ -200,10 +200,52 @@ class LockHolderTest {
             simulation.sleep(ofMillis(500));
             assertThat(events).containsExactly("lost", "granted");
             assertThat(logLines("'invoices'")).isOne();
+            assertThat(logLines("setKeepLocks(true)")).isOne();
+        });
+    }
 
-            taker.context.runOnContext(late -> taker.deploy(taker.context));
-            simulation.sleep(ofMillis(10));
-            assertThat(taker.request.cause()).isInstanceOf(IllegalStateException.class);
+    @Test
+    void aFutureOfAStoppedSingletonStillLeadsToLocksWithOneWarning() {
+        run(() -> {
+            List<Future<?>> cache = new ArrayList<>();
+            undeploy(deploySingleton(
+                    holder,
+                    context -> Future.succeededFuture(
+                            cache.add(context.owner().sharedData().getAsyncMap("accounts")))));
+
+            for (int i = 0; i < 2; i++) {
+                GossipLock lock =
+                        simulation.await(holder.call(vertx -> cache.get(0).compose(map -> lock(vertx))));
+                Future<GossipLock> next = lockAtOther();
+                simulation.sleep(ofSeconds(10));
+                assertThat(next.isComplete()).isFalse();
+                lock.release();
+                simulation.await(next).release();
+            }
+
+            assertThat(logLines("context of the stopped singleton 'job'")).isOne();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSingletonThatKeepsItsLocksMovesWithoutThem(boolean isInChild) {
+        run(() -> {
+            Taker taker = new Taker();
+            Deployable verticle = isInChild ? context -> context.owner().deployVerticle(taker) : taker;
+            ConsistentData data = ConsistentData.of(Objects.requireNonNull(holder.vertx()));
+            String id = deploy(holder, new ClusterSingleton(data, "job", token -> verticle).setKeepLocks(true));
+            deploySingleton(other, context -> Future.succeededFuture(events.add("next")));
+            Future<GossipLock> next = lockAtOther();
+
+            undeploy(id);
+            simulation.sleep(ofSeconds(20));
+
+            assertThat(events).containsExactly("next");
+            assertThat(logLines("'invoices'")).isOne();
+            assertThat(listsOrphans()).isFalse();
+            taker.request.result().release();
+            simulation.await(next);
         });
     }
 
