@@ -621,7 +621,7 @@
                 </signaturesFiles>
                 <failOnMissingClasses>false</failOnMissingClasses>
                 <excludes>
-                  <exclude>io/gossip/transport/ShutdownHook.class</exclude>
+                  <exclude>io/gossip/transport/ShutdownHook*.class</exclude>
                   <exclude>io/gossip/transport/internal/environment/CacheBypassingHostResolver.class</exclude>
                   <exclude>io/gossip/transport/internal/environment/SystemEnvironment.class</exclude>
                   <exclude>io/gossip/transport/internal/environment/SystemPool.class</exclude>

@@ -15,7 +15,8 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Closes Vert.x when the JVM shuts down, as on SIGTERM, so that its members leave the cluster gracefully. If the application has
- * already begun to close Vert.x, the hook waits for that.
+ * already begun to close Vert.x, the hook waits for that. It waits only 1 s if the application then calls {@link System#exit} in a
+ * verticle or on an event loop, because that call blocks the close.
  *
  * <p>The hook has a time limit, because Vert.x cannot close while an event loop is blocked. A verticle that calls {@link System#exit}
  * blocks its loop until the hooks have ended, so a hook without a limit would keep the process running for ever. At the limit, the hook
@@ -27,6 +28,9 @@ public final class ShutdownHook {
     private static final Logger LOG = VertxAwareLoggerFactory.of(ShutdownHook.class);
 
     private static final long MAX_LOG_MILLIS = 1_000;
+
+    /** The time that the other threads get for their part of a close that cannot end. */
+    private static final long BLOCKED_CLOSE_MILLIS = 1_000;
 
     private ShutdownHook() {}
 
@@ -58,11 +62,36 @@ public final class ShutdownHook {
         // A second close() succeeds at once, so only the end of the event loops shows that the members have left.
         CompletableFuture<Void> ended = new CompletableFuture<>();
         PerVertx.onEnd(vertx, () -> ended.complete(null));
-        Runtime.getRuntime()
-                .addShutdownHook(new Thread(() -> close(vertx, ended, limit.toMillis()), "gossip-shutdown"));
+        Runtime.getRuntime().addShutdownHook(new Thread("gossip-shutdown") {
+            private boolean exitBlocksClose;
+
+            /** The JVM starts its hooks on the thread that has called exit. */
+            @Override
+            public synchronized void start() {
+                exitBlocksClose = PerVertx.isCloseWaitingForCaller(vertx);
+                super.start();
+            }
+
+            @Override
+            public void run() {
+                if (exitBlocksClose) {
+                    close(
+                            vertx,
+                            ended,
+                            Math.min(limit.toMillis(), BLOCKED_CLOSE_MILLIS),
+                            "System.exit blocks a thread of Vert.x, so call it when the future of close() has completed");
+                } else {
+                    close(
+                            vertx,
+                            ended,
+                            limit.toMillis(),
+                            "Check for a blocked event loop or a slow stop(), or raise the limit of ShutdownHook.install");
+                }
+            }
+        });
     }
 
-    private static void close(Vertx vertx, CompletableFuture<Void> ended, long limitMillis) {
+    private static void close(Vertx vertx, CompletableFuture<Void> ended, long limitMillis, String remedy) {
         try {
             // close() runs some close hooks on the calling thread, and they can block too.
             CompletableFuture.supplyAsync(vertx::close, task -> new Thread(task, "gossip-close").start())
@@ -71,8 +100,7 @@ public final class ShutdownHook {
                     .get(limitMillis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             String text = "Vert.x did not close within " + limitMillis + " ms. The process ends anyway, so data that"
-                    + " only this member has may be lost. Check for a blocked event loop or a slow stop(), or raise"
-                    + " the limit of ShutdownHook.install";
+                    + " only this member has may be lost. " + remedy;
             logBriefly(() -> LOG.log(Level.WARNING, text));
         } catch (ExecutionException e) {
             logBriefly(() -> LOG.log(Level.WARNING, "Vert.x failed to close. The process ends anyway", e.getCause()));
