@@ -46,6 +46,12 @@
       <artifactId>vertx-health-check</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Needed only for GossipSessionStore. -->
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-web</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Needed only for ClusterMetrics. -->
     <dependency>
       <groupId>io.micrometer</groupId>
@@ -70,11 +76,6 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-web</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- The suite of vertx-web for clustered sessions, and what it needs. -->

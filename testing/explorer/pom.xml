@@ -29,6 +29,10 @@
       <artifactId>gossip-consistent</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-web</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.gossip</groupId>
       <artifactId>gossip-messaging</artifactId>
       <scope>test</scope>

@@ -7,6 +7,7 @@ module io.gossip.cluster {
     requires io.netty.handler;
     requires static io.gossip.consistent;
     requires static io.vertx.healthcheck;
+    requires static io.vertx.web;
     requires static micrometer.core;
 
     exports io.gossip.cluster;

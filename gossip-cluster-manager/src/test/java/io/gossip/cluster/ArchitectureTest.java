@@ -33,7 +33,7 @@ class ArchitectureTest {
             // The state machines of the maps
             Set.of("internal.maps.store", "internal.maps.replication", "internal.maps.fallback"),
             // The features
-            Set.of("internal.keyed", "internal.eventbus", "internal.maps"),
+            Set.of("internal.keyed", "internal.eventbus", "internal.maps", "internal.sessions"),
             // The cluster manager
             Set.of("internal.lifecycle", ""));
 
@@ -80,8 +80,14 @@ class ArchitectureTest {
                 .containsOnly(INTERNAL + "consistent.RaftConsistentBackend");
         assertThat(topLevelClassesThat(use("io.micrometer..").or(useClasses(".*\\.ClusterManagerMeters"))))
                 .containsOnly(ROOT + ".ClusterMetrics");
+        assertThat(topLevelClassesThat(use("io.vertx.ext.web..", INTERNAL + "sessions..")))
+                .allMatch(name -> name.equals(ROOT + ".GossipSessionStore") || name.startsWith(INTERNAL + "sessions."));
         assertThat(topLevelClassesThat(use("io.vertx.ext..")))
-                .containsOnly(ROOT + ".ClusterHealthCheck", ROOT + ".ClusterHealthCheckProcedure");
+                .filteredOn(name -> !name.startsWith(INTERNAL + "sessions."))
+                .containsOnly(
+                        ROOT + ".ClusterHealthCheck",
+                        ROOT + ".ClusterHealthCheckProcedure",
+                        ROOT + ".GossipSessionStore");
     }
 
     @Test

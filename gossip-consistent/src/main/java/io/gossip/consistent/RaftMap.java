@@ -2,6 +2,7 @@
 package io.gossip.consistent;
 
 import io.gossip.common.internal.serialization.AbstractSerializingMap;
+import io.gossip.common.internal.serialization.BinaryMap;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
 import io.gossip.common.internal.serialization.MapValueFormat;
 import io.gossip.common.internal.serialization.UnreadableSessions;
@@ -19,7 +20,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A linearizable map in the Raft group. Keys and values are replicated in the text form. */
-final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
+final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> implements BinaryMap {
     private final ConsistentData data;
     private final String name;
 
@@ -52,6 +53,34 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> {
     @Override
     protected Future<Collection<String>> encodedKeys() {
         return data.entries(name, true).map(Map::keySet);
+    }
+
+    @Override
+    public Future<byte @Nullable []> getBytes(String key) {
+        return getEncoded(key).<byte @Nullable []>map(RaftMap::binary);
+    }
+
+    @Override
+    public Future<byte @Nullable []> compareAndExchange(
+            String key, byte @Nullable [] expected, byte[] value, long ttlMillis) {
+        Put command = new Put(
+                expected == null ? Condition.IF_ABSENT : Condition.IF_EQUAL,
+                name,
+                key,
+                expected == null ? null : MapKeyValueSerializer.toText(expected),
+                MapKeyValueSerializer.toText(value),
+                ttlMillis);
+        return data.submit(command, response -> response)
+                .<byte @Nullable []>map(response -> response.isApplied() ? expected : binary(response.previous()));
+    }
+
+    @Override
+    public Future<byte @Nullable []> removeBytes(String key) {
+        return removeEncoded(key).<byte @Nullable []>map(RaftMap::binary);
+    }
+
+    private static byte @Nullable [] binary(@Nullable String text) {
+        return text == null ? null : MapKeyValueSerializer.fromText(text);
     }
 
     @Override

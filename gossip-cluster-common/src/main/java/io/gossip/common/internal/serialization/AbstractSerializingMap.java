@@ -50,7 +50,7 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     private static final Logger LOG = VertxAwareLoggerFactory.of(AbstractSerializingMap.class);
 
     /** Decoding this much takes a few milliseconds at worst. Larger results leave the event loop. */
-    private static final int MAX_INLINE_BYTES = 128 * 1024;
+    static final int MAX_INLINE_BYTES = 128 * 1024;
 
     /** The fixed cost of decoding one object, expressed in bytes. */
     private static final int BYTES_PER_OBJECT = 128;
@@ -249,7 +249,7 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
         return false;
     }
 
-    private static <T extends @Nullable Object> Future<T> run(boolean isLarge, Supplier<T> decoding) {
+    static <T extends @Nullable Object> Future<T> run(boolean isLarge, Supplier<T> decoding) {
         if (isLarge && ContextBoundFutures.isEventLoop()) {
             // The internal pool, because the application's workers may all be waiting for this result.
             return ContextBoundFutures.executeOnInternalPool(decoding);

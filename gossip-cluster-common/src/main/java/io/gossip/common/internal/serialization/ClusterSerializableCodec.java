@@ -97,10 +97,14 @@ final class ClusterSerializableCodec {
                 return object;
             });
         } catch (Exception | LinkageError | StackOverflowError failure) {
-            Throwable cause = SerializationCauseRedactor.rootCause(failure);
-            throw SerializationExceptionFactory.notReadable(
-                    failedReader(cause, className) + " threw " + SerializationCauseRedactor.describe(cause), failure);
+            throw notReadable(className, failure);
         }
+    }
+
+    static IllegalStateException notReadable(String className, Throwable failure) {
+        Throwable cause = SerializationCauseRedactor.rootCause(failure);
+        return SerializationExceptionFactory.notReadable(
+                failedReader(cause, className) + " threw " + SerializationCauseRedactor.describe(cause), failure);
     }
 
     /** {@return the innermost class that was being read, such as that of a session attribute} */

@@ -190,7 +190,8 @@ public final class MapKeyValueSerializer {
         };
     }
 
-    static void checkSize(long encodedBytes) {
+    /** Throws {@link IllegalArgumentException} if a binary form of this length is too large. */
+    public static void checkSize(long encodedBytes) {
         if (encodedBytes > MAX_ENCODED_BYTES) {
             throw new IllegalArgumentException(
                     "Object too large for a shared map: it serializes to " + encodedBytes + " bytes, and the limit is "
@@ -209,7 +210,7 @@ public final class MapKeyValueSerializer {
         return ByteBuffer.allocate(1 + Long.BYTES).put(LONG).putLong(number).array();
     }
 
-    private static byte[] classHeader(String className) {
+    static byte[] classHeader(String className) {
         byte[] name = className.getBytes(UTF_8);
         if (name.length > MAX_CLASS_NAME_BYTES) {
             throw malformed("its class name is too long");

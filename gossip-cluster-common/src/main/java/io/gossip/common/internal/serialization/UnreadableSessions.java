@@ -19,7 +19,7 @@ import java.util.Set;
  */
 public final class UnreadableSessions {
     private static final Logger LOG = VertxAwareLoggerFactory.of(UnreadableSessions.class);
-    private static final String SESSION_CLASS = "io.vertx.ext.web.sstore.impl.SharedDataSessionImpl";
+    static final String SESSION_CLASS = "io.vertx.ext.web.sstore.impl.SharedDataSessionImpl";
 
     /** Class names come from the network. Further causes are not logged. */
     private static final int MAX_CAUSES = 256;

@@ -30,6 +30,10 @@ public final class EventuallyConsistentMap<K, V> extends AbstractSerializingMap<
         this.replica = replica;
     }
 
+    SessionTable sessions() {
+        return replica.sessions(name);
+    }
+
     @Override
     protected Future<byte @Nullable []> getEncoded(String key) {
         return replica.get(new QualifiedMapKey(name, key));

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A map whose operations fail with {@link IllegalStateException} while its name has a {@linkplain MapKindConflictDetector conflict}. Each
@@ -32,7 +33,12 @@ public final class KindConflictCheckingMap<K, V> implements AsyncMap<K, V> {
         this.callbacks = callbacks;
     }
 
-    private <T> Future<T> guarded(Supplier<Future<T>> operation) {
+    AsyncMap<K, V> unchecked() {
+        return map;
+    }
+
+    /** Runs an operation unless there is a conflict. */
+    public <T extends @Nullable Object> Future<T> guarded(Supplier<Future<T>> operation) {
         Optional<String> reason = conflict.get();
         if (reason.isEmpty()) {
             return operation.get();

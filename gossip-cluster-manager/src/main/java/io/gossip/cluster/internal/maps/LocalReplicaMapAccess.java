@@ -72,13 +72,28 @@ public final class LocalReplicaMapAccess {
         this.held = new HeldOperations(maps.replica().maxWaitingBytes(), maps.replica()::runningMillis);
     }
 
+    /** Computes the result of a write on the node, when the other members have it. */
+    interface Outcome<T extends @Nullable Object> {
+        @Nullable
+        T of(byte @Nullable [] previous, @Nullable VersionedMapEntry written);
+    }
+
+    SessionTable sessions(String map) {
+        return new ReplicatedSessions(map, this, maps);
+    }
+
     Future<byte @Nullable []> get(QualifiedMapKey key) {
+        return this.<byte @Nullable []>read(key, () -> valueOf(key));
+    }
+
+    /** Runs a reader of one key, on any thread. */
+    <T extends @Nullable Object> Future<T> read(QualifiedMapKey key, Supplier<T> reader) {
         maps.recordRead();
         if (queuedWrites.get(key.bucket()) > 0 || !maps.isUpToDate()) {
-            return onNode(key.length(), () -> valueOf(key));
+            return onNode(key.length(), reader);
         }
-        byte[] value = valueOf(key);
-        Promise<byte @Nullable []> result = callbacks.promise();
+        T value = reader.get();
+        Promise<T> result = callbacks.promise();
         Context caller = Vertx.currentContext();
         if (caller == null) {
             result.complete(value);
@@ -133,16 +148,30 @@ public final class LocalReplicaMapAccess {
      * @return the previous value, when the other members have the write
      */
     Future<byte @Nullable []> write(QualifiedMapKey key, byte @Nullable [] value, long ttlMillis) {
-        Promise<byte @Nullable []> result = callbacks.promise();
-        int keyChars = key.length();
-        if (keyChars > MAX_KEY_CHARS) {
-            if (value == null) {
-                result.complete(); // no such key can exist
-            } else {
-                result.fail(new IllegalArgumentException("The map name and the serialized key have " + keyChars
-                        + " characters together, and the maximum is " + MAX_KEY_CHARS
-                        + ". Use a shorter key or map name"));
-            }
+        if (value != null && key.length() > MAX_KEY_CHARS) {
+            Promise<byte @Nullable []> rejected = callbacks.promise();
+            rejected.fail(new IllegalArgumentException("The map name and the serialized key have " + key.length()
+                    + " characters together, and the maximum is " + MAX_KEY_CHARS
+                    + ". Use a shorter key or map name"));
+            return rejected.future();
+        }
+        return this.<byte @Nullable []>write(
+                key,
+                value == null ? 0 : value.length,
+                () -> maps.replica().prepare(key, value, ttlMillis),
+                (previous, written) -> previous);
+    }
+
+    /**
+     * Prepares and writes an entry in one step on the node.
+     *
+     * @param prepare returns null to write nothing
+     */
+    <T extends @Nullable Object> Future<T> write(
+            QualifiedMapKey key, long valueBytes, Supplier<@Nullable VersionedMapEntry> prepare, Outcome<T> outcome) {
+        Promise<T> result = callbacks.promise();
+        if (key.length() > MAX_KEY_CHARS) {
+            result.complete(); // no such key can exist
             return result.future();
         }
         int bucket = key.bucket();
@@ -150,36 +179,41 @@ public final class LocalReplicaMapAccess {
         submit(
                 access -> {
                     try {
-                        apply(key, value, ttlMillis, access, result);
+                        apply(key, prepare, outcome, access, result);
                     } finally {
                         queuedWrites.decrementAndGet(bucket);
                     }
                 },
                 result,
-                keyChars + (value == null ? 0L : value.length),
+                key.length() + valueBytes,
                 () -> queuedWrites.decrementAndGet(bucket));
         return result.future();
     }
 
-    private void apply(
+    private <T extends @Nullable Object> void apply(
             QualifiedMapKey key,
-            byte @Nullable [] value,
-            long ttlMillis,
+            Supplier<@Nullable VersionedMapEntry> prepare,
+            Outcome<T> outcome,
             @Nullable ClusterAccess access,
-            Promise<byte @Nullable []> result) {
+            Promise<T> result) {
         if (!maps.isWritable()) {
             throw new IllegalStateException("Cannot write " + key
                     + ": this member is leaving or has left the cluster. Complete all writes before you close Vert.x");
         }
         MapReplicator replica = maps.replica();
-        VersionedMapEntry entry = replica.prepare(key, value, ttlMillis);
-        admit(entry, replica);
+        VersionedMapEntry entry = prepare.get();
         byte[] previous = valueOf(key);
+        if (entry == null) {
+            complete(result, outcome.of(previous, null), null);
+            return;
+        }
+        admit(entry, replica);
         Future<Void> published =
                 access != null && maps.fallback().isActive() ? publish(entry, access) : Future.succeededFuture();
-        replica.write(entry, outcome -> {
-            Exception failure = failureOf(outcome, key);
-            published.onComplete(known -> complete(result, previous, failure != null ? failure : known.cause()));
+        replica.write(entry, replication -> {
+            Exception failure = failureOf(replication, key);
+            published.onComplete(
+                    known -> complete(result, outcome.of(previous, entry), failure != null ? failure : known.cause()));
         });
     }
 

@@ -83,6 +83,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private boolean isResting;
     private boolean hadEvent;
     private volatile boolean wasRead;
+    private volatile boolean mayLag;
     private volatile long upToDateUntilMillis = Long.MIN_VALUE;
     private volatile long upToDateUntilWallMillis = Long.MIN_VALUE;
 
@@ -254,6 +255,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         fallback.review();
         backfills.review(fallbackVersion);
         reviewAbsentMembers();
+        mayLag = replica.status().mayLackWrites();
         if (fallback.isActive()) { // max-state-bytes can change live
             fallbackBudgetBytes = MapByteBudgetCalculator.fallbackBytes(node.options(), environment.maxHeapBytes());
         }
@@ -378,6 +380,11 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     /** {@return false while this member is paused, or catching up after a pause or a suspend; from any thread} */
     public boolean isUpToDate() {
         return wallMillis() <= upToDateUntilWallMillis && nowMillis() <= upToDateUntilMillis;
+    }
+
+    /** {@return whether the writes of a live member may arrive late, as of the last tick; from any thread} */
+    boolean mayLag() {
+        return mayLag;
     }
 
     public boolean isReady() {

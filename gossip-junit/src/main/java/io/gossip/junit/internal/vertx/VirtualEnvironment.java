@@ -60,6 +60,11 @@ final class VirtualEnvironment implements Environment, HostRoutingTable {
     }
 
     @Override
+    public void fillSecretId(byte[] id) {
+        random.nextBytes(id);
+    }
+
+    @Override
     public long newRandomSeed() {
         return random.nextLong();
     }

@@ -46,6 +46,9 @@ public interface Environment {
     /** {@return a seed for a generator that is not cryptographic} */
     long newRandomSeed();
 
+    /** Fills an id that nobody may guess. On a real machine, the bytes come from a cryptographic generator. */
+    void fillSecretId(byte[] id);
+
     /** {@return the size to which the heap may grow} */
     long maxHeapBytes();
 

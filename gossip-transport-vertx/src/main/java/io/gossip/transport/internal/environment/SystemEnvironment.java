@@ -18,6 +18,7 @@ final class SystemEnvironment implements Environment {
     static final Environment INSTANCE = new SystemEnvironment();
 
     private final ProcessSettings settings = new ProcessSettings(System.getenv(), System::getProperties);
+    private final SecureRandom secureRandom = new SecureRandom();
 
     private SystemEnvironment() {}
 
@@ -32,8 +33,13 @@ final class SystemEnvironment implements Environment {
     }
 
     @Override
+    public void fillSecretId(byte[] id) {
+        secureRandom.nextBytes(id);
+    }
+
+    @Override
     public long newRandomSeed() {
-        return new SecureRandom().nextLong();
+        return secureRandom.nextLong();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.maps.replication.MapReplicatorEnvironment;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
+import io.gossip.cluster.internal.maps.store.SessionFormat;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.core.engine.RefusedWriteException;
 import java.util.HashSet;
@@ -145,7 +146,7 @@ final class MapStoreGossipSynchronizer {
     private void importEntry(QualifiedMapKey key, GossipEncodedMapEntry entry) {
         VersionedMapEntry current = store.get(key);
         // A second copy of a value would only let a wall clock shorten its lifetime.
-        if (current != null && (current.timestamp() > entry.timestamp() || entry.isCopyOf(current))) {
+        if (current != null && (isObsolete(entry, current) || entry.isCopyOf(current))) {
             return;
         }
         byte[] value;
@@ -157,6 +158,11 @@ final class MapStoreGossipSynchronizer {
         long ttlMillis = Math.max(0, entry.expiresAtWallMillis()) - clock.wallMillis();
         hasRejectedImport |=
                 replica.importWrite(key, value, entry.timestamp(), ttlMillis) == LocalMapEntryStore.Merge.REJECTED;
+    }
+
+    /** An earlier copy of a session can have a change that the later one lacks. */
+    private static boolean isObsolete(GossipEncodedMapEntry entry, VersionedMapEntry current) {
+        return current.timestamp() > entry.timestamp() && SessionFormat.decode(current.value()) == null;
     }
 
     boolean hasRejectedImport() {

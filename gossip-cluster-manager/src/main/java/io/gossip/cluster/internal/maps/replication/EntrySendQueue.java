@@ -65,8 +65,8 @@ final class EntrySendQueue {
         return ackedSequence;
     }
 
-    /** Sends as much as the window allows. */
-    void flush() {
+    /** Sends as many writes as the window allows. */
+    void flushWrites() {
         while (!writes.isEmpty() && inFlightBytes < WINDOW_BYTES) {
             List<VersionedMapEntry> batch = new ArrayList<>();
             long bytes = fill(batch, writes);
@@ -74,6 +74,11 @@ final class EntrySendQueue {
             sentSequence = batch.get(batch.size() - 1).sequence();
             send(new ReplicationMessage.Writes(batch), bytes);
         }
+    }
+
+    /** Sends as much as the window allows. */
+    void flush() {
+        flushWrites();
         while (!responses.isEmpty() && inFlightBytes < WINDOW_BYTES / 2) {
             Queue<VersionedMapEntry> entries = responses.element().entries();
             if (entries.isEmpty()) {

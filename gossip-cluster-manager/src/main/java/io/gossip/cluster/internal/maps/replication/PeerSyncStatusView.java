@@ -46,6 +46,13 @@ public final class PeerSyncStatusView {
                 && !linkIs(peer, ReplicationProtocolHandler::isCaughtUp));
     }
 
+    /** {@return whether a live and ready peer has no connection on which this member has caught up} */
+    public boolean mayLackWrites() {
+        return peers.stream()
+                .anyMatch(peer ->
+                        peer.isLive() && peer.isReady() && !linkIs(peer, ReplicationProtocolHandler::isCaughtUp));
+    }
+
     /** {@return the peers whose entries the gossip fallback has delivered for the open sync request} */
     List<NodeIdentity> peersSyncedByGossip() {
         return select(PeerAckAndBackoffState::isSyncedByGossip);

@@ -256,7 +256,12 @@ final class ReplicationProtocolHandler {
         }
     }
 
+    /**
+     * Writes precede the acknowledgement, so that the peer knows the concurrent ones when its own write completes. The
+     * acknowledgement does not wait for a full window, because two members would then wait for each other.
+     */
     void flush() {
+        queue.flushWrites();
         if (unacknowledgedBatches > 0) {
             connection.send(new ReplicationMessage.Ack(unacknowledgedBatches, hasRejectedWrite));
             unacknowledgedBatches = 0;

@@ -188,13 +188,14 @@ public final class LocalMapEntryStore {
     }
 
     /** Stores an entry unless it is obsolete or does not fit. Merging is commutative and idempotent. */
-    public Merge merge(VersionedMapEntry entry) {
-        VersionedMapEntry current = get(entry.key());
-        if (current == null && seen.covers(entry)) {
-            floors.add(entry);
+    public Merge merge(VersionedMapEntry arrived) {
+        VersionedMapEntry current = get(arrived.key());
+        if (current == null && seen.covers(arrived)) {
+            floors.add(arrived);
             return Merge.OBSOLETE;
         }
-        if (current != null && !entry.supersedes(current)) {
+        VersionedMapEntry entry = current == null ? arrived : arrived.mergedInto(current);
+        if (entry == null) {
             return Merge.OBSOLETE;
         }
         long removedUpTo =

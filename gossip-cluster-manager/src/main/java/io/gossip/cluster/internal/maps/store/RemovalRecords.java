@@ -65,14 +65,14 @@ final class RemovalRecords {
         return removed >= from ? removed : NONE;
     }
 
-    /** {@return pairs of a hash and a timestamp of at least {@code from}, the newest tables first} */
+    /** {@return pairs of a hash and a timestamp of at least {@code from} that is not final, the newest tables first} */
     long[] pairsSince(long from, int maxPairs) {
         LongStream.Builder found = LongStream.builder();
         int count = 0;
         for (Iterator<Table> all = tables.descendingIterator(); from <= greatestTimestamp && all.hasNext(); ) {
             long[] pairs = all.next().pairs;
             for (int i = 0; i < pairs.length && count < maxPairs; i += 2) {
-                if (pairs[i] != 0 && pairs[i + 1] >= from) {
+                if (pairs[i] != 0 && pairs[i + 1] >= from && !VersionedMapEntry.isFinal(pairs[i + 1])) {
                     found.add(pairs[i]).add(pairs[i + 1]);
                     count++;
                 }

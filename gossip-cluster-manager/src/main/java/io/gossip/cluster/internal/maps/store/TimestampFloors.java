@@ -12,7 +12,8 @@ import java.util.stream.LongStream;
  * timestamp is kept until the wall clock has passed it, and is sent to each peer that connects.
  *
  * <p>Unlike a removal record, a floor rejects nothing, so members need not drop it at the same time. It applies to one key:
- * a floor for all keys would let one wrong clock decide the conflicts of all of them.
+ * a floor for all keys would let one wrong clock decide the conflicts of all of them. A final removal leaves no floor,
+ * because no write is meant to follow it.
  */
 public final class TimestampFloors {
     /** The maximum number of floors in one message, which then has 4 MiB. */
@@ -48,7 +49,9 @@ public final class TimestampFloors {
     }
 
     private void add(long hash, long timestamp) {
-        if (hash != 0 && floors.removedUpTo(hash, timestamp) == RemovalRecords.NONE) {
+        if (hash != 0
+                && !VersionedMapEntry.isFinal(timestamp)
+                && floors.removedUpTo(hash, timestamp) == RemovalRecords.NONE) {
             floors.add(hash, timestamp, VersionedMapEntry.wallMillisOf(timestamp));
         }
     }

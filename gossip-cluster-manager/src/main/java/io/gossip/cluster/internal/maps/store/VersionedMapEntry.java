@@ -38,6 +38,17 @@ public record VersionedMapEntry(
     /** Above every value's checksum, so a removal wins a tie. */
     private static final int REMOVAL_CHECKSUM = -1;
 
+    /** Final removals begin here, which a wall clock reaches after the year 10000. */
+    private static final long FINAL_TIMESTAMP = 1L << 60;
+
+    /** A key that is written after a final removal counts on from there, so its next one lies this many writes ahead. */
+    private static final long FINAL_STEP = 1L << 24;
+
+    /** {@return whether a timestamp is that of a final removal, or of a write that has seen one} */
+    public static boolean isFinal(long timestamp) {
+        return timestamp >= FINAL_TIMESTAMP;
+    }
+
     /** {@return the checksum of a value, or that of a removal for null} */
     public static int checksumOf(byte @Nullable [] value) {
         if (value == null) {
@@ -110,6 +121,29 @@ public record VersionedMapEntry(
     /** {@return the size that counts against the limit} */
     public long bytes() {
         return OVERHEAD_BYTES + key.length() + (value == null ? 0L : value.length);
+    }
+
+    /** {@return this removal with a timestamp that beats every write which has not seen it, and removals of a lower rank} */
+    public VersionedMapEntry asFinal(int rank) {
+        long step = Math.max(FINAL_TIMESTAMP, (timestamp / FINAL_STEP + 1) * FINAL_STEP);
+        return new VersionedMapEntry(key, value, step + rank, checksum, expiresAtMillis, origin, sequence);
+    }
+
+    /**
+     * {@return what replaces the current entry when this one arrives; null if nothing does} The later one wins, but two
+     * {@linkplain SessionValue sessions} are joined. The join supersedes both, and counts as the winner's write.
+     */
+    @Nullable
+    VersionedMapEntry mergedInto(VersionedMapEntry current) {
+        boolean wins = supersedes(current);
+        VersionedMapEntry winner = wins ? this : current;
+        byte[] joined = SessionFormat.join(winner.value, wins ? current.value : value);
+        if (joined == null) {
+            return wins ? this : null;
+        }
+        long expiry = Math.max(expiresAtMillis, current.expiresAtMillis);
+        return new VersionedMapEntry(
+                key, joined, winner.timestamp + 1, checksumOf(joined), expiry, winner.origin, winner.sequence);
     }
 
     VersionedMapEntry expired() {

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.common.internal.serialization;
+
+import io.vertx.core.Future;
+import org.jspecify.annotations.Nullable;
+
+/** Linearizable access to the values of a map in their {@linkplain MapKeyValueSerializer binary form}. Null means absent. */
+public interface BinaryMap {
+    /** {@return the value of a serialized key} */
+    Future<byte @Nullable []> getBytes(String key);
+
+    /** Writes a value if the current one is the expected one, and returns the one that it found. */
+    Future<byte @Nullable []> compareAndExchange(String key, byte @Nullable [] expected, byte[] value, long ttlMillis);
+
+    /** Removes a value, and returns it. */
+    Future<byte @Nullable []> removeBytes(String key);
+}
