@@ -93,7 +93,7 @@ public final class ServiceRegistry {
      * @return the next provider, or empty if there are none
      */
     public Optional<ServiceProvider> next(String type) {
-        return next(new Slot(type, null), providers(type));
+        return next(new Slot(type, null));
     }
 
     /**
@@ -102,7 +102,7 @@ public final class ServiceRegistry {
      * @return the next provider, or empty if there are none
      */
     public Optional<ServiceProvider> next(String type, long shard) {
-        return next(new Slot(type, shard), providers(type, shard));
+        return next(new Slot(type, shard));
     }
 
     /**
@@ -155,10 +155,19 @@ public final class ServiceRegistry {
                 .map(picture -> picture.providers(type));
     }
 
-    private Optional<ServiceProvider> next(Slot slot, List<ServiceProvider> providers) {
+    private List<ServiceProvider> providers(Slot slot) {
+        Long shard = slot.shard();
+        return shard == null ? providers(slot.type()) : providers(slot.type(), shard);
+    }
+
+    private Optional<ServiceProvider> next(Slot slot) {
+        List<ServiceProvider> providers = providers(slot);
         if (providers.isEmpty()) {
-            roundRobinCounters.remove(slot); // keeps the map from growing with services that are gone
             return Optional.empty();
+        }
+        // A member provides one type and one shard, so at least half of that many slots have lost their providers.
+        if (roundRobinCounters.size() > 4 * view.current().members().size()) {
+            roundRobinCounters.keySet().removeIf(known -> providers(known).isEmpty());
         }
         AtomicInteger counter = roundRobinCounters.computeIfAbsent(
                 slot, first -> new AtomicInteger(ThreadLocalRandom.current().nextInt()));

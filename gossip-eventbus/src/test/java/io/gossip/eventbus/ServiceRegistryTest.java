@@ -2,6 +2,7 @@
 package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
 import io.gossip.testkit.Waiting;
 import io.vertx.core.eventbus.ReplyException;
@@ -100,6 +101,19 @@ class ServiceRegistryTest {
         }
         assertThat(picked).containsExactly("a", "b", "c");
         assertThat(ofShardZero).containsExactly("a", "b");
+    }
+
+    @Test
+    void forgetsTheTurnsOfShardsThatAreGone() {
+        cluster.deploy(offering("a", 7_001, "storage", 0));
+        ServiceRegistry registry = registry("a");
+        for (long next = 1; next <= 20; next++) {
+            long shard = next;
+            Waiting.result(registry.register("storage", shard, null));
+            Waiting.until(() -> registry.next("storage", shard).isPresent(), () -> shard);
+        }
+
+        assertThat(registry).extracting("roundRobinCounters", MAP).hasSizeLessThanOrEqualTo(5);
     }
 
     @Test

@@ -41,7 +41,7 @@ final class CacheBypassingHostResolver {
     /** Shared by all nodes of the JVM, as its cache is. */
     private static final AtomicInteger SPELLINGS = new AtomicInteger();
 
-    /** When each configured name was last asked for in its own spelling, after its cache entry had expired. */
+    /** When each name in the JVM's cache was asked for in its own spelling. A seed source may supply ever new names. */
     private final Map<String, Long> lastLookupNanos = new ConcurrentHashMap<>();
 
     private final @Nullable String hostsFile;
@@ -58,6 +58,7 @@ final class CacheBypassingHostResolver {
         if (last != null && nowNanos - last < CACHE_NANOS) {
             found = resolveUncached(host);
         } else {
+            lastLookupNanos.values().removeIf(nanos -> nowNanos - nanos >= CACHE_NANOS);
             lastLookupNanos.put(host, nowNanos);
         }
         return (found.isEmpty() ? Arrays.asList(InetAddress.getAllByName(host)) : found)

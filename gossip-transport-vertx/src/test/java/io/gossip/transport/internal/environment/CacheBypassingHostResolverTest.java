@@ -3,6 +3,7 @@ package io.gossip.transport.internal.environment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
 import java.io.IOException;
 import java.net.UnknownHostException;
@@ -19,6 +20,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CacheBypassingHostResolverTest {
+    @Test
+    void forgetsANameWhoseCacheEntryHasExpired() throws UnknownHostException {
+        CacheBypassingHostResolver resolver = new CacheBypassingHostResolver(null);
+        resolver.resolve("127.0.0.1", 0);
+        resolver.resolve("127.0.0.2", TimeUnit.SECONDS.toNanos(30));
+        resolver.resolve("127.0.0.3", TimeUnit.SECONDS.toNanos(60));
+
+        assertThat(resolver).extracting("lastLookupNanos", MAP).containsOnlyKeys("127.0.0.2", "127.0.0.3");
+    }
+
     @Test
     void consecutiveSpellingsDifferOnlyInCase() {
         String name = "0-gossip.default.svc";
