@@ -42,6 +42,7 @@ final class MemberSettings {
                 case SMALL_LIMITS ->
                     options.setMaxMapBytes(smallLimit(member)).setMaxConsistentBytes(smallLimit(member));
                 case DISKS -> member == 0 ? options : options.setConsistentDataDir("/data");
+                case OLD -> options.setMaxMembers(Past.MAX_MEMBERS);
                 case AVAILABLE_RECOVERY -> options.setQuorumRecovery(QuorumRecovery.AVAILABLE);
             };
         }

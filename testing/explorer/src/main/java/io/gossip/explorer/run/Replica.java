@@ -6,6 +6,7 @@ import io.gossip.cluster.internal.lifecycle.ClusterManagerRuntime;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
+import io.gossip.cluster.internal.maps.store.VersionVector;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
@@ -46,6 +47,11 @@ final class Replica {
     GossipNode node() {
         attach();
         return node;
+    }
+
+    /** {@return the writers that a started member knows} */
+    VersionVector writers() {
+        return Objects.requireNonNull(store).seen();
     }
 
     /** {@return whether this member takes another for live} */

@@ -75,6 +75,9 @@ public final class Runner {
 
     private Outcome run() {
         Injector injector = new Injector(simulation, scenario, cluster, clients, prober, history);
+        if (scenario.has(Trait.OLD)) {
+            new Past(simulation, scenario, cluster).create();
+        }
         clients.start();
         scenario.steps().forEach(injector::perform);
         simulation.timeline().note("the steps are over");

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Generates a scenario from a random seed: an {@linkplain Trait#ORDINARY ordinary} one from an even seed, and a harsh one from an odd seed.
- * If the last digit is 6 or 9, the members have {@linkplain Trait#DISKS disks}.
+ * If the last digit is 6 or 9, the members have {@linkplain Trait#DISKS disks}. The last ten of every 40 seeds are {@linkplain Trait#OLD old}.
  *
  * <p>Each seed switches on its own subset of the faults and settings ("swarm testing", Groce et al., 2012). With all faults on, the cluster
  * would rarely be healthy enough for a guarantee to apply. What costs much CPU time, such as a large cluster, is rare.
@@ -54,6 +54,9 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
                 List.of());
         if (hasDisks()) {
             scenario = scenario.with(Trait.DISKS);
+        }
+        if (Math.floorMod(scenario.randomSeed(), 40) >= 30) {
+            scenario = scenario.with(Trait.OLD);
         }
         if (!oneIn(3)) {
             sometimes(20, Trait.SECRET);

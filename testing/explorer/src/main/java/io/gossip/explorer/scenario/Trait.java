@@ -31,6 +31,8 @@ public enum Trait {
     SMALL_LIMITS,
     /** Members have a {@code consistent-data-dir}, which follows them to new hosts. */
     DISKS,
+    /** The initial members run before the first step, with large indexes, terms and versions, and full tables of former members and writers. */
+    OLD,
     /** {@code quorum-recovery=available}, which may lose data. */
     AVAILABLE_RECOVERY
 }

@@ -62,6 +62,17 @@ class ScenarioTest {
     }
 
     @Test
+    void aQuarterOfEachKindOfScenarioIsOld() {
+        assertThat(RANDOM.subList(0, 400).stream()
+                        .collect(Collectors.groupingBy(
+                                scenario -> List.of(scenario.has(Trait.ORDINARY), scenario.has(Trait.DISKS)),
+                                Collectors.averagingInt(scenario -> scenario.has(Trait.OLD) ? 1 : 0)))
+                        .values())
+                .hasSize(4)
+                .containsOnly(0.25);
+    }
+
+    @Test
     void anOrdinaryScenarioNeedsThreeMembersASeedNameAndShortFaults() {
         for (Scenario harsh : List.of(
                 Scenario.of(1, 2, Seeds.NAME),
