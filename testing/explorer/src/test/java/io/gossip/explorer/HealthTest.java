@@ -7,12 +7,15 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.ClusterHealthCheck;
+import io.gossip.cluster.internal.maps.MapReplicationRuntime;
+import io.gossip.cluster.internal.maps.store.VersionVector;
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.internal.status.ReloadHealth;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.core.engine.ReservedKeys;
+import io.gossip.explorer.run.Fields;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -420,6 +423,26 @@ class HealthTest {
 
             int size = cluster.simulation.await(behind.call(vertx -> map(vertx).compose(AsyncMap::size)));
             assertThat(size).isEqualTo(Cluster.MISSED_WRITES + 2);
+        });
+    }
+
+    @Test
+    void aMemberThatAloneHasMissedWritesIsDownEvenIfTheirWriterHasDisplacedAFormerOne() {
+        run(1, cluster -> {
+            for (Member member : cluster.start(2).members) {
+                VersionVector seen = ((MapReplicationRuntime) Fields.get(member.manager(), "runtime", "maps"))
+                        .store()
+                        .seen();
+                for (int former = 1; former <= VersionVector.MAX_ORIGINS; former++) {
+                    seen.advance(former, former);
+                }
+            }
+            cluster.heal(List.of(cluster.member(1)));
+
+            assertThat(cluster.awaitProblem(cluster.member(0), Kind.MISSING_DATA)
+                            .isOk())
+                    .isFalse();
+            assertThat(problems(cluster.ready(cluster.member(1)))).doesNotContain(Kind.MISSING_DATA, Kind.CATCHING_UP);
         });
     }
 

@@ -30,10 +30,11 @@ public final class VersionVector {
         return includes(sequences, other);
     }
 
-    /** {@return whether the first vector has seen everything that the second has} */
+    /** {@return whether the first vector has seen everything that the second has} What it has had to forget counts as seen. */
     public static boolean includes(Map<Long, Long> sequences, Map<Long, Long> other) {
+        long forgotten = sequences.size() < MAX_ORIGINS ? Long.MIN_VALUE : Collections.min(sequences.values());
         return other.entrySet().stream()
-                .allMatch(seen -> seen.getValue() <= sequences.getOrDefault(seen.getKey(), Long.MIN_VALUE));
+                .allMatch(seen -> seen.getValue() <= sequences.getOrDefault(seen.getKey(), forgotten));
     }
 
     /** Records that all writes of an origin up to a sequence have been seen. */
