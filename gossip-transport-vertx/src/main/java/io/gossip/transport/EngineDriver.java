@@ -20,7 +20,6 @@ import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.internal.discovery.PeriodicSeedRefresher;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.event.ApplicationListenerDispatcher;
-import io.gossip.transport.internal.event.LeaveAcknowledgementTracker;
 import io.gossip.transport.internal.event.NodeActivityLogger;
 import io.gossip.transport.internal.liveness.TcpConnectionCrashDetector;
 import io.gossip.transport.internal.logging.RateLimitedLog;
@@ -47,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -94,7 +94,6 @@ final class EngineDriver {
     private final Promise<Void> ended = Promise.promise();
     private volatile GossipNodeOptions options; // the object is never modified once assigned
     private Phase phase = Phase.RUNNING;
-    private final LeaveAcknowledgementTracker leaveAcks;
     private Future<Void> lastSent = DONE;
     private final CancellableTimerGroup timers;
     private final Map<Long, Promise<Set<NodeIdentity>>> pendingAcks = new HashMap<>();
@@ -127,7 +126,6 @@ final class EngineDriver {
         this.rounds = new GossipRoundScheduler(
                 context, environment::nanoTime, jitter, this::round, options.getGossipIntervalMillis());
         this.members = members;
-        this.leaveAcks = new LeaveAcknowledgementTracker(members);
         this.timers = new CancellableTimerGroup(context);
         this.persistence = persistence;
         this.liveness = livenessPort == null
@@ -225,9 +223,6 @@ final class EngineDriver {
     // ---- inputs
 
     private void received(Datagram datagram) {
-        if (phase == Phase.LEAVING) {
-            leaveAcks.received(datagram.bytes(), datagram.source());
-        }
         handle(new Input.Received(datagram.bytes(), datagram.source()));
         if (liveness != null) {
             liveness.datagramReceived(datagram.source());
@@ -431,8 +426,8 @@ final class EngineDriver {
         }
         if (phase == Phase.LEAVING) {
             lastSent = both(lastSent, sent);
-            if (leaveAcks.isComplete()) {
-                lastSent.onComplete(ignored -> stop());
+            if (engine.hasLeft()) {
+                lastSent.onComplete(ignored -> endLeave());
             }
         }
         return sent;
@@ -455,9 +450,6 @@ final class EngineDriver {
     }
 
     private Future<Void> send(Effect.Send send) {
-        if (phase == Phase.LEAVING) {
-            leaveAcks.sent(send);
-        }
         Future<Void> sent = socket.send(send.datagram(), send.target(), send.purpose());
         return sent.succeeded()
                 ? sent
@@ -529,17 +521,36 @@ final class EngineDriver {
         return phase == Phase.RUNNING;
     }
 
-    /** Announces a graceful leave, and stops when the notified members have responded or the timeout expires. */
+    /** Announces a graceful leave, and stops when the notified members have confirmed it or the timeout expires. */
     Future<Void> close() {
         if (phase == Phase.RUNNING) {
             phase = Phase.LEAVING;
             health.close();
             rounds.stop();
             seeds.stop();
-            timers.set(LEAVE_TIMEOUT_MILLIS, this::stop);
-            handle(new Input.LeaveRequested());
+            timers.set(LEAVE_TIMEOUT_MILLIS, this::endLeave);
+            step(engine::leave);
         }
         return ended();
+    }
+
+    private void endLeave() {
+        Map<NodeIdentity, Long> unconfirmed = engine.unconfirmedLeave();
+        if (phase == Phase.LEAVING && !unconfirmed.isEmpty()) {
+            long version = engine.readClosed(access -> access.node(access.self()), environment.nanoTime())
+                    .orElseThrow()
+                    .maxVersion();
+            StringJoiner names = new StringJoiner(", ");
+            unconfirmed.forEach((member, shown) -> names.add(ErrorTextSanitizer.oneLine(member.toString())
+                    + (shown == 0 ? " confirmed nothing" : " confirmed version " + shown)));
+            logger.log(
+                    Level.WARNING,
+                    "This member stops although others have not confirmed its leave at version " + version + ": "
+                            + names
+                            + ". Unless another member relays it, they miss the last writes, and list this member as dead."
+                            + " Check those members and the network, or call awaitKnown after large writes");
+        }
+        stop();
     }
 
     /** Stops without a graceful leave. */

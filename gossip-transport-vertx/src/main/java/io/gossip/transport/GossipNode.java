@@ -522,7 +522,8 @@ public final class GossipNode {
 
     /**
      * Leaves the cluster gracefully and stops. After the announcement, the node keeps responding until its peers have
-     * acknowledged it, for at most 2 s. The node of a cluster manager first hands over its map entries. Idempotent.
+     * confirmed it and all earlier writes. After 2 s, it stops with a warning that names what is unconfirmed.
+     * The node of a cluster manager first hands over its map entries. Idempotent.
      *
      * @return completes when the address is free and the store has been flushed and closed. If the store does not
      *     respond within 5 s, the possible loss is logged, the future completes, and the store stays open until it

@@ -3,6 +3,7 @@ package io.gossip.core.engine;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.dissemination.Leave;
 import io.gossip.core.internal.dissemination.ResolvedCompactDigest;
 import io.gossip.core.internal.dissemination.WriteReceiptTracker;
 import io.gossip.core.internal.effects.EffectBuffer;
@@ -28,6 +29,7 @@ final class DigestMembershipUpdater {
     private final EngineCounters counters;
     private final EffectBuffer effects;
     private final WriteReceiptTracker receipts;
+    private final Leave leave;
     private boolean cameFromLiveMember;
 
     /**
@@ -70,13 +72,15 @@ final class DigestMembershipUpdater {
             LocalStateWriter localState,
             EngineCounters counters,
             EffectBuffer effects,
-            WriteReceiptTracker receipts) {
+            WriteReceiptTracker receipts,
+            Leave leave) {
         this.members = members;
         this.admission = admission;
         this.localState = localState;
         this.counters = counters;
         this.effects = effects;
         this.receipts = receipts;
+        this.leave = leave;
     }
 
     /** Processes a digest. {@code resolved} holds the content of its V2 buckets, and is null for V0 and V1. */
@@ -168,11 +172,14 @@ final class DigestMembershipUpdater {
                 processHeartbeat(slot, digest.heartbeat(i), context);
             } else if (!identity.equals(self)) {
                 admit(identity, digest.heartbeat(i), context);
-            } else if (context.level() == SourceAddressTrustTracker.Level.TRUSTED && !selfSeen) {
+            } else if (!selfSeen) {
                 selfSeen = true;
-                receipts.digestShows(context.address(), digest.maxVersion(i), context::lists);
-                localState.reconcileWithPeer(
-                        digest.heartbeat(i), digest.lastGcVersion(i), digest.maxVersion(i), context.nowNanos());
+                leave.shown(context.address(), digest.maxVersion(i), false);
+                if (context.level() == SourceAddressTrustTracker.Level.TRUSTED) {
+                    receipts.digestShows(context.address(), digest.maxVersion(i), context::lists);
+                    localState.reconcileWithPeer(
+                            digest.heartbeat(i), digest.lastGcVersion(i), digest.maxVersion(i), context.nowNanos());
+                }
             }
         }
     }

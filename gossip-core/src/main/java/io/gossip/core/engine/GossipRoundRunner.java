@@ -244,21 +244,19 @@ final class GossipRoundRunner {
         liveNodes.begin();
     }
 
-    void announceLeave(long nowNanos) {
-        PeerSelection targets =
-                selector.select(peers(), Math.max(members.config().fanout(), LEAVE_FANOUT), random);
-        syns.clear();
-        for (GossipAddress target : targets.live()) {
-            ProtocolVersion version = versions.towards(target);
-            if (peers().live().isEmpty() && !guard.mayIntroduce(target, nowNanos)) {
-                probe(version, target, Effect.Purpose.FAREWELL, nowNanos);
-                continue;
-            }
-            send(
-                    version == ProtocolVersion.V2 ? outgoing.synAboutSelf() : syn(version, target),
-                    target,
-                    Effect.Purpose.FAREWELL,
-                    nowNanos);
+    List<GossipAddress> leaveTargets() {
+        return List.copyOf(selector.select(peers(), Math.max(members.config().fanout(), LEAVE_FANOUT), random)
+                .live());
+    }
+
+    /** Asks a peer for its version of this node. The ACK then brings what it lacks. */
+    void announceLeave(GossipAddress target, long nowNanos) {
+        ProtocolVersion version = versions.towards(target);
+        if (peers().live().isEmpty() && !guard.mayIntroduce(target, nowNanos)) {
+            probe(version, target, Effect.Purpose.FAREWELL, nowNanos);
+        } else {
+            byte[] syn = version == ProtocolVersion.V2 ? outgoing.synAboutSelf() : outgoing.syn(version, target);
+            send(syn, target, Effect.Purpose.FAREWELL, nowNanos);
         }
     }
 

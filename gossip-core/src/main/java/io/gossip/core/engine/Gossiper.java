@@ -6,6 +6,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.dissemination.CatchUpDriver;
 import io.gossip.core.internal.dissemination.ControlKeyReadAheadRequester;
 import io.gossip.core.internal.dissemination.EagerUpdatePusher;
+import io.gossip.core.internal.dissemination.Leave;
 import io.gossip.core.internal.dissemination.OutgoingMessageEncoder;
 import io.gossip.core.internal.dissemination.ProtocolVersionNegotiator;
 import io.gossip.core.internal.dissemination.StateSizeLimiter;
@@ -73,6 +74,7 @@ public final class Gossiper {
     private final ForeignClusterGuard guard;
     private final GossipHandshakeHandler exchange;
     private final GossipRoundRunner rounds;
+    private final Leave leave;
     private final EngineStatsSnapshotFactory statsFactory;
     private long identitiesVersion = -1;
     private long identitiesAtNanos;
@@ -121,17 +123,6 @@ public final class Gossiper {
                 new ControlKeyReadAheadRequester(members, limiter, outgoing, versions, solicited, effects, random);
         this.catchUp = new CatchUpDriver(members, outgoing, effects, solicited);
         this.guard = new ForeignClusterGuard(members);
-        this.exchange = new GossipHandshakeHandler(
-                members,
-                new DigestMembershipUpdater(members, admission, localState, counters, effects, receipts),
-                new ReceivedDeltaApplier(members, effects, counters, limiter, readAhead, push, receipts),
-                outgoing,
-                effects,
-                counters,
-                solicited,
-                guard,
-                versions,
-                catchUp);
         this.rounds = new GossipRoundRunner(
                 members,
                 localState,
@@ -146,6 +137,18 @@ public final class Gossiper {
                 versions,
                 catchUp,
                 random);
+        this.leave = new Leave(members, outgoing, versions, effects, rounds::leaveTargets, rounds::announceLeave);
+        this.exchange = new GossipHandshakeHandler(
+                members,
+                new DigestMembershipUpdater(members, admission, localState, counters, effects, receipts, leave),
+                new ReceivedDeltaApplier(members, effects, counters, limiter, readAhead, push, receipts, leave),
+                outgoing,
+                effects,
+                counters,
+                solicited,
+                guard,
+                versions,
+                catchUp);
         this.statsFactory = new EngineStatsSnapshotFactory(members, admission, liveness, counters);
         this.signature = new LocalStateSigner(members, effects, identityKey, localState::written);
         initialKeyValues.forEach((key, value) -> localState.restore(key, value, false, nowNanos));
@@ -203,13 +206,44 @@ public final class Gossiper {
         } else if (input instanceof Input.Reconfigured changed) {
             reconfigure(changed.config(), nowNanos);
         } else if (input instanceof Input.LeaveRequested) {
-            localState.announce(ReservedKeys.STATE, ReservedKeys.LEAVING, nowNanos);
-            signature.renew(nowNanos);
-            rounds.announceLeave(nowNanos);
+            writeLeave(nowNanos);
+            rounds.leaveTargets().forEach(target -> rounds.announceLeave(target, nowNanos));
         } else {
             throw new AssertionError("unhandled input: " + input + "; please report this bug");
         }
         return stepEnds(nowNanos);
+    }
+
+    /**
+     * Announces a graceful leave. Unlike after {@link Input.LeaveRequested}, the engine keeps sending its state until some
+     * members have confirmed all of it. The driver passes in datagrams and wake-ups until {@link #hasLeft}, or its own time limit.
+     *
+     * @param nowNanos the monotonic time in nanoseconds, not earlier than in the previous call
+     * @return the effects that the driver must perform, in order
+     */
+    public List<Effect> leave(long nowNanos) {
+        effects.begin(nowNanos);
+        writeLeave(nowNanos);
+        leave.begin(nowNanos);
+        return stepEnds(nowNanos);
+    }
+
+    private void writeLeave(long nowNanos) {
+        localState.announce(ReservedKeys.STATE, ReservedKeys.LEAVING, nowNanos);
+        signature.renew(nowNanos);
+    }
+
+    /** {@return whether each member that was asked to confirm the {@link #leave} has done so, or is no longer live} */
+    public boolean hasLeft() {
+        return leave.isOver();
+    }
+
+    /**
+     * {@return the members that have not confirmed the {@link #leave}, and are not known to have ended} Each has the unsigned
+     * version of the local state that it has confirmed, or 0 for none.
+     */
+    public Map<NodeIdentity, Long> unconfirmedLeave() {
+        return leave.unconfirmed();
     }
 
     /**
@@ -328,6 +362,7 @@ public final class Gossiper {
         signature.renew(nowNanos);
         push.stepEnds(nowNanos);
         receipts.stepEnds(nowNanos);
+        leave.stepEnds(nowNanos);
         return effects.drain();
     }
 

@@ -6,6 +6,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.internal.dissemination.ControlKeyReadAheadRequester;
 import io.gossip.core.internal.dissemination.EagerUpdatePusher;
+import io.gossip.core.internal.dissemination.Leave;
 import io.gossip.core.internal.dissemination.StateSizeLimiter;
 import io.gossip.core.internal.dissemination.WriteReceiptTracker;
 import io.gossip.core.internal.effects.EffectBuffer;
@@ -31,6 +32,7 @@ final class ReceivedDeltaApplier {
     private final ControlKeyReadAheadRequester readAhead;
     private final EagerUpdatePusher push;
     private final WriteReceiptTracker receipts;
+    private final Leave leave;
 
     ReceivedDeltaApplier(
             MemberLifecycleRegistry members,
@@ -39,7 +41,8 @@ final class ReceivedDeltaApplier {
             StateSizeLimiter bounds,
             ControlKeyReadAheadRequester readAhead,
             EagerUpdatePusher push,
-            WriteReceiptTracker receipts) {
+            WriteReceiptTracker receipts,
+            Leave leave) {
         this.members = members;
         this.effects = effects;
         this.counters = counters;
@@ -47,6 +50,7 @@ final class ReceivedDeltaApplier {
         this.readAhead = readAhead;
         this.push = push;
         this.receipts = receipts;
+        this.leave = leave;
     }
 
     void process(Delta delta, GossipAddress source, long nowNanos) {
@@ -57,6 +61,9 @@ final class ReceivedDeltaApplier {
         TrackedMember sender = null;
         for (NodeDelta nodeDelta : delta.nodeDeltas()) {
             TrackedMember member = members.find(nodeDelta.identity());
+            if (isReceipt(nodeDelta)) {
+                leave.shown(source, nodeDelta.maxVersion(), true);
+            }
             // A receipt counts wherever a digest does, because it corrects the digest of a read-ahead request.
             if (isReceipt(nodeDelta) && level == SourceAddressTrustTracker.Level.TRUSTED) {
                 isReceipt = push.isOn() && members.trust.isLiveMember(source);

@@ -94,7 +94,7 @@ public final class DeltaContentPolicy implements DeltaPolicy {
                 || member.identity().gossipAddress().equals(target)) {
             return Standing.EXCLUDED;
         }
-        // A leaving node closes after one ACK to each peer, in which nothing may displace its leave.
+        // A leaving node has little time, so nothing may displace its own state.
         return isLeaving || (member.wasEverLive() && !member.isLive()) ? Standing.LAST : Standing.NORMAL;
     }
 

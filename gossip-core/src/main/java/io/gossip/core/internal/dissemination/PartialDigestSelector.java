@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * stay as even as the failure detector needs. Listing the latest heartbeats in SYNs too would spread them faster on
  * average, but would lengthen the longest inter-arrival times and cause more false positives.
  *
- * <p>A response first lists a live initiator, whose ACK carries nothing about unlisted members. Next come the members
+ * <p>A response first lists a live or leaving initiator, whose ACK carries nothing about unlisted members. Next come the members
  * that the SYN listed without a new heartbeat, and then the others, most recently heard first. In both messages, dead
  * members come last, the most recently dead first. Some places are filled at random, so that information about dead
  * members spreads too.
@@ -78,7 +78,7 @@ final class PartialDigestSelector {
             }
             long tieBreaker = Fingerprints.mix(salt + at); // one random number serves all positions
             boolean drawn = (tieBreaker >>> 48) < drawnBelow;
-            boolean asks = initiator != null && members.sender.isLiveSender(member, initiator);
+            boolean asks = initiator != null && members.sender.mayBeSender(member, initiator);
             long rank = drawn || asks ? FIRST << CLASS_SHIFT : classAndAge(member, initiator != null, nowNanos);
             ranks[size++] = rank | (tieBreaker & ((1 << RANDOM_BITS) - 1)) << POSITION_BITS | at;
         }

@@ -34,9 +34,9 @@ public final class DigestSenderIdentifier {
         return index.isAt(slot, source);
     }
 
-    /** Returns whether a member is the live one at the source address. */
-    public boolean isLiveSender(TrackedMember member, GossipAddress source) {
-        return member.isLive() && isAt(member.slot(), source);
+    /** Returns whether a member is at the source address, and is live or may await the confirmation of its leave. */
+    public boolean mayBeSender(TrackedMember member, GossipAddress source) {
+        return (member.isLive() || (member.isLeaving() && !member.isRetired())) && isAt(member.slot(), source);
     }
 
     /** Returns the unverified members at the source address, any of which may be the sender. Do not keep the list. */
