@@ -39,6 +39,7 @@ public final class Machine {
     private int suspensions;
     private long suspendedAtNanos;
     private long monotonicOffsetNanos;
+    private long keepAliveNanos = TimeUnit.HOURS.toNanos(2);
     private long wallOffsetMillis = EPOCH_MILLIS;
 
     Machine(Fabric fabric, InetAddress address) {
@@ -66,6 +67,14 @@ public final class Machine {
 
     public long currentTimeMillis() {
         return wallOffsetMillis + TimeUnit.NANOSECONDS.toMillis(scheduler.nowNanos());
+    }
+
+    long keepAliveNanos() {
+        return keepAliveNanos;
+    }
+
+    public void setKeepAliveNanos(long nanos) {
+        keepAliveNanos = nanos;
     }
 
     public void stepWallClock(long millis) {

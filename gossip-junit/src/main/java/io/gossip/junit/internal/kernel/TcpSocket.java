@@ -29,6 +29,7 @@ public final class TcpSocket {
     private record Connection(TcpSocket peer, Link link, TcpSender sender, Flow flow) {}
 
     private final Machine machine;
+    private final KeepAlive keepAlive;
     private final int powerFailures;
     private final InetSocketAddress local;
     private final InetSocketAddress remote;
@@ -53,6 +54,7 @@ public final class TcpSocket {
     private TcpSocket(
             Machine machine, InetSocketAddress local, InetSocketAddress remote, @Nullable TcpListener listener) {
         this.machine = machine;
+        this.keepAlive = new KeepAlive(machine);
         this.powerFailures = machine.powerFailures();
         this.local = local;
         this.remote = remote;
@@ -162,10 +164,20 @@ public final class TcpSocket {
                 if (peer.isGone()) {
                     peer.reset(this);
                 } else {
+                    peer.keepAlive.heard();
                     arrival.run();
                 }
             });
         }
+    }
+
+    /** Enables {@code SO_KEEPALIVE}. The socket must be connected. */
+    public void keepAlive() {
+        keepAlive.start(this);
+    }
+
+    void probe() {
+        send(0, () -> connection().peer().send(0, () -> {}));
     }
 
     private boolean reaches(TcpSocket peer, int bytes) {
@@ -268,6 +280,7 @@ public final class TcpSocket {
 
     /** Closes the socket as a process or its exit does: with a FIN after the written data, or with a reset if input is unread. */
     public void close() {
+        keepAlive.stop();
         if (isClosed || isGone()) {
             return;
         }
@@ -294,7 +307,7 @@ public final class TcpSocket {
         connection().peer().fail(new SocketException("Connection reset"));
     }
 
-    private void fail(IOException cause) {
+    void fail(IOException cause) {
         if (!isGone()) {
             failure = cause;
             end();
@@ -303,6 +316,7 @@ public final class TcpSocket {
     }
 
     private void end() {
+        keepAlive.stop();
         hasEnded = true;
         if (connection != null) {
             connection.sender().stop();

@@ -54,6 +54,12 @@ public final class Host {
         return this;
     }
 
+    /** Sets {@code net.ipv4.tcp_keepalive_time} for later connections, and the interval of the probes in proportion. The default is two hours. */
+    public Host setKeepAliveTime(Duration time) {
+        machine.setKeepAliveNanos(time.toNanos());
+        return this;
+    }
+
     Map<String, String> variables() {
         return new TreeMap<>(variables);
     }

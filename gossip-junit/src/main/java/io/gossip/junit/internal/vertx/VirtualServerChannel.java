@@ -38,7 +38,9 @@ final class VirtualServerChannel extends VirtualChannel implements ServerChannel
     void readInput() {
         TcpListener port = Objects.requireNonNull(listener);
         for (int reads = 0; keepsReading(reads) && port.isAcceptable(); reads++) {
-            pipeline().fireChannelRead(new VirtualTcpChannel(process(), this, port.accept()));
+            VirtualTcpChannel accepted = new VirtualTcpChannel(process(), this, port.accept());
+            pipeline().fireChannelRead(accepted);
+            accepted.applyOptions();
         }
         pipeline().fireChannelReadComplete();
     }

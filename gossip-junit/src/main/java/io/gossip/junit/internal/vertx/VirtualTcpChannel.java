@@ -42,6 +42,13 @@ final class VirtualTcpChannel extends VirtualChannel {
         opened.onChange(this::markReady);
     }
 
+    /** Must be called once the channel is connected and has its options. */
+    void applyOptions() {
+        if (config.keepsAlive()) {
+            socket().keepAlive();
+        }
+    }
+
     private TcpSocket socket() {
         return Objects.requireNonNull(socket, "The channel is not connected");
     }
@@ -85,6 +92,7 @@ final class VirtualTcpChannel extends VirtualChannel {
             ended.promise().tryFailure(failure);
             closeNow();
         } else {
+            applyOptions();
             boolean isWanted = ended.promise().trySuccess();
             pipeline().fireChannelActive();
             if (!isWanted) {

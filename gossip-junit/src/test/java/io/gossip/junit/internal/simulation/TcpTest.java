@@ -117,6 +117,27 @@ class TcpTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyKeepAliveRevealsAVanishedPeerOfAnIdleConnection(boolean keepsAlive) {
+        withPair(pair -> {
+            pair.client.host().setKeepAliveTime(ofSeconds(10));
+            pair.simulation.await(pair.client.call(vertx -> vertx.createNetClient(
+                            new NetClientOptions().setTcpKeepAlive(keepsAlive))
+                    .connect(PORT, pair.server.host().address())
+                    .map(socket -> socket.exceptionHandler(failure -> {})
+                            .closeHandler(closed -> pair.clientEvents.add("closed")))));
+            pair.server.pause();
+            pair.simulation.sleep(ofSeconds(35));
+            assertThat(pair.clientEvents).isEmpty();
+
+            pair.server.host().powerOff();
+            pair.simulation.sleep(ofSeconds(12));
+
+            assertThat(pair.clientEvents).hasSize(keepsAlive ? 1 : 0);
+        });
+    }
+
     @Test
     void aHandshakeTakesOneRoundTrip() {
         withPair(pair -> {
