@@ -73,6 +73,9 @@ public interface ClusterView {
      * {@linkplain #onReset reset}, it receives one event for each key that differs. The removal of a member produces no
      * key events; use {@link #onMembers} to detect it.
      *
+     * <p>After a long partition, the node may fetch a member's keys anew, and {@link #current()} lacks some of them meanwhile. The
+     * handler receives only those that have changed, and the deleted ones as expired once the transfer has ended.
+     *
      * @param prefix the key prefix, which may be empty. Reserved keys match only if it begins with {@code gossip:}
      * @param handler runs on the view's context, and receives each key without the prefix
      * @return a registration that removes the handler when it is closed

@@ -378,6 +378,7 @@ public class GossipVerticle extends VerticleBase {
         member.setSecurity(node.connectionSecurity());
         member.setNode(node);
         member.setService(service);
+        member.snapshots().setRefillCheck(NodeInternals.of(node)::isRefilling);
         // Publishing runs the application's interceptors, which must stay off the event loop of a cluster manager's
         // node.
         Executor publishing = NodeInternals.of(node).callbacks().executor();
@@ -410,7 +411,8 @@ public class GossipVerticle extends VerticleBase {
                                             options.getRequiredKeys(),
                                             identity -> now));
                         },
-                        publisher::publish))
+                        publisher::publish,
+                        member.snapshots()::checkRefills))
                 .compose(observing -> {
                     if (!ownsNode) {
                         cleanup.push(observing::cancel);
@@ -432,8 +434,12 @@ public class GossipVerticle extends VerticleBase {
 
     /** Observes within the node's protocol step, because the service expects the snapshot to match the node's state. */
     private static Future<Subscription> observeOnNode(
-            GossipNode node, Handler<ClusterSnapshot> first, Handler<List<ClusterEvent>> changes) {
-        return node.withState(access -> node.observe(first, changes)).compose(observing -> observing);
+            GossipNode node, Handler<ClusterSnapshot> first, Handler<List<ClusterEvent>> changes, Runnable afterRound) {
+        return node.withState(access -> node.observe(first, changes).<Subscription>map(events -> {
+                    Subscription rounds = node.observeRounds(duration -> afterRound.run());
+                    return () -> events.cancel().eventually(rounds::cancel);
+                }))
+                .compose(observing -> observing);
     }
 
     /** Returns the consumers of each publication. The snapshot is updated first, because subscribers may read it. */

@@ -96,6 +96,28 @@ class ClusterViewHandlersTest {
     }
 
     @Test
+    void reportsNoDeletionIfItSkipsIntoTheTransferOfARejoinedMember() {
+        ClusterView view = node.follow();
+        node.publish(Samples.joined(1, B));
+        node.publish(Samples.keys(2, B, Samples.set("x", "1", 1), Samples.set("y", "2", 2)));
+        node.assertCatchesUp(view);
+        List<KeyEvent> reported = Collections.synchronizedList(new ArrayList<>());
+        view.onKeys("", reported::add);
+
+        node.miss(Samples.removed(3, B));
+        node.miss(Samples.joined(4, B));
+        node.publish(Samples.keys(5, B, Samples.set("x", "1", 1)));
+        node.assertCatchesUp(view);
+        List<KeyEvent> reportedLate = Collections.synchronizedList(new ArrayList<>());
+        view.onKeys("", reportedLate::add);
+        node.publish(Samples.keys(6, B, Samples.set("y", "2", 2), Samples.set("z", "3", 3)));
+        node.assertCatchesUp(view);
+
+        assertThat(reported).extracting(KeyEvent::key).containsExactly("z");
+        assertThat(reportedLate).extracting(KeyEvent::key).containsExactly("y", "z");
+    }
+
+    @Test
     @Timeout(120)
     void handlersConvergeDespiteMissedPublications() throws Exception {
         long randomSeed = RandomSeed.get();

@@ -623,6 +623,10 @@ final class EngineDriver {
         return options.getDeadNodeGraceMillis() / options.getGossipIntervalMillis();
     }
 
+    boolean isRefilling(NodeIdentity member) {
+        return engine.isRefilling(member);
+    }
+
     MemberTable members() {
         return members;
     }

@@ -590,6 +590,11 @@ public final class GossipNode {
         }
 
         @Override
+        public boolean isRefilling(NodeIdentity member) {
+            return driver.isRefilling(member);
+        }
+
+        @Override
         public MemberTable members() {
             return driver.members();
         }

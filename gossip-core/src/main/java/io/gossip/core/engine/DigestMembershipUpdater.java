@@ -30,6 +30,7 @@ final class DigestMembershipUpdater {
     private final EffectBuffer effects;
     private final WriteReceiptTracker receipts;
     private final Leave leave;
+    private final Refills refills;
     private boolean cameFromLiveMember;
 
     /**
@@ -73,7 +74,8 @@ final class DigestMembershipUpdater {
             EngineCounters counters,
             EffectBuffer effects,
             WriteReceiptTracker receipts,
-            Leave leave) {
+            Leave leave,
+            Refills refills) {
         this.members = members;
         this.admission = admission;
         this.localState = localState;
@@ -81,6 +83,7 @@ final class DigestMembershipUpdater {
         this.effects = effects;
         this.receipts = receipts;
         this.leave = leave;
+        this.refills = refills;
     }
 
     /** Processes a digest. {@code resolved} holds the content of its V2 buckets, and is null for V0 and V1. */
@@ -91,6 +94,7 @@ final class DigestMembershipUpdater {
         SourceAddressTrustTracker.Level level = members.trust.of(source);
         if (level == SourceAddressTrustTracker.Level.TRUSTED) {
             members.hearing().heard(nowNanos);
+            refills.read(digest, resolved);
         }
         var context = new Context(
                 source,

@@ -72,6 +72,7 @@ public final class Gossiper {
     private final WriteReceiptTracker receipts;
     private final ControlKeyReadAheadRequester readAhead;
     private final ForeignClusterGuard guard;
+    private final Refills refills;
     private final GossipHandshakeHandler exchange;
     private final GossipRoundRunner rounds;
     private final Leave leave;
@@ -123,6 +124,7 @@ public final class Gossiper {
                 new ControlKeyReadAheadRequester(members, limiter, outgoing, versions, solicited, effects, random);
         this.catchUp = new CatchUpDriver(members, outgoing, effects, solicited);
         this.guard = new ForeignClusterGuard(members);
+        this.refills = new Refills(members);
         this.rounds = new GossipRoundRunner(
                 members,
                 localState,
@@ -140,8 +142,8 @@ public final class Gossiper {
         this.leave = new Leave(members, outgoing, versions, effects, rounds::leaveTargets, rounds::announceLeave);
         this.exchange = new GossipHandshakeHandler(
                 members,
-                new DigestMembershipUpdater(members, admission, localState, counters, effects, receipts, leave),
-                new ReceivedDeltaApplier(members, effects, counters, limiter, readAhead, push, receipts, leave),
+                new DigestMembershipUpdater(members, admission, localState, counters, effects, receipts, leave, refills),
+                new ReceivedDeltaApplier(members, effects, counters, limiter, readAhead, push, receipts, leave, refills),
                 outgoing,
                 effects,
                 counters,
@@ -244,6 +246,16 @@ public final class Gossiper {
      */
     public Map<NodeIdentity, Long> unconfirmedLeave() {
         return leave.unconfirmed();
+    }
+
+    /**
+     * Returns whether a delta has reset the copy of a member's state, and no peer has shown yet that all entries have arrived again.
+     * Until then, a missing key may still exist at its owner. No effect reports the end.
+     *
+     * @param member the member; the result is false if it is unknown
+     */
+    public boolean isRefilling(NodeIdentity member) {
+        return refills.isRefilling(member);
     }
 
     /**

@@ -33,6 +33,7 @@ final class ReceivedDeltaApplier {
     private final EagerUpdatePusher push;
     private final WriteReceiptTracker receipts;
     private final Leave leave;
+    private final Refills refills;
 
     ReceivedDeltaApplier(
             MemberLifecycleRegistry members,
@@ -42,7 +43,8 @@ final class ReceivedDeltaApplier {
             ControlKeyReadAheadRequester readAhead,
             EagerUpdatePusher push,
             WriteReceiptTracker receipts,
-            Leave leave) {
+            Leave leave,
+            Refills refills) {
         this.members = members;
         this.effects = effects;
         this.counters = counters;
@@ -51,6 +53,7 @@ final class ReceivedDeltaApplier {
         this.push = push;
         this.receipts = receipts;
         this.leave = leave;
+        this.refills = refills;
     }
 
     void process(Delta delta, GossipAddress source, long nowNanos) {
@@ -140,6 +143,7 @@ final class ReceivedDeltaApplier {
         counters.add(EngineCounter.DELTA_ENTRIES_APPLIED, applied.stored());
         if (applied.reset()) {
             counters.increment(EngineCounter.RESETS);
+            refills.begin(member.identity());
         }
         if (!member.isUnlisted()) {
             effects.changed(new ClusterEvent.KeysChanged(

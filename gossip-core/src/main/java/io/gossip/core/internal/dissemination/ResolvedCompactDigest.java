@@ -10,6 +10,7 @@ import io.gossip.core.reconcile.HashRange;
 import io.gossip.core.state.NodeState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A received V2 digest, resolved against the local member list: its values for each member, and the ranges in which the
@@ -151,6 +152,16 @@ public final class ResolvedCompactDigest {
      */
     public boolean showsOwnVersion() {
         return showsOwnVersion;
+    }
+
+    /** Visits the states in the brief buckets whose versions equal the local ones. Call it before the member list changes. */
+    public void forEachWithSameVersions(Consumer<NodeState> visitor) {
+        for (Bucket bucket : heartbeatReplies) {
+            int end = ordered.end(bucket.range());
+            for (int at = ordered.start(bucket.range()); at < end; at++) {
+                visitor.accept(ordered.node(at));
+            }
+        }
     }
 
     /** Returns whether the sender is certainly among the resolved members. */

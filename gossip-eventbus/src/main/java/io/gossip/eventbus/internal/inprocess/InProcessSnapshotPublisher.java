@@ -1,16 +1,23 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.inprocess;
 
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.GossipAddresses;
+import io.gossip.eventbus.KeysPublication;
+import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.Registration;
 import io.gossip.transport.internal.vertx.PerVertx;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +31,8 @@ public final class InProcessSnapshotPublisher {
     private record Readers(List<Consumer<SnapshotUpdate>> all) {}
 
     private final List<Consumer<SnapshotUpdate>> readers;
-    private volatile @Nullable ClusterPicture picture;
+    private volatile @Nullable SnapshotUpdate current;
+    private volatile Predicate<NodeIdentity> isRefilling = member -> false;
 
     InProcessSnapshotPublisher(Vertx vertx, GossipAddresses addresses) {
         readers = readers(vertx, addresses);
@@ -39,26 +47,50 @@ public final class InProcessSnapshotPublisher {
 
     /** Returns the latest snapshot as a starting point for a reader, or empty if there is none yet. */
     public Optional<SnapshotUpdate> currentUpdate() {
-        return Optional.ofNullable(picture).map(latest -> new SnapshotUpdate(this, latest, null));
+        return Optional.ofNullable(current);
+    }
+
+    /** Sets the source of {@link SnapshotUpdate#refilling}. Call this before the first snapshot. */
+    public void setRefillCheck(Predicate<NodeIdentity> check) {
+        isRefilling = check;
     }
 
     /** Replaces the snapshot with one that does not follow from the previous one, and notifies readers. */
     public void reset(ClusterPicture first) {
-        notifyReaders(first, null);
+        notifyReaders(first, null, refillingAmong(first.members().stream().map(MemberPicture::identity)));
     }
 
     /** Applies a publication to the snapshot and notifies readers. Does nothing before the first snapshot. */
     public void apply(ClusterPublication publication) {
-        ClusterPicture before = picture;
-        if (before != null) {
-            notifyReaders(before.after(publication), publication);
+        SnapshotUpdate before = current;
+        if (before == null) {
+            return;
+        }
+        Set<NodeIdentity> refilling = before.refilling();
+        if (publication instanceof KeysPublication keys && keys.reset() && isRefilling.test(keys.node())) {
+            refilling =
+                    Stream.concat(refilling.stream(), Stream.of(keys.node())).collect(Collectors.toUnmodifiableSet());
+        }
+        notifyReaders(before.picture().after(publication), publication, refilling);
+    }
+
+    /** Notifies readers if refills have ended. Call this between protocol steps, when the snapshot has all that the node has. */
+    public void checkRefills() {
+        SnapshotUpdate before = current;
+        if (before != null && !before.refilling().stream().allMatch(isRefilling)) {
+            notifyReaders(before.picture(), null, refillingAmong(before.refilling().stream()));
         }
     }
 
-    private void notifyReaders(ClusterPicture next, @Nullable ClusterPublication publication) {
-        picture = next;
-        SnapshotUpdate currentUpdate = new SnapshotUpdate(this, next, publication);
-        readers.forEach(reader -> reader.accept(currentUpdate));
+    private Set<NodeIdentity> refillingAmong(Stream<NodeIdentity> members) {
+        return members.filter(isRefilling).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private void notifyReaders(
+            ClusterPicture next, @Nullable ClusterPublication publication, Set<NodeIdentity> refilling) {
+        SnapshotUpdate update = new SnapshotUpdate(this, next, publication, refilling);
+        current = update;
+        readers.forEach(reader -> reader.accept(update));
     }
 
     private static List<Consumer<SnapshotUpdate>> readers(Vertx vertx, GossipAddresses addresses) {

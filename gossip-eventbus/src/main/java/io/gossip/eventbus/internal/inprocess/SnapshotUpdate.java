@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.inprocess;
 
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,12 +14,20 @@ import org.jspecify.annotations.Nullable;
  *     a view that follows an external member
  * @param picture the new snapshot
  * @param publication the publication that led to it, or null if it does not follow from the previous snapshot
+ * @param refilling the members whose keys may still be on their way after a reset. An update without a new snapshot removes some
  */
 public record SnapshotUpdate(
-        Object member, ClusterPicture picture, @Nullable ClusterPublication publication) {
+        Object member, ClusterPicture picture, @Nullable ClusterPublication publication, Set<NodeIdentity> refilling) {
     /** Returns whether a reader that has seen the given update already has this state or a later one. */
     public boolean isCoveredBy(SnapshotUpdate seen) {
         return member == seen.member && picture.sequence() <= seen.picture.sequence();
+    }
+
+    /** Returns whether this update has the same snapshot as the given one, and only reports that refills have ended. */
+    public boolean endsRefillsOf(SnapshotUpdate seen) {
+        return member == seen.member
+                && picture.sequence() == seen.picture.sequence()
+                && refilling.size() < seen.refilling.size();
     }
 
     /** Returns whether this update directly follows the given one, with no publication missed. */

@@ -21,6 +21,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,7 @@ public final class DefaultClusterView implements ClusterView {
     private final HandlerList<ClusterPublication> publications;
     private final HandlerList<ClusterPicture> resets;
     private final HandlerList<MembersPublication> members;
-    private final HandlerList<KeysPublication> keys;
+    private final HandlerList<KeyPrefixWatcher.Batch> keys;
     private final HandlerList<ClusterPicture> changes;
     private final PendingAwaitTracker conditions;
     private final Promise<ClusterView> first = Promise.promise();
@@ -107,6 +108,11 @@ public final class DefaultClusterView implements ClusterView {
 
     private void onUpdate(SnapshotUpdate next) {
         SnapshotUpdate before = latest;
+        if (!closed && before != null && next.endsRefillsOf(before)) {
+            latest = next;
+            keys.call(new KeyPrefixWatcher.Batch(next, List.of(), false));
+            return;
+        }
         if (closed || (before != null && (next.isCoveredBy(before) || isFromReplacedMember(next, before)))) {
             return;
         }
@@ -117,9 +123,9 @@ public final class DefaultClusterView implements ClusterView {
         }
         ClusterPublication publication = next.publication();
         if (publication != null && next.follows(before)) {
-            dispatchPublication(before.picture(), publication, next.picture());
+            dispatchPublication(before.picture(), publication, next);
         } else {
-            dispatchReset(before.picture(), next.picture());
+            dispatchReset(before.picture(), next);
         }
         changes.call(next.picture());
         conditions.check(next.picture());
@@ -134,23 +140,26 @@ public final class DefaultClusterView implements ClusterView {
     }
 
     /** Notifies the handlers of a publication that directly follows the previous snapshot. */
-    private void dispatchPublication(ClusterPicture before, ClusterPublication publication, ClusterPicture after) {
+    private void dispatchPublication(ClusterPicture before, ClusterPublication publication, SnapshotUpdate next) {
         publications.call(publication);
         if (publication instanceof MembersPublication change) {
             members.call(change);
+            keys.call(new KeyPrefixWatcher.Batch(next, List.of(), false));
         } else if (publication instanceof KeysPublication change && !keys.isEmpty()) {
-            keys.call(change.reset() ? withoutReset(before, change, after) : change);
+            KeysPublication reported = change.reset() ? withoutReset(before, change, next.picture()) : change;
+            keys.call(new KeyPrefixWatcher.Batch(next, List.of(reported), change.reset()));
         }
     }
 
     /** Notifies the handlers of a reset, and of the differences between the two snapshots. */
-    private void dispatchReset(ClusterPicture before, ClusterPicture after) {
+    private void dispatchReset(ClusterPicture before, SnapshotUpdate next) {
+        ClusterPicture after = next.picture();
         resets.call(after);
         if (!members.isEmpty()) {
             SnapshotDiffCalculator.members(before, after).ifPresent(members::call);
         }
         if (!keys.isEmpty()) {
-            SnapshotDiffCalculator.keys(before, after).forEach(keys::call);
+            keys.call(new KeyPrefixWatcher.Batch(next, SnapshotDiffCalculator.keys(before, after), true));
         }
     }
 

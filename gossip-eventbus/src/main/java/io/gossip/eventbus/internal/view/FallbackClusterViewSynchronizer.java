@@ -10,6 +10,7 @@ import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +98,6 @@ final class FallbackClusterViewSynchronizer {
 
     private void update(ClusterPicture next, @Nullable ClusterPublication publication) {
         picture = next;
-        view.accept(new SnapshotUpdate(this, next, publication));
+        view.accept(new SnapshotUpdate(this, next, publication, Set.of()));
     }
 }

@@ -2,13 +2,41 @@
 package io.gossip.eventbus.internal.view;
 
 import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
 import io.gossip.eventbus.KeyEvent;
 import io.gossip.eventbus.KeysPublication;
+import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.vertx.core.Handler;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
-/** Passes the changes to keys with a prefix to one handler. */
-final class KeyPrefixWatcher implements Handler<KeysPublication> {
+/**
+ * Passes the changes of the keys with a prefix to one handler.
+ *
+ * <p>A key that has vanished between two snapshots was not necessarily deleted: the member's keys may be in the middle of a new
+ * transfer. Such a key is reported as expired only if it is still missing afterwards, and not at all if it returns unchanged. Each
+ * handler has its own missing keys, because one that was added during the transfer has never seen them.
+ *
+ * <p><b>Threads:</b> confined to the view's context, except for {@link #close}.
+ */
+final class KeyPrefixWatcher implements Handler<KeyPrefixWatcher.Batch> {
+    /** The key changes of one update, and whether they were inferred by comparing snapshots. */
+    record Batch(SnapshotUpdate update, List<KeysPublication> publications, boolean isInferred) {}
+
+    /** The keys of one member that the handler knows and the snapshot lacks. */
+    private static final class Missing {
+        final Map<String, KeyChange> keys = new LinkedHashMap<>();
+        long maxVersion;
+
+        void add(KeyChange change) {
+            keys.put(change.key(), change);
+            maxVersion = Long.compareUnsigned(change.version(), maxVersion) > 0 ? change.version() : maxVersion;
+        }
+    }
+
+    private final Map<NodeIdentity, Missing> missing = new LinkedHashMap<>();
     private final String prefix;
     private final Handler<? super KeyEvent> handler;
     private final SafeHandlerInvoker invoker;
@@ -23,18 +51,69 @@ final class KeyPrefixWatcher implements Handler<KeysPublication> {
     }
 
     @Override
-    public void handle(KeysPublication publication) {
-        for (KeyChange change : publication.changes()) {
-            if (open && matches(change.key())) {
-                invoker.call(
-                        handler,
-                        new KeyEvent(
-                                publication.node(),
-                                change.key().substring(prefix.length()),
-                                change.value(),
-                                change.version(),
-                                change.kind()));
+    public void handle(Batch batch) {
+        for (KeysPublication publication : batch.publications()) {
+            for (KeyChange change : publication.changes()) {
+                if (matches(change.key())) {
+                    changed(publication.node(), change, batch);
+                }
             }
+        }
+        missing.entrySet().removeIf(entry -> settle(entry.getKey(), entry.getValue(), batch.update()));
+    }
+
+    private void changed(NodeIdentity member, KeyChange change, Batch batch) {
+        if (batch.isInferred()
+                && change.kind() == KeyChange.Kind.EXPIRED
+                && mayReturn(member, change.version(), batch.update())) {
+            missing.computeIfAbsent(member, none -> new Missing()).add(change);
+            return;
+        }
+        Missing ofMember = missing.get(member);
+        KeyChange known = ofMember == null ? null : ofMember.keys.remove(change.key());
+        if (known == null
+                || known.version() != change.version()
+                || !known.value().equals(change.value())) {
+            report(member, change);
+        }
+    }
+
+    /** Reports the keys that can no longer return, and returns whether the member has none left to wait for. */
+    private boolean settle(NodeIdentity member, Missing ofMember, SnapshotUpdate update) {
+        if (update.picture().member(member).isEmpty()) {
+            return true; // a removal produces no key events
+        }
+        if (mayReturn(member, ofMember.maxVersion, update)) {
+            return ofMember.keys.isEmpty();
+        }
+        ofMember.keys.values().forEach(change -> report(member, change));
+        return true;
+    }
+
+    /**
+     * A copy also starts anew if the view has skipped the member's removal or a local restart. That is no reset for the engine if
+     * the owner has never collected an entry. The evicted keys of a member that is not live do not return.
+     */
+    private static boolean mayReturn(NodeIdentity identity, long version, SnapshotUpdate update) {
+        return update.refilling().contains(identity)
+                || update.picture()
+                        .member(identity)
+                        .filter(member -> member.isLive() || member.maxVersion() != 0)
+                        .filter(member ->
+                                member.lastGcVersion() == 0 && Long.compareUnsigned(member.maxVersion(), version) < 0)
+                        .isPresent();
+    }
+
+    private void report(NodeIdentity member, KeyChange change) {
+        if (open) {
+            invoker.call(
+                    handler,
+                    new KeyEvent(
+                            member,
+                            change.key().substring(prefix.length()),
+                            change.value(),
+                            change.version(),
+                            change.kind()));
         }
     }
 

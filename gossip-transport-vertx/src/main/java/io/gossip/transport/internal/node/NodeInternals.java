@@ -108,6 +108,9 @@ public abstract class NodeInternals {
      */
     public abstract void execute(Runnable task);
 
+    /** Returns whether a member's keys may still be on their way after a reset. Call it on the node's context. */
+    public abstract boolean isRefilling(NodeIdentity member);
+
     /** Returns the node's member table, which may be read only on the node's context. */
     public abstract MemberTable members();
 

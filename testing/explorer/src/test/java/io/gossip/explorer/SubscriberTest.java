@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.core.engine.ProtocolChoice;
+import io.gossip.eventbus.ClusterView;
+import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.GossipService;
+import io.gossip.eventbus.GossipVerticle;
+import io.gossip.eventbus.KeyEvent;
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Simulation;
+import io.gossip.transport.GossipNodeOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests what the handlers of an application receive after they or their member have fallen behind. */
+class SubscriberTest {
+    private static final int KEYS = 3_000;
+
+    /** The overwritten keys have later versions than the collected deletion, and fill several datagrams. */
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"AUTO, 0", "AUTO, 3", "V0, 3"})
+    void keyHandlersReportOnlyWhatChangedDuringALongPartition(ProtocolChoice protocol, int lossPercent) {
+        Simulation.run(Long.getLong("gossip.randomSeed", 1), simulation -> {
+            Host first = simulation.addHost("owner");
+            Member owner = start(simulation, first, first, protocol);
+            Member reader = start(simulation, simulation.addHost("reader"), first, protocol);
+            Random random = new Random(1);
+            simulation.await(owner.call(vertx -> write(vertx, 0, random)));
+            simulation.sleep(Duration.ofSeconds(20));
+            List<KeyEvent> events = new ArrayList<>();
+            simulation.await(reader.call(
+                    vertx -> ClusterView.follow(vertx, "gossip").map(view -> view.onKeys("k", events::add))));
+
+            simulation.network().partition(List.of(first)).endAfter(Duration.ofSeconds(700));
+            simulation.await(
+                    owner.call(vertx -> GossipService.create(vertx, "gossip").delete("k7")));
+            simulation.await(owner.call(vertx -> write(vertx, KEYS / 2, random)));
+            if (lossPercent > 0) {
+                simulation.network().lose(first, lossPercent);
+            }
+            simulation.sleep(Duration.ofSeconds(800));
+
+            assertThat(events)
+                    .filteredOn(event -> !event.isSet())
+                    .extracting(event -> event.key() + " " + event.kind())
+                    .containsExactly("7 EXPIRED");
+            assertThat(events)
+                    .filteredOn(KeyEvent::isSet)
+                    .extracting(KeyEvent::key)
+                    .isEqualTo(IntStream.range(KEYS / 2, KEYS)
+                            .mapToObj(String::valueOf)
+                            .toList());
+        });
+    }
+
+    private static Member start(Simulation simulation, Host host, Host seed, ProtocolChoice protocol) {
+        Member member = host.startVertx();
+        simulation.await(member.ready());
+        GossipNodeOptions options = new GossipNodeOptions()
+                .setListenAddress(host.gossipAddress())
+                .setSeedNodes(List.of(seed.gossipAddress()))
+                .setProtocolVersion(protocol);
+        simulation.await(
+                member.call(vertx -> vertx.deployVerticle(new GossipVerticle(new GossipOptions().setNode(options)))));
+        return member;
+    }
+
+    private static Future<Void> write(Vertx vertx, int from, Random random) {
+        GossipService service = GossipService.create(vertx, "gossip");
+        List<Future<?>> writes = new ArrayList<>();
+        for (int i = from; i < KEYS; i++) {
+            byte[] value = new byte[100];
+            random.nextBytes(value);
+            writes.add(service.set("k" + i, Base64.getEncoder().encodeToString(value)));
+        }
+        return Future.all(writes).mapEmpty();
+    }
+}
