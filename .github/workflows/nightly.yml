@@ -78,6 +78,11 @@ jobs:
           - name: planted-bugs
             command: .ci/planted --seed=$RANDOM_SEED
             minutes: 120
+          - name: mirrors
+            command: >-
+              mvn -pl testing/explorer -am test -Dtest=MirrorsUnderFaultsTest -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.runs=100 -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 30
           - name: power-cuts
             command: >-
               mvn -pl testing/explorer -am test -Dtest=PowerCutTest -Dsurefire.failIfNoSpecifiedTests=false

@@ -17,6 +17,7 @@ import io.gossip.messaging.internal.peers.PeerDirectory;
 import io.gossip.messaging.internal.vertx.Contexts;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.vertx.Mailbox;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.gossip.transport.option.Option;
 import io.vertx.core.Context;
@@ -132,7 +133,8 @@ final class MessageNodeRuntime extends AbstractMessagingEndpoint implements Peer
         Context caller = loop.handlerContext();
         peersHandler = handler == null || caller == null
                 ? handler
-                : changed -> Contexts.offer(caller, () -> handler.handle(changed));
+                : new Mailbox<Map<PeerId, Peer>>(task -> Contexts.offer(caller, task), handler::handle, changed -> this)
+                        ::add;
         return this;
     }
 

@@ -16,6 +16,6 @@ public interface PeerWatch {
     /** {@return an unmodifiable snapshot of the current peers} */
     Map<PeerId, Peer> current();
 
-    /** Sets the handler that is called whenever the peers change, or removes it if {@code null}. */
+    /** Sets the handler that is called whenever the peers change, or removes it if {@code null}. After a thousand waiting calls, it skips to the latest. */
     PeerWatch onChange(@Nullable Handler<Map<PeerId, Peer>> handler);
 }

@@ -29,6 +29,7 @@ import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.gossip.transport.internal.vertx.CancellableSubscriptionExecutor;
+import io.gossip.transport.internal.vertx.Mailbox;
 import io.gossip.transport.internal.vertx.MinimumVertxVersionCheck;
 import io.gossip.transport.internal.vertx.NodeContextInvoker;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
@@ -45,10 +46,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -63,7 +64,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The node of a cluster manager differs, because it has a dedicated event loop. Its handlers run in order on the
  * context that set them, and its futures complete on the caller's context. A caller without a context gets a shared
  * Vert.x context. Only the liveness predicate and the functions passed to {@link #withState} and {@link #configure} run
- * on the dedicated loop.
+ * on the dedicated loop. If that context falls behind, {@link #changeHandler}, {@link #observe} and {@link #subscribe} still receive
+ * every event, which takes memory without limit. The other handlers skip to the latest call after at most a thousand.
  *
  * <p><b>Threads:</b> thread-safe. Every access to the state runs on the node's context.
  */
@@ -400,8 +402,12 @@ public final class GossipNode {
      * @return this node
      */
     public GossipNode catchUpHandler(@Nullable Runnable handler) {
-        Executor caller = callbacks().executor();
-        driver.listeners().catchUpHandler(handler == null ? null : () -> caller.execute(handler));
+        Handler<Runnable> caller = callbacks().bindBounded(Runnable::run, call -> this, call -> 1);
+        driver.listeners()
+                .catchUpHandler(
+                        handler == null
+                                ? null
+                                : () -> Objects.requireNonNull(caller).handle(handler));
         return this;
     }
 
@@ -413,11 +419,16 @@ public final class GossipNode {
      * @return this node
      */
     public GossipNode liveNodesHandler(@Nullable Handler<List<NodeSnapshot>> handler) {
-        driver.listeners().liveNodesHandler(callbacks().bind(handler));
+        driver.listeners().liveNodesHandler(callbacks().bindBounded(handler, nodes -> this, GossipNode::weightOf));
         if (handler != null) {
             context.run(() -> driver.handle(new Input.LiveNodesWatched()));
         }
         return this;
+    }
+
+    /** A snapshot has its own list of a changed member's entries, so fewer large ones may wait. */
+    private static long weightOf(List<NodeSnapshot> nodes) {
+        return 1 + nodes.stream().mapToLong(node -> node.entries().size()).sum() / 8_192;
     }
 
     /**
@@ -427,7 +438,7 @@ public final class GossipNode {
      * @return this node
      */
     public GossipNode noticeHandler(@Nullable Handler<Effect.Notice> handler) {
-        driver.listeners().noticeHandler(callbacks().bind(handler));
+        driver.listeners().noticeHandler(callbacks().bindBounded(handler, Effect.Notice::kind, notice -> 1));
         return this;
     }
 
@@ -439,7 +450,7 @@ public final class GossipNode {
      * @return this node
      */
     public GossipNode roundHandler(@Nullable Handler<Duration> handler) {
-        driver.listeners().roundHandler(callbacks().bind(handler));
+        driver.listeners().roundHandler(callbacks().bindBounded(handler, duration -> this, duration -> 1));
         return this;
     }
 
@@ -456,8 +467,8 @@ public final class GossipNode {
      */
     public Subscription observeRounds(Handler<Duration> observer) {
         CancellableSubscriptionExecutor delivery = new CancellableSubscriptionExecutor(callbacks());
-        Runnable remove =
-                driver.listeners().observeRounds(duration -> delivery.execute(() -> observer.handle(duration)));
+        Mailbox<Duration> durations = new Mailbox<>(delivery, observer::handle, duration -> this);
+        Runnable remove = driver.listeners().observeRounds(durations::add);
         return subscriptionOf(() -> {
             remove.run();
             delivery.end();

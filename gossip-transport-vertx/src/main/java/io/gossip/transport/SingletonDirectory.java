@@ -4,11 +4,11 @@ package io.gossip.transport;
 import io.gossip.transport.group.SingletonStatus;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.node.SingletonCandidateAnnouncement;
+import io.gossip.transport.internal.vertx.Mailbox;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,11 +51,13 @@ public final class SingletonDirectory {
      */
     public Future<Subscription> watch(String name, Handler<SingletonStatus> handler) {
         Watch watch = new Watch(Objects.requireNonNull(name, "name"), Objects.requireNonNull(handler, "handler"));
-        return node.observe(first -> watch.refresh(), changes -> {
+        // Observes from the node's context, so that no cluster events wait for the caller's.
+        return node.withState(access -> node.observe(first -> watch.refresh(), changes -> {
                     if (SingletonCandidateAnnouncement.areAffectedBy(changes)) {
                         watch.refresh();
                     }
-                })
+                }))
+                .compose(observing -> observing)
                 .map(observing -> () -> {
                     watch.isCancelled = true;
                     return observing.cancel();
@@ -64,24 +66,30 @@ public final class SingletonDirectory {
 
     private final class Watch {
         private final String name;
-        private final Handler<SingletonStatus> handler;
-        private final Executor caller = NodeInternals.of(node).callbacks().executor();
+        private final Mailbox<SingletonStatus> mailbox;
         private @Nullable SingletonStatus reported;
         private volatile boolean isCancelled;
 
         Watch(String name, Handler<SingletonStatus> handler) {
             this.name = name;
-            this.handler = handler;
+            mailbox = new Mailbox<>(
+                    NodeInternals.of(node).callbacks().executor(),
+                    status -> {
+                        if (!isCancelled) {
+                            handler.handle(status);
+                        }
+                    },
+                    status -> name);
         }
 
         void refresh() {
-            status(name).onSuccess(status -> caller.execute(() -> report(status)));
+            status(name).onSuccess(this::report);
         }
 
         private void report(SingletonStatus status) {
-            if (!isCancelled && (reported == null || reported.token() != status.token())) {
+            if (reported == null || reported.token() != status.token()) {
                 reported = status;
-                handler.handle(status);
+                mailbox.add(status);
             }
         }
     }

@@ -12,6 +12,7 @@ import io.gossip.eventbus.KeyEvent;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
+import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -19,9 +20,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -64,6 +67,25 @@ class SubscriberTest {
                     .isEqualTo(IntStream.range(KEYS / 2, KEYS)
                             .mapToObj(String::valueOf)
                             .toList());
+        });
+    }
+
+    @Test
+    void aBlockedHandlerOfAClusterManagersNodeSkipsToTheLatestState() {
+        Simulation.run(1, simulation -> {
+            Host host = simulation.addHost("a");
+            Member member = host.start(new GossipNodeOptions()
+                    .setListenAddress(host.gossipAddress())
+                    .setGossipIntervalMillis(20));
+            simulation.await(member.ready());
+            GossipNode node = Objects.requireNonNull(member.node());
+            List<Duration> rounds = new ArrayList<>();
+            simulation.await(member.call(vertx -> Future.succeededFuture(node.roundHandler(rounds::add))));
+
+            member.stallApplication().endAfter(Duration.ofSeconds(30));
+            simulation.sleep(Duration.ofSeconds(31));
+
+            assertThat(rounds).as("of more than 1,500 rounds").hasSizeBetween(1, 100);
         });
     }
 

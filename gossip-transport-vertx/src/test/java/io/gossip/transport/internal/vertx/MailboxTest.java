@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.vertx;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class MailboxTest {
+    private final Queue<Runnable> context = new ArrayDeque<>();
+    private final List<Integer> read = new ArrayList<>();
+
+    private void runTasks() {
+        while (!context.isEmpty()) {
+            context.remove().run();
+        }
+    }
+
+    @Test
+    void keepsItsItemsInOrderWithTheOtherTasksOfTheContext() {
+        Mailbox<Integer> mailbox = new Mailbox<>(context::add, read::add, item -> "");
+        mailbox.add(1);
+        context.add(() -> read.add(2));
+        mailbox.add(3);
+        context.add(() -> read.add(4));
+        runTasks();
+        assertThat(read).containsExactly(1, 2, 3, 4);
+    }
+
+    @Test
+    void keepsTheLatestItemOfEachSubjectUntilTheReaderHasCaughtUp() {
+        Mailbox<Integer> mailbox = new Mailbox<>(context::add, read::add, item -> item < 5);
+        assertThat(IntStream.range(0, 10_000).filter(mailbox::add).toArray()).containsExactly(Mailbox.CAPACITY);
+        assertThat(context).hasSize(Mailbox.CAPACITY);
+        runTasks();
+        mailbox.add(1);
+        mailbox.add(2);
+        runTasks();
+        assertThat(read).containsExactly(4, 9_999, 1, 2);
+    }
+
+    @Test
+    void callsDoNotOverlapIfTasksRunWhileTheReaderIsSuspended() {
+        Mailbox<Integer> mailbox = new Mailbox<>(
+                context::add,
+                item -> {
+                    read.add(item);
+                    runTasks(); // as await() does on a virtual thread
+                    read.add(-item);
+                },
+                item -> "");
+        List.of(1, 2, 3).forEach(mailbox::add);
+        runTasks();
+        assertThat(read).containsExactly(1, -1, 2, -2, 3, -3);
+    }
+
+    @Test
+    void continuesAfterTheReaderHasThrown() {
+        Mailbox<Integer> mailbox = new Mailbox<>(
+                context::add,
+                item -> {
+                    runTasks();
+                    read.add(6 / item);
+                },
+                item -> "");
+        List.of(0, 2, 3).forEach(mailbox::add);
+        assertThatThrownBy(this::runTasks).isInstanceOf(ArithmeticException.class);
+        runTasks();
+        assertThat(read).containsExactly(3, 2);
+    }
+}
