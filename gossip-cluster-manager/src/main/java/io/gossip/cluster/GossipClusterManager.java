@@ -112,7 +112,7 @@ public class GossipClusterManager implements ClusterManager {
     /**
      * Creates a cluster manager with the given options.
      *
-     * <p>If the options have the default initial interval of 5 s, two gossip intervals are used instead, where that is
+     * <p>If the options do not set the initial interval, two gossip intervals are used instead of 5 s, where that is
      * shorter. The failure of a member that has only just joined is then detected sooner, so the bus stops sending to
      * it.
      *
@@ -140,10 +140,10 @@ public class GossipClusterManager implements ClusterManager {
 
     private static GossipNodeOptions withManagerDefaults(GossipNodeOptions options) {
         GossipNodeOptions own = new GossipNodeOptions(options);
-        return options.getInitialIntervalMillis() == GossipNodeOptions.DEFAULT_INITIAL_INTERVAL_MILLIS
-                ? own.setInitialIntervalMillis(Math.min(
-                        GossipNodeOptions.DEFAULT_INITIAL_INTERVAL_MILLIS, 2 * options.getGossipIntervalMillis()))
-                : own;
+        return NodeInternals.setsInitialInterval(options)
+                ? own
+                : own.setInitialIntervalMillis(Math.min(
+                        GossipNodeOptions.DEFAULT_INITIAL_INTERVAL_MILLIS, 2 * options.getGossipIntervalMillis()));
     }
 
     /**

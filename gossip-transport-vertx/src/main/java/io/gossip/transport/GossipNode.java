@@ -687,6 +687,11 @@ public final class GossipNode {
         }
 
         @Override
+        public boolean setsInitialInterval(GossipNodeOptions options) {
+            return options.values.isSet(NodeOptionTable.INITIAL_INTERVAL);
+        }
+
+        @Override
         public Future<GossipNode> startEmbedded(
                 Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressHints) {
             return NodeStarter.on(

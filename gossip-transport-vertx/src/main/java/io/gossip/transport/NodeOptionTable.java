@@ -240,7 +240,8 @@ public final class NodeOptionTable {
             .defaultValue(DEFAULT_INITIAL_INTERVAL_MILLIS)
             .description("The heartbeat inter-arrival time that is assumed for a new member.")
             .guidance(
-                    "A higher value protects new members from false positives. A lower one detects their failure sooner.")
+                    "A higher value protects new members from false positives. A lower one detects their failure sooner."
+                            + " If it is not set, the cluster manager uses two gossip intervals, but at most 5s.")
             .live();
 
     static final Option<Long> DEAD_NODE_GRACE = OPTIONS.define(

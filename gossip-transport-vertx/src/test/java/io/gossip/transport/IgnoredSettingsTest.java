@@ -73,7 +73,7 @@ class IgnoredSettingsTest {
                 "GOSSIP_FANOUT", "4"));
         properties.setProperty("gossip.fanout", "5");
 
-        assertThat(warnings(ofProcess().setInitialIntervalMillis(2_000))).isEmpty();
+        assertThat(warnings(ofProcess())).isEmpty();
         assertThat(warnings(new GossipNodeOptions())).isEmpty();
     }
 

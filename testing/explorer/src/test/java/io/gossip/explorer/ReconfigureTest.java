@@ -70,4 +70,20 @@ class ReconfigureTest {
             simulation.await(member.call(vertx -> action.apply(Objects.requireNonNull(member.node()))));
         }
     }
+
+    @Test
+    void aClusterManagerDerivesTheInitialIntervalOnlyIfItIsNotSet() {
+        assertThat(initialIntervalMillis(new GossipNodeOptions())).isEqualTo(2_000);
+        assertThat(initialIntervalMillis(new GossipNodeOptions().setInitialIntervalMillis(5_000)))
+                .isEqualTo(5_000);
+    }
+
+    private static long initialIntervalMillis(GossipNodeOptions options) {
+        return Simulation.call(1, simulation -> {
+            Host host = simulation.addHost("a");
+            Member member = host.start(options.setListenAddress(host.gossipAddress()));
+            simulation.await(member.ready());
+            return Objects.requireNonNull(member.node()).options().getInitialIntervalMillis();
+        });
+    }
 }

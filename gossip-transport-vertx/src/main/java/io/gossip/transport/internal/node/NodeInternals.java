@@ -39,6 +39,8 @@ public abstract class NodeInternals {
     public interface Provider {
         NodeInternals of(GossipNode node);
 
+        boolean setsInitialInterval(GossipNodeOptions options);
+
         Future<GossipNode> startEmbedded(
                 Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressHints);
     }
@@ -71,6 +73,11 @@ public abstract class NodeInternals {
     public static Future<GossipNode> startEmbedded(
             Vertx vertx, GossipNodeOptions options, ClusterManagerAddressHints addressHints) {
         return initializedProvider().startEmbedded(vertx, options, addressHints);
+    }
+
+    /** Returns whether the initial interval was set explicitly, even if to its default. */
+    public static boolean setsInitialInterval(GossipNodeOptions options) {
+        return initializedProvider().setsInitialInterval(options);
     }
 
     /** Returns the limit of the gossip state that a node with these options has with a heap of this size. */

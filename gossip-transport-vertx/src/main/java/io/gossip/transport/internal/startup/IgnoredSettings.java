@@ -101,9 +101,7 @@ public final class IgnoredSettings {
         if (wanted instanceof List<?> some && actual instanceof List<?> all) {
             return all.containsAll(some); // code may add seeds
         }
-        // The cluster manager treats the default initial interval as unset, and derives another one.
-        return wanted.equals(actual)
-                || (option.name().equals("initialIntervalMillis") && wanted.equals(option.byDefault()));
+        return wanted.equals(actual);
     }
 
     /** An unknown name whose value is among these has evidently been read by the application. */
