@@ -298,7 +298,13 @@ class GossipServiceTest {
 
     @Test
     void gossipsWithAnAddressWhenAsked() {
+        GossipOptions stranger = InMemoryCluster.options("b", 7_009);
+        stranger.getNode().setSeedNodes(List.of());
+        cluster.deploy(stranger);
+
         Waiting.result(service.gossip("127.0.0.1:7009"));
+
+        cluster.awaitAllLive("a", "b");
     }
 
     @Test

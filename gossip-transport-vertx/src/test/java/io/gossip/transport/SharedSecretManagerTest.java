@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class SharedSecretManagerTest {
@@ -66,10 +67,14 @@ class SharedSecretManagerTest {
                 .containsExactly(ReservedKeys.SECRETS + "=" + one);
 
         Path open = Files.writeString(directory.resolve("open"), TWO + "\n" + ONE);
-        Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-rw-rw-"));
-        Files.move(open, file);
-        untilLogged("any user can write");
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        if (OS.WINDOWS.isCurrentOs()) {
+            Files.move(open, file);
+        } else {
+            Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-rw-rw-"));
+            Files.move(open, file);
+            untilLogged("any user can write");
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        }
         untilLogged("encryption is on: " + two + " encrypts, " + one + " also decrypts");
         write(file, ONE, "encryption is on: " + one + " encrypts");
         write(file, TWO, "only the old ones are disconnected");

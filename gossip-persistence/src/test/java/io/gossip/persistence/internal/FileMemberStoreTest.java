@@ -28,6 +28,8 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -140,6 +142,7 @@ class FileMemberStoreTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void reportsReadOnlyDirectory() throws IOException {
         Path locked = Files.createDirectory(
                 parent.resolve("locked"),

@@ -27,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -130,7 +132,13 @@ final class IdentityKeyFileTest {
         IdentityKeyFile.create(file);
         assertThat(IdentityKeyFile.read(file).warning()).isEmpty();
         assertThatThrownBy(() -> IdentityKeyFile.create(file)).isInstanceOf(FileAlreadyExistsException.class);
+    }
 
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void warnsOfAWorldReadableFile() throws IOException {
+        Path file = directory.resolve("open");
+        IdentityKeyFile.create(file);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(IdentityKeyFile.read(file).warning()).get().asString().contains("can read the identity key");
     }

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +28,9 @@ class SecretFileTest {
         Path file = directory.resolve("secrets");
         Files.deleteIfExists(file); // Only root can overwrite a read-only file.
         Files.write(file, content);
-        return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+        return OS.WINDOWS.isCurrentOs()
+                ? file
+                : Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
     }
 
     private Path file(String text) throws IOException {
@@ -71,6 +75,7 @@ class SecretFileTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void rejectsWorldWritableFileAndWarnsOfWorldReadableOne() throws IOException {
         byte[] secret = ONE.getBytes(StandardCharsets.US_ASCII);
 
