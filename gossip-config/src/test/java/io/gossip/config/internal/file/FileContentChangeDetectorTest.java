@@ -12,6 +12,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class FileContentChangeDetectorTest {
@@ -66,6 +68,7 @@ final class FileContentChangeDetectorTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS) // symbolic links need a privilege there
     void detectsASwappedSymbolicLink() throws IOException {
         // Kubernetes mounts a ConfigMap like this: gossip.yaml -> ..data/gossip.yaml, and ..data -> a directory that is
         // swapped.
