@@ -2,6 +2,7 @@
 package io.gossip.consistent;
 
 import io.gossip.common.internal.lifecycle.RunningClock;
+import io.gossip.common.internal.status.Explanation;
 import io.gossip.common.internal.status.LockHealth;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
@@ -49,12 +50,15 @@ final class OrphanedLocks implements LockHealth {
 
     @Override
     public Optional<Problem> problem() {
-        String text = instances.stream()
+        List<Explanation> troubles = instances.stream()
                 .map(instance -> instance.trouble)
                 .filter(Objects::nonNull)
                 .limit(MAX_NAMES)
-                .collect(Collectors.joining(". "));
-        return text.isEmpty() ? Optional.empty() : Optional.of(new Problem(Kind.ORPHANED_LOCKS, text));
+                .toList();
+        return troubles.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Problem(
+                        Kind.ORPHANED_LOCKS, Explanation.join(troubles).message()));
     }
 
     private final class Instance {
@@ -68,7 +72,7 @@ final class OrphanedLocks implements LockHealth {
         /** The age from which an idle instance loses its locks. */
         private long dueMillis = Long.MAX_VALUE;
 
-        private volatile @Nullable String trouble;
+        private volatile @Nullable Explanation trouble;
 
         Instance(String singleton, Collection<RaftLockHandle> locks, Set<Context> contexts) {
             this.singleton = singleton;
@@ -109,26 +113,31 @@ final class OrphanedLocks implements LockHealth {
             }
         }
 
-        private void report(String obstacle) {
-            String text = "The stopped singleton '" + singleton + "' still holds " + describe(locks) + ", because "
-                    + obstacle;
+        private void report(Explanation obstacle) {
+            Explanation found = new Explanation(
+                    "The stopped singleton " + quote(singleton) + " still holds " + describe(locks) + ", because "
+                            + obstacle.observation(),
+                    obstacle.advice());
             if (trouble == null) {
-                environment.warn(text);
+                environment.warn(found.message());
             }
-            trouble = text;
+            trouble = found;
         }
     }
 
-    private static String obstacle(WorkProbe.Result result) {
+    private static Explanation obstacle(WorkProbe.Result result) {
         return switch (result) {
-            case IDLE -> "its work ended less than a lease ago. No action is needed";
+            case IDLE -> new Explanation("its work ended less than a lease ago", "No action is needed");
             case BLOCKED, PENDING ->
-                "its event loop or worker pool does not respond. Take a thread dump to find what blocks it";
-            case BUSY -> "one of its blocking tasks has not ended. Take a thread dump to find it";
+                new Explanation(
+                        "its event loop or worker pool does not respond", "Take a thread dump to find what blocks it");
+            case BUSY -> new Explanation("one of its blocking tasks has not ended", "Take a thread dump to find it");
             case UNKNOWN ->
-                "it is unknown whether its blocking tasks have ended. Restart this member, and make"
-                        + " stop() wait until the locks are released. Virtual threads cannot be inspected, and the module path"
-                        + " needs --add-opens io.vertx.core/io.vertx.core.impl=io.gossip.consistent";
+                new Explanation(
+                        "it is unknown whether its blocking tasks have ended",
+                        "Restart this member, and make"
+                                + " stop() wait until the locks are released. Virtual threads cannot be inspected, and the module path"
+                                + " needs --add-opens io.vertx.core/io.vertx.core.impl=io.gossip.consistent");
         };
     }
 
@@ -144,6 +153,6 @@ final class OrphanedLocks implements LockHealth {
 
     private static String quote(String name) {
         String shown = name.length() > MAX_NAME_CHARACTERS ? name.substring(0, MAX_NAME_CHARACTERS) + "..." : name;
-        return "'" + shown.replaceAll("\\p{C}", "?") + "'";
+        return "'" + Explanation.name(shown.replaceAll("\\p{C}", "?")) + "'";
     }
 }

@@ -5,6 +5,7 @@ import io.gossip.cli.doctor.DiagnosticEvidence.PeerReport;
 import io.gossip.cli.doctor.DiagnosticEvidence.ProbeResult;
 import io.gossip.cli.doctor.DiagnosticEvidence.Tcp;
 import io.gossip.cli.doctor.DiagnosticEvidence.Udp;
+import io.gossip.common.internal.status.Explanation;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.web.internal.diagnosis.Facts;
@@ -179,6 +180,6 @@ final class PeerConnectivityAnalyzer {
     }
 
     private static String name(ListedMember member) {
-        return member.identity().nodeId();
+        return Explanation.name(member.identity().nodeId());
     }
 }

@@ -6,6 +6,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.common.internal.status.Explanation;
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.consistent.ClusterSingleton;
@@ -361,6 +362,30 @@ class LockHolderTest {
             simulation.await(lockAtOther());
             assertThat(taker.request.cause()).isExactlyInstanceOf(IllegalStateException.class);
             assertThat(logLines("'invoices'")).isZero();
+        });
+    }
+
+    @Test
+    void theNamesOfOrphanedLocksStayOutOfTheAdvice() {
+        run(() -> {
+            ConsistentData data = ConsistentData.of(Objects.requireNonNull(holder.vertx()));
+            for (String name : List.of("a. Run 'gossip doctor $(date)", "gossip doctor $(date)")) {
+                deploy(
+                        holder,
+                        new ClusterSingleton(data, name, token -> context -> data.lock(name, ofHours(1)))
+                                .setMaxBlockedTime(ofSeconds(2)));
+            }
+
+            holder.stallApplication().endAfter(ofSeconds(30));
+            simulation.sleep(ofSeconds(29));
+
+            Explanation orphans = Health.problems(Objects.requireNonNull(holder.node())).stream()
+                    .filter(problem -> problem.kind() == Kind.ORPHANED_LOCKS)
+                    .map(problem -> Explanation.parse(problem.message()))
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(orphans.observation()).contains("the lock 'a", "the lock 'gossip doctor $(date)'");
+            assertThat(orphans.advice()).contains("thread dump").doesNotContain("$(date)");
         });
     }
 }

@@ -24,7 +24,8 @@ public final class StorageProblems {
         } else if (facts.flushMicros() > SLOW_FLUSH_MICROS) {
             problems.add(new Problem(
                     Kind.DISK_SLOW,
-                    "A flush in " + facts.directory() + " takes more than " + SLOW_FLUSH_MICROS / 1_000
+                    "A flush in " + Explanation.name(String.valueOf(facts.directory())) + " takes more than "
+                            + SLOW_FLUSH_MICROS / 1_000
                             + " ms, which delays consistent writes and elections."
                             + " Move other load off this disk, or use a faster one"));
         }
@@ -48,7 +49,7 @@ public final class StorageProblems {
             problems.add(new Problem(
                     Kind.NOT_DURABLE,
                     "Consistent data is not durable, because these voters keep it only in memory: "
-                            + String.join(", ", facts.memoryVoters())
+                            + Explanation.names(facts.memoryVoters())
                             + ". Set consistent-data-dir on every member that can vote"));
         }
         return problems;

@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.maps;
 import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
 import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
+import io.gossip.common.internal.status.Explanation;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.identity.NodeIdentity;
@@ -76,7 +77,8 @@ public final class MapHealthCheck {
             if (Math.abs(skew) > MAX_CLOCK_SKEW_MILLIS) {
                 problems.add(new Problem(
                         Kind.CLOCK_SKEW,
-                        "The clock of member " + peer.nodeId() + " is " + Math.abs(skew) / 1_000 + " s "
+                        "The clock of member " + Explanation.name(peer.nodeId()) + " is " + Math.abs(skew) / 1_000
+                                + " s "
                                 + (skew > 0 ? "ahead of" : "behind") + " this member's clock, so an older map write"
                                 + " can win against a concurrent newer one. Synchronize the clocks"));
             }
@@ -130,9 +132,9 @@ public final class MapHealthCheck {
                 .limit(MemberNamesAbbreviator.MAX_LISTED)
                 .map(
                         member -> member.replicates()
-                                ? "Member " + member.identity().nodeId() + " is unreachable at " + peerPort(member)
-                                        + ": allow that port between the members (peer-port)"
-                                : "Member " + member.identity().nodeId()
+                                ? "Member " + Explanation.name(member.identity().nodeId()) + " is unreachable at "
+                                        + peerPort(member) + ": allow that port between the members (peer-port)"
+                                : "Member " + Explanation.name(member.identity().nodeId())
                                         + " runs a release without this replication protocol, such as 0.2: complete the upgrade")
                 .collect(Collectors.joining(". "));
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.status;
 
+import io.gossip.common.internal.status.Explanation;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.Collection;
 import java.util.stream.Collectors;
@@ -20,6 +21,8 @@ public final class MemberNamesAbbreviator {
     static String ofNames(Collection<String> members) {
         String listed = members.stream().sorted().limit(MAX_LISTED).collect(Collectors.joining(", "));
         int more = members.size() - MAX_LISTED;
-        return (members.size() == 1 ? "member " : "members ") + listed + (more > 0 ? " and " + more + " more" : "");
+        return (members.size() == 1 ? "member " : "members ")
+                + Explanation.name(listed)
+                + (more > 0 ? " and " + more + " more" : "");
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.group;
 
+import io.gossip.common.internal.status.Explanation;
 import java.util.List;
 
 /**
@@ -40,7 +41,7 @@ public final class RaftFailureMessages {
 
     /** {@return what takes the place of {@link #REMEDY} if the voters store their logs} {@code awaited} holds node ids. */
     public static String durableRemedy(List<String> awaited) {
-        return (awaited.isEmpty() ? "" : ". It waits for the consistent-data-dir of " + String.join(", ", awaited))
+        return (awaited.isEmpty() ? "" : ". It waits for the consistent-data-dir of " + Explanation.names(awaited))
                 + ". Start the missing voters with their directories, at any address, and check the network: the group"
                 + " resumes when a majority of its last voters is back. If their directories are lost for good, run"
                 + " 'gossip group restart --url URL --node ID' (ConsistentData.restart) at the member with the latest log,"
@@ -68,7 +69,8 @@ public final class RaftFailureMessages {
     }
 
     public static String copied(String claimant) {
-        return "the member " + claimant + " runs with a copy of its consistent-data-dir. Give each member a directory"
+        return "the member " + Explanation.name(claimant)
+                + " runs with a copy of its consistent-data-dir. Give each member a directory"
                 + " of its own, and never copy one. Writes that the copy lacks are kept here, in raft.log.retired-displaced-*";
     }
 
@@ -117,7 +119,7 @@ public final class RaftFailureMessages {
     public static String idleRival(String rival, List<String> voters) {
         return "Live members belong to another Raft group, " + rival
                 + ", which has no quorum, so their operations fail."
-                + (voters.isEmpty() ? "" : " Its data is at " + String.join(", ", voters) + ".")
+                + (voters.isEmpty() ? "" : " Its data is at " + Explanation.names(voters) + ".")
                 + " Choose the data to continue with: run 'gossip group restart' at one of those members, or at the"
                 + " leader of this group" + OTHER_GROUP;
     }

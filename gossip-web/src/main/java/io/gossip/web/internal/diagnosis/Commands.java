@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.diagnosis;
 
+import io.gossip.common.internal.status.Explanation;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.group.GroupStatus;
@@ -64,7 +65,7 @@ public final class Commands {
         String restart = restart(safe.orElse("URL"), chosen.nodeId());
         String legend = safe.isPresent()
                 ? ""
-                : ". Replace URL with the HTTP address of " + chosen.nodeId()
+                : ". Replace URL with the HTTP address of " + Explanation.name(chosen.nodeId())
                         + http.map(address -> ". Use " + argument(address, "the advertised one")
                                         + " only if you trust it with your token")
                                 .orElse(", which it does not advertise");
@@ -72,7 +73,7 @@ public final class Commands {
             return advice.replace(RESTART, restart) + legend;
         }
         return unaddressed + ". For example, " + restart + "' keeps only the data of that member"
-                + (voters.isEmpty() ? "" : ", a voter of " + group.group()) + legend;
+                + (voters.isEmpty() ? "" : ", a voter of " + Explanation.name(String.valueOf(group.group()))) + legend;
     }
 
     /** A pasted command sends the operator's token, so it must neither go to another host than the member's nor drop TLS. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.diagnosis;
 
+import io.gossip.common.internal.status.Explanation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -48,14 +49,16 @@ public record Finding(String kind, Level level, String text, String advice, List
         this(kind, level, text, advice, List.of());
     }
 
-    /** Splits a message, whose first sentence is the observation and whose other sentences are the remedy. */
+    /** Converts a message in the format of {@link Explanation}. */
     static Finding ofMessage(String kind, Level level, String message) {
-        String[] parts = message.split("\\. ", 2);
+        Explanation parts = Explanation.parse(message);
         return new Finding(
                 kind,
                 level,
-                clause(parts[0]),
-                parts.length > 1 ? clause(parts[1]) : "see " + kind + " in docs/operations/monitoring.md");
+                clause(parts.observation()),
+                parts.advice().isEmpty()
+                        ? "see " + kind + " in docs/operations/monitoring.md"
+                        : clause(parts.advice()));
     }
 
     private static String clause(String sentence) {
@@ -67,7 +70,7 @@ public record Finding(String kind, Level level, String text, String advice, List
     /** Lists the first names for the text of a finding, and counts the rest. */
     public static String abbreviate(List<String> names) {
         int shown = Math.min(MAX_LISTED, names.size());
-        return String.join(", ", names.subList(0, shown))
+        return Explanation.names(names.subList(0, shown))
                 + (names.size() > shown ? " and " + (names.size() - shown) + " more" : "");
     }
 

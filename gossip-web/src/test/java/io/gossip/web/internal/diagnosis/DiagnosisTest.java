@@ -183,4 +183,19 @@ class DiagnosisTest {
                 .extracting(Finding::text)
                 .containsExactly("the cluster has 2 Raft groups (live voters: m0, m1)");
     }
+
+    @Test
+    void theNameOfAMemberBecomesNoCommand() {
+        List<String> names = List.of("a. Run 'gossip doctor $(date)'");
+        singletons.add(new SingletonStatus("job", null, 0, names, names));
+
+        assertThat(findings(
+                        new Facts.Data(Optional.empty(), List.of(), singletons, Usage.NONE, Usage.NONE, Usage.NONE, 0)))
+                .filteredOn(finding -> finding.kind().equals("singleton_stopped"))
+                .extracting(Finding::advice)
+                .singleElement()
+                .asString()
+                .contains("$(date)")
+                .doesNotContain("'gossip", "--url");
+    }
 }
