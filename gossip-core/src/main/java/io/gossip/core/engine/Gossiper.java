@@ -142,8 +142,10 @@ public final class Gossiper {
         this.leave = new Leave(members, outgoing, versions, effects, rounds::leaveTargets, rounds::announceLeave);
         this.exchange = new GossipHandshakeHandler(
                 members,
-                new DigestMembershipUpdater(members, admission, localState, counters, effects, receipts, leave, refills),
-                new ReceivedDeltaApplier(members, effects, counters, limiter, readAhead, push, receipts, leave, refills),
+                new DigestMembershipUpdater(
+                        members, admission, localState, counters, effects, receipts, leave, refills),
+                new ReceivedDeltaApplier(
+                        members, effects, counters, limiter, readAhead, push, receipts, leave, refills),
                 outgoing,
                 effects,
                 counters,
