@@ -3,6 +3,7 @@ package io.gossip.consistent;
 
 import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.common.internal.status.ConsistentBytes;
+import io.gossip.common.internal.status.ConsistentCapacity;
 import io.gossip.common.internal.status.LockHealth;
 import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.common.internal.status.VoterReadiness;
@@ -91,7 +92,7 @@ public final class ConsistentData implements GroupPart {
     private final UnreadableSessions unreadableSessions;
     private final SingletonGossipAdapter singletons;
     private final SingletonDirectory singletonDirectory;
-    private final ConsistentDirectory directory;
+    private final RaftDirectory directory;
     private final Backups backups;
     private final Duration singletonMaxBlockedTime;
 
@@ -191,6 +192,7 @@ public final class ConsistentData implements GroupPart {
             ConsistentData data = new ConsistentData(node, settings, joined);
             node.termination().onComplete(ended -> joined.context().runOnContext(now -> data.stop()));
             NodeInternals.of(node).attach(ConsistentDirectory.class, data.directory);
+            NodeInternals.of(node).attach(ConsistentCapacity.class, data.directory);
             NodeInternals.of(node).attach(LockHealth.class, data.locks.orphans());
             NodeInternals.of(node)
                     .attach(StorageAdmin.class, new RaftStorageAdmin(joined.monitor(), data.backups, data.operations));

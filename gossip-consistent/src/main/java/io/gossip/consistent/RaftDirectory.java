@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
+import io.gossip.common.internal.status.ConsistentCapacity;
+import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.MapUsage;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.common.status.ConsistentDirectory;
 import io.gossip.consistent.internal.message.VoterReport;
 import io.gossip.consistent.internal.node.GossipRaftMemberEnvironment;
@@ -13,12 +16,13 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the reports of voters into the public listings, and limits how many requests are unfinished. Thread-safe. */
-final class RaftDirectory implements ConsistentDirectory {
+final class RaftDirectory implements ConsistentDirectory, ConsistentCapacity {
     /** Bounds the work that listings can put ahead of a lease's renewal, here and at the voter. */
     private static final int MAX_REQUESTS = 16;
 
@@ -33,7 +37,22 @@ final class RaftDirectory implements ConsistentDirectory {
 
     @Override
     public Future<Summary> summary() {
-        return fetch(ListingQuery.SUMMARY, report -> {
+        return totals(ListingQuery.SUMMARY);
+    }
+
+    @Override
+    public Future<Summary> usage() {
+        return totals(ListingQuery.USAGE);
+    }
+
+    @Override
+    public Optional<Problem> problem() {
+        return Optional.ofNullable(environment.fullness())
+                .map(message -> new Problem(ClusterManagerStatus.Kind.CONSISTENT_FULL, message));
+    }
+
+    private Future<Summary> totals(ListingQuery query) {
+        return fetch(query, report -> {
             String leader = report.leader();
             Listing totals = report.listing();
             return new Summary(

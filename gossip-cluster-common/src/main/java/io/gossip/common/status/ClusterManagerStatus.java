@@ -151,7 +151,9 @@ public record ClusterManagerStatus(
         /** This member's stored replica does not vote beside a rival group, until an operator chooses one of the two. */
         LOG_PARKED(Severity.DEGRADED),
         /** This member has a {@code consistent-data-dir}, but some voters have none. */
-        NOT_DURABLE(Severity.DEGRADED);
+        NOT_DURABLE(Severity.DEGRADED),
+        /** The consistent maps and counters are at their limit, so writes that add data fail. Only members with a replica report it. */
+        CONSISTENT_FULL(Severity.DEGRADED);
 
         private enum Severity {
             DEGRADED,

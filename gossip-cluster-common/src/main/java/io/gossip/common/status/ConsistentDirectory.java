@@ -38,7 +38,7 @@ public interface ConsistentDirectory {
     /** {@return a page of the consistent maps that have entries} The parameters are those of {@link #locks}. */
     Future<Page<MapUsage>> maps(String prefix, @Nullable String after, int limit);
 
-    /** {@return a page of the counters that have been written} The parameters are those of {@link #locks}. */
+    /** {@return a page of the counters that have been written, except those at 0 that were dropped for room} The parameters are those of {@link #locks}. */
     Future<Page<CounterUsage>> counters(String prefix, @Nullable String after, int limit);
 
     /**
@@ -83,7 +83,7 @@ public interface ConsistentDirectory {
      * @param locks the number of held locks
      * @param maps the number of maps that have entries
      * @param counters the number of counters
-     * @param bytes the size of all maps and counters
+     * @param bytes the size of all maps and counters, including counters at 0 whose room other data can take
      * @param limitBytes the source's {@code max-consistent-bytes}. That of the leader is in force
      */
     record Summary(

@@ -187,6 +187,11 @@ class HealthTest {
                 old.withState(access -> access.setReserved(ReservedKeys.CAN, Optional.of("push,receipts")));
                 yield lite;
             }
+            case CONSISTENT_FULL ->
+                cluster.start(3, options -> consistent.apply(options).setMaxConsistentBytes(1L << 20))
+                        .and(member -> IntStream.range(0, 210)
+                                .forEach(i -> member.call(vertx ->
+                                        ConsistentData.of(vertx).map("map").put(i, KILOBYTE.repeat(5)))));
             case MAP_FULL -> cluster.start(1, small).and(member -> write(member, 1_100));
             case LAGGING_MEMBERS ->
                 cluster.start(2, patient).and(member -> {

@@ -113,6 +113,10 @@ public final class Health {
                 .extension(ReloadHealth.class)
                 .flatMap(ReloadHealth::problem)
                 .ifPresent(problems::add);
+        NodeInternals.of(node)
+                .extension(ConsistentCapacity.class)
+                .flatMap(ConsistentCapacity::problem)
+                .ifPresent(problems::add);
         StorageAdmin.of(node).ifPresent(storage -> problems.addAll(StorageProblems.of(storage.latest())));
         return problems;
     }

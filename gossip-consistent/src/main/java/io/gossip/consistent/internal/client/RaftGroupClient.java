@@ -391,14 +391,12 @@ public final class RaftGroupClient {
                 call.openAttempts--;
                 call.isDue |= isSentTo(call, from);
             }
-            case STATE_FULL ->
+            case STATE_FULL -> {
+                StateFull full = response == null ? new StateFull(0, null) : StateFull.decode(response);
                 fail(
                         call,
-                        RaftFailureMessages.stateLimit(
-                                response == null
-                                        ? 0
-                                        : StateFull.decode(response).limitBytes(),
-                                --call.openAttempts == 0));
+                        RaftFailureMessages.stateLimit(full.limitBytes(), full.contents(), --call.openAttempts == 0));
+            }
             case LOCK_HELD -> {
                 if (call.command instanceof Acquire acquire) {
                     lockHeld(call, acquire);

@@ -3,6 +3,7 @@ package io.gossip.consistent.internal.group;
 
 import io.gossip.common.internal.status.Explanation;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The messages and exceptions with which operations fail. The messages are clauses, because status reports embed them.
@@ -31,6 +32,10 @@ public final class RaftFailureMessages {
     public static final String SLOW_UNKNOWN_OUTCOME =
             "the Raft group is working, but did not confirm the operation in time. It may still be applied,"
                     + " so retry it only if it is idempotent. If this repeats, reduce the load";
+
+    private static final String MAKE_ROOM =
+            ". Remove entries, set counters to 0, or raise max-consistent-bytes, and the heap with it,"
+                    + " on all members. 'gossip group maps' and 'gossip group counters' list their names and sizes";
 
     private RaftFailureMessages() {}
 
@@ -135,12 +140,19 @@ public final class RaftFailureMessages {
      * Returns the failure of a write at the state limit. {@code isCertain} is false if an earlier attempt got no
      * response.
      */
-    public static IllegalStateException stateLimit(long limitBytes, boolean isCertain) {
-        String message = "Consistent maps and counters have reached their limit of " + limitBytes + " bytes. "
+    public static IllegalStateException stateLimit(long limitBytes, @Nullable String contents, boolean isCertain) {
+        String message = "Consistent maps and counters have reached their limit of " + limitBytes + " bytes"
+                + (contents == null ? "" : ": " + contents) + ". "
                 + (isCertain ? "The write was not applied" : "An earlier attempt of this write may have been applied")
-                + ". Remove entries, or raise max-consistent-bytes, and the heap with it, on all members";
+                + MAKE_ROOM;
         return isCertain
                 ? new RejectedOperationException(RejectedOperationException.Kind.STATE_LIMIT, message)
                 : new IllegalStateException(message);
+    }
+
+    /** {@return the health problem of a state at its limit} */
+    public static String full(long usedBytes, long limitBytes, String contents) {
+        return "The consistent maps and counters hold " + usedBytes + " of " + limitBytes
+                + " bytes, so writes that add data fail: " + contents + MAKE_ROOM;
     }
 }

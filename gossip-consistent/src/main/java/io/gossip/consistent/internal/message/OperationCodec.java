@@ -6,6 +6,7 @@ import io.gossip.consistent.internal.state.StateMachineOperation.Acquire;
 import io.gossip.consistent.internal.state.StateMachineOperation.Add;
 import io.gossip.consistent.internal.state.StateMachineOperation.Clear;
 import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.DropZeros;
 import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
 import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
 import io.gossip.consistent.internal.state.StateMachineOperation.Get;
@@ -35,6 +36,7 @@ final class OperationCodec {
     private static final String PAGED_ENTRIES = "entries";
     private static final String PAGED_KEYS = "keys";
     private static final String NEXT_PAGE = "next";
+    private static final String DROP_ZEROS = "drop";
 
     /** The fields that follow the verb. */
     private record Fields(
@@ -91,6 +93,8 @@ final class OperationCodec {
             return new Fields("", "", end.session());
         } else if (operation instanceof Tick) {
             return new Fields("", "", 0);
+        } else if (operation instanceof DropZeros drop) {
+            return new Fields("", DROP_ZEROS, drop.maxStateBytes());
         } else if (operation instanceof Put put) {
             return new Fields(put.map(), put.key(), put.expected(), put.value(), put.ttlMillis());
         } else if (operation instanceof Clear clear) {
@@ -135,7 +139,7 @@ final class OperationCodec {
                         value == null ? 0 : decimal(value));
             case OPEN_SESSION -> new OpenSession(name, number);
             case END_SESSION -> new EndSession(number);
-            case TICK -> new Tick();
+            case TICK -> key.equals(DROP_ZEROS) ? new DropZeros(number) : new Tick();
             case PUT -> new Put(Condition.ALWAYS, name, key, expected, value, number);
             case PUT_IF_ABSENT -> new Put(Condition.IF_ABSENT, name, key, expected, value, number);
             case PUT_IF_PRESENT -> new Put(Condition.IF_PRESENT, name, key, expected, value, number);

@@ -15,6 +15,7 @@ import io.gossip.consistent.internal.state.RaftStateMachine;
 import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineOperation.Acquire;
 import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.DropZeros;
 import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
 import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
 import io.gossip.consistent.internal.state.StateMachineOperation.KeepAlive;
@@ -25,7 +26,6 @@ import io.gossip.consistent.internal.state.StateMachineOperation.Tick;
 import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineResponse.PutResult;
 import io.gossip.consistent.internal.state.StateMachineResponse.Renewal;
-import io.gossip.consistent.internal.state.StateMachineResponse.StateFull;
 import io.microraft.exception.CannotReplicateException;
 import java.util.HashMap;
 import java.util.Map;
@@ -62,6 +62,7 @@ final class LeaderClientRequestHandler {
 
     private final PatchedMicroRaftNode raft;
     private final RaftStateMachine state;
+    private final StateLimit limit;
     private final EntryExpiryClock clock;
     private final RaftMemberSettings settings;
     private final RaftMemberEnvironment environment;
@@ -77,10 +78,12 @@ final class LeaderClientRequestHandler {
     private int pending;
     private long pendingBytes;
     private long pendingGrowth;
+    private boolean isDropping;
 
     LeaderClientRequestHandler(
             PatchedMicroRaftNode raft,
             RaftStateMachine state,
+            StateLimit limit,
             EntryExpiryClock clock,
             RaftMemberSettings settings,
             RaftMemberEnvironment environment,
@@ -89,6 +92,7 @@ final class LeaderClientRequestHandler {
             BooleanSupplier isElected) {
         this.raft = raft;
         this.state = state;
+        this.limit = limit;
         this.clock = clock;
         this.settings = settings;
         this.environment = environment;
@@ -110,6 +114,7 @@ final class LeaderClientRequestHandler {
         expiry.clear();
         if (!isElected.getAsBoolean()) {
             expiry.leadershipLost();
+            limit.forgetRejection();
             relayedMembers.clear();
             order.retain(Set.of());
         }
@@ -126,6 +131,7 @@ final class LeaderClientRequestHandler {
             if (isTimeOld || state.isBehind(clock.millis())) {
                 advanceTime();
             }
+            makeRoom(0);
         }
     }
 
@@ -210,18 +216,34 @@ final class LeaderClientRequestHandler {
 
     private void write(RaftMessageRoute from, ClientRequest request) {
         StateMachineOperation<?> command = request.command();
-        long growth = state.growth(command);
-        long free = settings.maxStateBytes() - state.bytes();
-        if (growth > 0 && growth > free - pendingGrowth && !state.isSettled(request) && supportsRaftV2(from)) {
-            if (growth > free) {
-                reply(from, request, Outcome.STATE_FULL, new StateFull(settings.maxStateBytes()).encode());
+        long growth = limit.growth(command);
+        if (growth > 0
+                && !limit.hasRoomFor(growth + pendingGrowth)
+                && !state.isSettled(request)
+                && supportsRaftV2(from)) {
+            if (!limit.hasRoomFor(growth)) {
+                reply(from, request, Outcome.STATE_FULL, limit.reject(growth).encode());
             } else {
                 decline(from, request); // the pending writes may overlap, and grow the state by less
             }
         } else if (pendingBytes >= MAX_PENDING_BYTES || !raft.tryAppend(command.length())) {
             decline(from, request);
         } else {
+            if (growth > 0) {
+                limit.forgetRejection();
+                makeRoom(state.growth(command));
+            }
             append(from, request, growth);
+        }
+    }
+
+    /** No write waits for room. A burst can overtake a drop, and is followed by another at the next write or tick. */
+    private void makeRoom(long bytes) {
+        DropZeros drop = isDropping ? null : limit.dropFor(bytes);
+        if (drop != null) {
+            isDropping = true;
+            raft.replicate(RaftLogRequest.byLeader(clock.millis(), drop))
+                    .whenComplete((done, failure) -> isDropping = false);
         }
     }
 

@@ -15,6 +15,10 @@ public record Listing(long locks, long maps, long counters, long bytes, List<Row
      */
     public record Row(String name, String holder, long count, long amount) {}
 
+    public Listing withBytes(long value) {
+        return new Listing(locks, maps, counters, value, rows, hasMore);
+    }
+
     /** Omits the names, which must not reach a log. */
     @Override
     public String toString() {

@@ -35,10 +35,6 @@ final class NameIndex {
         namesByLabel.remove(label(name));
     }
 
-    void clear() {
-        namesByLabel.clear();
-    }
-
     /**
      * Adds a page to {@code rows}.
      *

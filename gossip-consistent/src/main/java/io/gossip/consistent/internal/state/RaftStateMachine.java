@@ -4,6 +4,7 @@ package io.gossip.consistent.internal.state;
 import io.gossip.consistent.internal.state.StateMachineOperation.Acquire;
 import io.gossip.consistent.internal.state.StateMachineOperation.Add;
 import io.gossip.consistent.internal.state.StateMachineOperation.Clear;
+import io.gossip.consistent.internal.state.StateMachineOperation.DropZeros;
 import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
 import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
 import io.gossip.consistent.internal.state.StateMachineOperation.Get;
@@ -103,8 +104,7 @@ public final class RaftStateMachine {
     private final GrantListener listener;
     private ReplicatedMapTable maps = new ReplicatedMapTable();
     private LockTable locks = newLocks();
-    private final Map<String, Long> counters = new LinkedHashMap<>();
-    private final NameIndex counterNames = new NameIndex();
+    private CounterTable counters = new CounterTable();
     private final Map<Long, Session> sessions = new LinkedHashMap<>();
     /** The session to which the following response records of a snapshot belong. */
     private Session restored = new Session("", 0, 0);
@@ -114,7 +114,6 @@ public final class RaftStateMachine {
     private long offset;
 
     private long lastIndex;
-    private long counterBytes;
 
     /** Creates an empty state machine. */
     public RaftStateMachine(GrantListener listener) {
@@ -153,6 +152,9 @@ public final class RaftStateMachine {
             Session session = sessions.get(request.session());
             return session == null ? null : applyOnce(index, request, session);
         }
+        if (command instanceof DropZeros drop) {
+            counters.dropZeros(drop.maxStateBytes() - maps.bytes());
+        }
         if (command instanceof OpenSession open) {
             sessions.put(index, new Session(open.member(), open.leaseMillis(), 0));
             return new SessionOpened(index).encode();
@@ -185,11 +187,11 @@ public final class RaftStateMachine {
             maps.clear(clear.map());
             return new Done();
         } else if (command instanceof Add add) {
-            return new CounterValue(setCounter(add.counter(), counter(add.counter()) + add.amount()));
+            return new CounterValue(counters.set(add.counter(), counters.get(add.counter()) + add.amount()));
         } else if (command instanceof SetIfEqual set) {
-            boolean isEqual = counter(set.counter()) == set.expected();
+            boolean isEqual = counters.get(set.counter()) == set.expected();
             if (isEqual) {
-                setCounter(set.counter(), set.value());
+                counters.set(set.counter(), set.value());
             }
             return new SetResult(isEqual);
         } else if (command instanceof Acquire acquire) {
@@ -203,22 +205,6 @@ public final class RaftStateMachine {
                 command.verb() + " was applied as a session command. Please report this bug");
     }
 
-    private long counter(String name) {
-        return counters.getOrDefault(name, 0L);
-    }
-
-    private long setCounter(String name, long value) {
-        if (counters.put(name, value) == null) {
-            counterBytes += counterBytes(name);
-            counterNames.add(name);
-        }
-        return value;
-    }
-
-    private static long counterBytes(String name) {
-        return ENTRY_OVERHEAD_BYTES + name.length();
-    }
-
     /** {@return one page of names} The work is in proportion to the page. */
     public Listing list(ListingQuery query) {
         List<Listing.Row> rows = new ArrayList<>();
@@ -226,10 +212,9 @@ public final class RaftStateMachine {
             case NOTHING -> false;
             case LOCKS -> locks.list(query, session -> Objects.requireNonNullElse(owner(session), ""), rows);
             case MAPS -> maps.list(query, rows);
-            case COUNTERS ->
-                counterNames.page(query, (label, name) -> new Listing.Row(label, "", 0, counterBytes(name)), rows);
+            case COUNTERS -> counters.list(query, rows);
         };
-        return new Listing(locks.count(), maps.count(), counters.size(), bytes(), rows, hasMore);
+        return new Listing(locks.count(), maps.count(), counters.count(), bytes(), rows, hasMore);
     }
 
     /** {@return the response to a read-only command} */
@@ -244,7 +229,7 @@ public final class RaftStateMachine {
             maps.forEach(all.map(), entries::put);
             return new FirstPage(entries, 0);
         } else if (command instanceof GetCounter get) {
-            return new CounterValue(counter(get.counter()));
+            return new CounterValue(counters.get(get.counter()));
         } else if (command instanceof LockStatus status) {
             return new LockToken(locks.token(status.lock(), request.session(), status.requestId()));
         } else if (command instanceof KeepAlive alive) {
@@ -280,21 +265,32 @@ public final class RaftStateMachine {
 
     /** {@return the approximate size of all maps and counters, counting one byte per character} */
     public long bytes() {
-        return maps.bytes() + counterBytes;
+        return maps.bytes() + counters.bytes();
+    }
+
+    /** {@return the part of {@link #bytes()} that counters take} */
+    public long counterBytes() {
+        return counters.bytes();
+    }
+
+    /** {@return the part of {@link #counterBytes()} that counters at 0 take} */
+    public long zeroBytes() {
+        return counters.zeroBytes();
     }
 
     /** {@return by how much a command would increase {@link #bytes()} now, or 0 if it would not} */
     public long growth(StateMachineOperation<?> command) {
+        return growth(command, false);
+    }
+
+    /** {@return the growth} With {@code areZerosFree}, a counter at 0 counts as a new one. */
+    public long growth(StateMachineOperation<?> command, boolean areZerosFree) {
         if (command instanceof Put put) {
             return Math.max(0, maps.growth(put));
         } else if (command instanceof Add add) {
-            return counterGrowth(add.counter());
+            return counters.growth(add.counter(), areZerosFree);
         }
-        return command instanceof SetIfEqual set ? counterGrowth(set.counter()) : 0;
-    }
-
-    private long counterGrowth(String name) {
-        return counters.containsKey(name) ? 0 : counterBytes(name);
+        return command instanceof SetIfEqual set ? counters.growth(set.counter(), areZerosFree) : 0;
     }
 
     /** {@return the time of the latest entry} */
@@ -372,7 +368,7 @@ public final class RaftStateMachine {
 
     private void addValues(List<StateMachineSnapshotEntry> all) {
         maps.snapshot(all::add);
-        counters.forEach((name, value) -> all.add(new Counter(name, value)));
+        counters.snapshot(all::add);
     }
 
     /** {@return the whole state in chunks, which are equal on all replicas and unaffected by later entries} */
@@ -412,9 +408,7 @@ public final class RaftStateMachine {
         offset = 0;
         maps = new ReplicatedMapTable();
         locks = newLocks();
-        counters.clear();
-        counterNames.clear();
-        counterBytes = 0;
+        counters = new CounterTable();
         sessions.clear();
         chunks.forEach(this::restore);
         lastIndex = offset + index;
@@ -428,7 +422,7 @@ public final class RaftStateMachine {
             } else if (item instanceof MapEntry entry) {
                 maps.restore(entry);
             } else if (item instanceof Counter counter) {
-                setCounter(counter.name(), counter.value());
+                counters.set(counter.name(), counter.value());
             } else if (item instanceof LockEntry request) {
                 locks.restore(request);
             } else if (item instanceof SessionEntry session) {

@@ -286,6 +286,24 @@ public sealed interface StateMachineOperation<R extends StateMachineResponse> {
         }
     }
 
+    /** Drops counters at 0, the least recently written first, until the state has this size. To 0.5.0, it is a {@link Tick}. */
+    record DropZeros(long maxStateBytes) implements StateMachineOperation<Done> {
+        @Override
+        public Done decode(EncodedResponse response) {
+            return new Done();
+        }
+
+        @Override
+        public Verb verb() {
+            return Verb.TICK;
+        }
+
+        @Override
+        public long length() {
+            return 0;
+        }
+    }
+
     /** Advances the time of the state machine, and has no other effect. */
     record Tick() implements StateMachineOperation<Done> {
         @Override

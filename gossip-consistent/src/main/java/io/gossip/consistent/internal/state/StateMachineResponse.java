@@ -204,15 +204,15 @@ public sealed interface StateMachineResponse {
         }
     }
 
-    /** The leader has rejected a write, because the state would exceed its limit. */
-    record StateFull(long limitBytes) implements StateMachineResponse {
+    /** The leader has rejected a write, because the state would exceed its limit. Up to 0.5.0, it describes no contents. */
+    record StateFull(long limitBytes, @Nullable String contents) implements StateMachineResponse {
         public static StateFull decode(EncodedResponse encoded) {
-            return new StateFull(encoded.number());
+            return new StateFull(encoded.number(), encoded.text());
         }
 
         @Override
         public EncodedResponse encode() {
-            return new EncodedResponse(false, limitBytes);
+            return new EncodedResponse(false, limitBytes, contents, Map.of());
         }
     }
 }

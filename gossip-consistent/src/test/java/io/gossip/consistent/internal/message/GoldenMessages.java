@@ -29,6 +29,7 @@ import io.gossip.consistent.internal.state.StateMachineOperation.Acquire;
 import io.gossip.consistent.internal.state.StateMachineOperation.Add;
 import io.gossip.consistent.internal.state.StateMachineOperation.Clear;
 import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
+import io.gossip.consistent.internal.state.StateMachineOperation.DropZeros;
 import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
 import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
 import io.gossip.consistent.internal.state.StateMachineOperation.Get;
@@ -44,6 +45,7 @@ import io.gossip.consistent.internal.state.StateMachineOperation.SetIfEqual;
 import io.gossip.consistent.internal.state.StateMachineOperation.Size;
 import io.gossip.consistent.internal.state.StateMachineOperation.Tick;
 import io.gossip.consistent.internal.state.StateMachineResponse;
+import io.gossip.consistent.internal.state.StateMachineResponse.Done;
 import io.gossip.consistent.internal.state.StateMachineResponse.FirstPage;
 import io.gossip.consistent.internal.state.StateMachineResponse.LaterPage;
 import io.gossip.consistent.internal.state.StateMachineResponse.Renewal;
@@ -98,6 +100,8 @@ final class GoldenMessages {
         golden.addReads();
         golden.addSnapshots();
         golden.call("entries-unpaged", new Entries("map", Paging.NONE));
+        golden.call("dropZeros", new DropZeros(1_000));
+        golden.reply("dropZeros", new Done());
         return Collections.unmodifiableMap(golden.messages);
     }
 
@@ -128,7 +132,10 @@ final class GoldenMessages {
         add("client/retry", new Reply(6, Outcome.RETRY, "b", null));
         add("client/session-ended", new Reply(6, Outcome.SESSION_ENDED, null, null));
         add("client/declined", new Reply(6, Outcome.DECLINED, "b", null));
-        add("client/state-full", new Reply(6, Outcome.STATE_FULL, "b", new StateFull(64 << 20).encode()));
+        add("client/state-full", new Reply(6, Outcome.STATE_FULL, "b", new StateFull(64 << 20, null).encode()));
+        add(
+                "client/state-full-with-contents",
+                new Reply(6, Outcome.STATE_FULL, "b", new StateFull(64 << 20, "maps").encode()));
         add("client/lock-held", new Reply(6, Outcome.LOCK_HELD, "b", null));
         Map<String, ConsistentDataMessage> relayed = new LinkedHashMap<>();
         relayed.put("call", new Call(GROUP, new ClientRequest(5, 6, 4, new Add("counter", 7))));

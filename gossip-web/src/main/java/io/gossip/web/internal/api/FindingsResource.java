@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
+import io.gossip.common.internal.status.ConsistentCapacity;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.state.EntryFootprint;
@@ -140,7 +141,9 @@ public final class FindingsResource {
             return Future.succeededFuture(Usage.NONE);
         }
         return service.consistentDirectory()
-                .compose(directory -> onContext(directory.orElseThrow().summary()))
+                .map(Optional::orElseThrow)
+                .compose(directory -> onContext(
+                        directory instanceof ConsistentCapacity capacity ? capacity.usage() : directory.summary()))
                 .timeout(SIZE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .map(summary -> new Usage(summary.bytes(), summary.limitBytes()))
                 .otherwise(Usage.UNKNOWN);

@@ -33,6 +33,8 @@ public record Diagnosis(List<Finding> findings, boolean isDown, boolean isComple
             Level.PROBLEM,
             Kind.MAP_FULL,
             Level.PROBLEM,
+            Kind.CONSISTENT_FULL,
+            Level.PROBLEM,
             Kind.STATE_FULL,
             Level.PROBLEM);
 
@@ -64,7 +66,8 @@ public record Diagnosis(List<Finding> findings, boolean isDown, boolean isComple
                 .forEach(problem -> all.add(finding(problem)));
         boolean isDown = !Health.isReady(problems);
         ruled.removeIf(finding -> (finding.kind().equals("not_ready") && isDown)
-                || (finding.kind().equals("maps_almost_full") && has(all, "map_full")));
+                || (finding.kind().equals("maps_almost_full") && has(all, "map_full"))
+                || (finding.kind().equals("consistent_almost_full") && has(all, "consistent_full")));
         all.addAll(ruled);
         String nodeId = facts.map(known -> known.self().nodeId()).orElse("ID");
         return new Diagnosis(grouped(Finding.fold(all), url, nodeId), isDown, facts.isPresent());

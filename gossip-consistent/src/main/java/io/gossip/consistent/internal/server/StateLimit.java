@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.server;
+
+import io.gossip.consistent.internal.group.RaftFailureMessages;
+import io.gossip.consistent.internal.state.RaftStateMachine;
+import io.gossip.consistent.internal.state.StateMachineOperation;
+import io.gossip.consistent.internal.state.StateMachineOperation.DropZeros;
+import io.gossip.consistent.internal.state.StateMachineResponse.StateFull;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what counts towards {@code max-consistent-bytes}, and when counters at 0 are dropped. Not thread-safe.
+ *
+ * <p>Only the leader decides, and puts a {@link DropZeros} into the log, so no replica's state depends on its own settings. Releases up
+ * to 0.5.0 read that entry as a tick and keep the counters, which changes no response. Their heap would grow without a bound, though, so
+ * counters at 0 are free only while the group has no such replica. The entry has a size instead of names, so that it also trims a
+ * replica that has ignored earlier ones.
+ */
+final class StateLimit {
+    /** The share of the limit that one drop frees beyond the need, and within which the state is reported as full. */
+    private static final int MARGIN_DIVISOR = 100;
+
+    private final RaftStateMachine state;
+    private final long limitBytes;
+    private final BooleanSupplier allDropZeros;
+
+    /** The growth of the last rejected write, until a write adds data again. */
+    private long rejectedBytes;
+
+    StateLimit(RaftStateMachine state, long limitBytes, BooleanSupplier allDropZeros) {
+        this.state = state;
+        this.limitBytes = limitBytes;
+        this.allDropZeros = allDropZeros;
+    }
+
+    private boolean areZerosFree() {
+        return state.zeroBytes() > 0 && allDropZeros.getAsBoolean();
+    }
+
+    long usedBytes() {
+        return state.bytes() - (areZerosFree() ? state.zeroBytes() : 0);
+    }
+
+    /** {@return by how much a command would increase {@link #usedBytes} now} */
+    long growth(StateMachineOperation<?> command) {
+        return state.growth(command, areZerosFree());
+    }
+
+    boolean hasRoomFor(long bytes) {
+        return bytes <= limitBytes - state.bytes() || bytes <= limitBytes - usedBytes();
+    }
+
+    /** {@return the entry that makes room to store this many more bytes, or null if none is needed or possible} */
+    @Nullable
+    DropZeros dropFor(long bytes) {
+        return bytes > limitBytes - state.bytes() && areZerosFree()
+                ? new DropZeros(Math.max(0, limitBytes - limitBytes / MARGIN_DIVISOR - bytes))
+                : null;
+    }
+
+    StateFull reject(long growth) {
+        rejectedBytes = growth;
+        return new StateFull(limitBytes, contents());
+    }
+
+    void forgetRejection() {
+        rejectedBytes = 0;
+    }
+
+    /** {@return the message for a full state, or null if there is room} */
+    @Nullable
+    String problem() {
+        return hasRoomFor(Math.max(rejectedBytes, limitBytes / MARGIN_DIVISOR))
+                ? null
+                : RaftFailureMessages.full(usedBytes(), limitBytes, contents());
+    }
+
+    /** Has no names, because they can contain user data, and the text reaches logs and health checks. */
+    private String contents() {
+        long mapBytes = state.bytes() - state.counterBytes();
+        long keptBytes = areZerosFree() ? 0 : state.zeroBytes();
+        return "maps take " + mapBytes + " bytes, and counters " + (usedBytes() - mapBytes)
+                + (keptBytes == 0
+                        ? ""
+                        : ", of which " + keptBytes
+                                + " are counters at 0 that stay while a voter runs 0.5.0 or earlier");
+    }
+}
