@@ -425,6 +425,29 @@ class DurableGroupTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestartedMemberIsReadyOnlyWhenItVotesAgain(boolean crashes) {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            if (crashes) {
+                cluster.member(2).kill();
+            } else {
+                cluster.stop(2);
+            }
+            cluster.sleep(3);
+            var blocked = cluster.host(2).block(Port.PEER);
+            cluster.start(2);
+            cluster.sleep(30);
+            assertThat(cluster.isReady(2)).isFalse();
+
+            blocked.end();
+            cluster.await(() -> cluster.isReady(2));
+            assertThat(cluster.status(2).isVoter()).isTrue();
+            assertThat(cluster.status(0).voters()).containsExactly("m0", "m1", "m2");
+        });
+    }
+
     private static void startInOrder(DurableCluster cluster, int size) {
         IntStream.range(0, size).forEach(host -> {
             cluster.launch(host, host);

@@ -66,6 +66,9 @@ public final class RaftGroupClient {
     /** The replicas keep each response, including the previous value, until a later write of the session settles it. */
     private static final long MAX_UNSETTLED_CHARACTERS = 100_000;
 
+    /** Renewing a session for this long costs much more than ending it and opening another. */
+    private static final long UNUSED_SESSION_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private static final StateMachineOperation<?> NO_OP = new Release("", 0);
     private static final StateMachineOperation<?> PROBE = new GetCounter("");
 
@@ -137,7 +140,12 @@ public final class RaftGroupClient {
     private String group = "";
     private long nextNumber = ClientRequest.PROBE_NUMBER + 1;
     private long session;
-    private boolean isOpening;
+
+    /** Whether a session is being opened, or an unused one is being ended. */
+    private boolean isChangingSession;
+
+    private boolean hasEndedUnusedSession;
+    private long submittedNanos;
     private boolean isFilling;
     private long leaderHeardNanos;
 
@@ -238,6 +246,7 @@ public final class RaftGroupClient {
         if (command instanceof Release) {
             call.session = session; // it means nothing in a later one
         }
+        submittedNanos = call.startNanos;
         queue.add(call);
         fillWindow();
         return call;
@@ -322,14 +331,15 @@ public final class RaftGroupClient {
     }
 
     private void openSession() {
-        if (isOpening) {
+        if (isChangingSession) {
             return;
         }
-        isOpening = true;
+        isChangingSession = true;
         callUrgently(new OpenSession(self, lease.millis())).whenComplete((response, failure) -> {
-            isOpening = false;
+            isChangingSession = false;
             if (failure == null) {
                 session = response.session();
+                hasEndedUnusedSession = false;
             }
         });
     }
@@ -473,6 +483,35 @@ public final class RaftGroupClient {
             endSession(abandoned, RaftFailureMessages.noQuorum(false, remedy.get()));
             submit(new EndSession(abandoned), NO_TIMEOUT);
         }
+    }
+
+    /**
+     * Ends a session that has not been used for a while, so that it needs no keep-alives. The member must neither hold nor await a lock.
+     * No write of the session is repeated afterwards. The next session is opened only when this one has ended in the log, so that a
+     * late copy of a write that timed out cannot follow later writes.
+     */
+    public void endUnusedSession() {
+        long unused = session;
+        if (unused != 0
+                && !hasOperations()
+                && isResponsive()
+                && environment.nanoTime() - submittedNanos >= UNUSED_SESSION_NANOS) {
+            endSession(unused);
+            hasEndedUnusedSession = true;
+            isChangingSession = true;
+            submit(new EndSession(unused), NO_TIMEOUT)
+                    .response
+                    .whenComplete((ended, failure) -> isChangingSession = false);
+        }
+    }
+
+    /** {@return whether a leaving member has a session to close, or operations that followed the end of an unused one} */
+    public boolean delaysLeave() {
+        return session != 0 || (hasEndedUnusedSession && hasOperations());
+    }
+
+    private boolean hasOperations() {
+        return windowCalls > 0 || !queue.isEmpty();
     }
 
     private void endSession(long ended, String reason) {

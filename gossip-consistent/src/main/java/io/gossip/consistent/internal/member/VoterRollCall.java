@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  *
  * <p>A patient roll call, on which the member's readiness depends, also waits without a leader while silent voters can restore the
  * quorum, and does not count on a voter that is leaving.
+ *
+ * <p>A member that returns with a directory waits only for its own vote, because a silent voter may be the next one of an ordered start.
  */
 final class VoterRollCall {
     /**
@@ -31,10 +33,12 @@ final class VoterRollCall {
     final CompletableFuture<Void> done = new CompletableFuture<>();
     private final String self;
     private final int wanted;
+    private final boolean hasReturned;
     private final Set<String> heard = new HashSet<>();
     private boolean isPatient;
 
-    VoterRollCall(String self, int wanted) {
+    VoterRollCall(String self, int wanted, boolean hasReturned) {
+        this.hasReturned = hasReturned;
         this.self = self;
         this.wanted = wanted;
     }
@@ -68,7 +72,7 @@ final class VoterRollCall {
         }
         int silent = silentVoters(view).size();
         return view.votes()
-                ? view.voters().contains(self) && silent == 0
+                ? view.voters().contains(self) && (silent == 0 || hasReturned)
                 : view.voters().size() - silent >= wanted;
     }
 

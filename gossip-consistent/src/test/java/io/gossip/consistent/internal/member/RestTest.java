@@ -7,6 +7,7 @@ import io.gossip.consistent.internal.client.HeldLock;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
+import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -40,9 +41,10 @@ class RestTest extends SimulatedGroupTestBase {
     }
 
     @Test
-    void wakesUpOnlyToRenewItsSession() {
+    void endsAnUnusedSessionAndThenSendsNothing() {
         Machine client = startWithNonVoter();
         increment(client);
+        world.run(11_000);
         awaitRest(world.machines());
         List<Machine> callers = recordCallers();
         client.firedTimers = 0;
@@ -50,8 +52,44 @@ class RestTest extends SimulatedGroupTestBase {
         world.run(20_000);
 
         assertThat(client.firedTimers).isEqualTo(50);
-        assertThat(callers).filteredOn(client::equals).hasSize(50);
+        assertThat(callers).filteredOn(client::equals).isEmpty();
         assertThat(callers).filteredOn(follower()::equals).hasSize(10);
+        assertThat(increment(client)).isEqualTo(2);
+    }
+
+    @Test
+    void aWriteJustBeforeALeaveIsAppliedAlthoughTheSessionHadEnded() {
+        Machine client = startWithNonVoter();
+        increment(client);
+        world.run(15_000);
+
+        CompletableFuture<?> write = put(client, "key", "last");
+        await(client.member.leave());
+
+        assertThat(write).isCompleted();
+        assertThat(get(follower(), "key")).isEqualTo("last");
+    }
+
+    @Test
+    void aLockThatIsRequestedWhileTheSessionEndsIsKept() {
+        Machine client = startWithNonVoter();
+        increment(client);
+        List<Machine> ending = new ArrayList<>();
+        world.beforeSend((sender, message) -> {
+            if (message instanceof ConsistentDataMessage.Call call
+                    && call.request().command() instanceof EndSession) {
+                ending.add(sender);
+            }
+        });
+        world.runUntil(() -> ending.contains(client), 15_000);
+        world.kill(world.leader());
+
+        HeldLock lock = await(client.member.acquire("lock", 30_000));
+        CompletableFuture<HeldLock> rival = world.leader().member.acquire("lock", 60_000);
+        world.run(30_000);
+
+        assertThat(lock.lost()).isNotDone();
+        assertThat(rival).isNotDone();
         assertThat(increment(client)).isEqualTo(2);
     }
 

@@ -39,7 +39,7 @@ class VoterRollCallTest {
                 "group", leader, names(voters), names(voters).contains("n"), null, 0, null);
         VoterRollCall.Absences absences =
                 new VoterRollCall.Absences(names(unreachable), Set.copyOf(names(gone)), names(leaving)::contains);
-        VoterRollCall call = new VoterRollCall("n", 3);
+        VoterRollCall call = new VoterRollCall("n", 3, false);
         names(heard).forEach(voter -> call.heard(voter, view));
 
         assertThat(call.isOver(view, absences)).isEqualTo(isOver);
