@@ -303,7 +303,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void getNodeInfo(String nodeId, Completable<NodeInfo> promise) {
-        whileJoined(running -> running.requireNoSuccessor(nodeId).compose(same -> running.nodeInfo(nodeId)), promise);
+        whileJoined(running -> running.busAddress(nodeId), promise);
     }
 
     @Override

@@ -774,7 +774,7 @@ public class GossipNodeOptions {
     /**
      * Sets the limit on the event bus messages that wait to be sent to other members. Their encoded size and 400 bytes per
      * message count towards it. At the limit, messages to the members that are behind fail at once. The other members share
-     * a reserve of half the limit.
+     * a reserve of half the limit. Unless a limit is set, connections that are not known to be stalled may use twice the default.
      *
      * <p>Only the cluster manager uses this option. A change needs a restart.
      *

@@ -340,7 +340,8 @@ public final class NodeOptionTable {
             .description("The limit on the event bus messages that wait to be sent to other members, "
                     + "counting 400 extra bytes per message.")
             .guidance("At the limit, messages to the members that are behind fail at once. "
-                    + "A higher limit absorbs longer bursts, and needs more heap.")
+                    + "A higher limit absorbs longer bursts, and needs more heap. "
+                    + "Unless you set it, connections that are not known to be stalled may use twice the default.")
             .fixed();
 
     static final Option<Integer> MAX_DATAGRAM_BYTES = OPTIONS.define(

@@ -7,10 +7,12 @@ import io.gossip.cluster.GossipClusterManager;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBusOptions;
+import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.net.NetClient;
@@ -18,15 +20,24 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.spi.cluster.NodeInfo;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ref.WeakReference;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +50,8 @@ class DeadBusConnectionIT {
     private final NetServer server = relay.createNetServer();
     private final List<NetSocket> relayed = new CopyOnWriteArrayList<>();
     private final List<Vertx> members = new ArrayList<>();
+    private final EventBusOptions bus =
+            new EventBusOptions().setClusterPingInterval(500).setClusterPingReplyInterval(3_000);
     private final GossipNodeOptions options = new GossipNodeOptions()
             .setClusterId(UUID.randomUUID().toString())
             .setListenAddress("127.0.0.1:0")
@@ -85,6 +98,75 @@ class DeadBusConnectionIT {
         assertThat(unhandled).isEmpty();
     }
 
+    @Test
+    void aQueuedMessageDoesNotKeepItsBody() {
+        bus.setClusterPingInterval(3_600_000);
+        Vertx sender = start();
+        Vertx consumer = start();
+        putBehindRelay(GossipClusterManager.of(consumer));
+        consumer.eventBus()
+                .consumer("work", message -> message.reply("!"))
+                .completion()
+                .await();
+        awaitReply(sender);
+        relayed.forEach(NetSocket::pause);
+        List<byte[]> bodies = new ArrayList<>(List.of(new byte[16 << 20]));
+        WeakReference<byte[]> body = new WeakReference<>(bodies.get(0));
+
+        Future<Void> write = sender.eventBus().sender("work").write(bodies.remove(0));
+
+        Waiting.until(
+                () -> {
+                    System.gc();
+                    return body.get() == null;
+                },
+                () -> "the body is still reachable");
+        assertThat(write.isComplete()).isFalse();
+        relayed.forEach(NetSocket::resume);
+        write.await();
+    }
+
+    @Test
+    void aFailedAddressLookupLeavesNoConnectionBehind() throws ReflectiveOperationException {
+        Vertx consumer = start();
+        Vertx sender = start();
+        Promise<Message<Object>> request = Promise.promise();
+        consumer.eventBus().consumer("work", request::tryComplete).completion().await();
+        sender.eventBus().request("work", "?");
+        request.future().await();
+        members.remove(sender);
+        sender.close().await();
+        Waiting.until(() -> GossipClusterManager.of(consumer).getNodes().size() == 1, () -> "the sender is listed");
+        Field field = consumer.eventBus().getClass().getDeclaredField("outboundConnections");
+        field.setAccessible(true);
+        Map<?, ?> connections = (Map<?, ?>) field.get(consumer.eventBus());
+
+        request.future().result().reply("too late");
+
+        Waiting.until(connections::isEmpty, connections::toString);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theKernelProbesAnIncomingConnection() {
+        int port = Objects.requireNonNull(GossipClusterManager.of(start()).getNodeInfo())
+                .port();
+        relayed.add(client.connect(port, "127.0.0.1").await());
+
+        // The columns are the local and remote address, the state (established), the queues and the timer (keep-alive).
+        Pattern probed = Pattern.compile(String.format(Locale.ROOT, ":%04X \\S+ 01 \\S+ 02:", port));
+        Waiting.until(() -> probed.matcher(sockets("tcp") + sockets("tcp6")).find(), () -> "no keep-alive timer");
+    }
+
+    private static String sockets(String protocol) {
+        Path table = Path.of("/proc/net", protocol);
+        try {
+            return Files.exists(table) ? String.join("\n", Files.readAllLines(table)) : "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private static void awaitReply(Vertx sender) {
         DeliveryOptions impatient = new DeliveryOptions().setSendTimeout(500);
         Waiting.until(
@@ -114,7 +196,6 @@ class DeadBusConnectionIT {
 
     private Vertx start() {
         GossipClusterManager manager = new GossipClusterManager(options);
-        EventBusOptions bus = new EventBusOptions().setClusterPingInterval(500).setClusterPingReplyInterval(3_000);
         Vertx vertx = Vertx.builder()
                 .with(new VertxOptions().setEventBusOptions(bus))
                 .withClusterManager(manager)

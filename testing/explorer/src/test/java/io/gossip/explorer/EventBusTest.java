@@ -18,6 +18,7 @@ import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Port;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.environment.Environment;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;
@@ -213,6 +214,44 @@ class EventBusTest {
             bus.simulation.sleep(ofSeconds(15));
 
             assertThat(bus.received).containsExactlyInAnyOrderElementsOf(bus.all());
+        });
+    }
+
+    @Test
+    void aPublicationThatIsQueuedForOneMemberKeepsItsBodyForTheOthers() {
+        run(false, bus -> {
+            bus.stream(1);
+            bus.consumer.stallApplication();
+            List<Integer> notYetConnected = bus.consume(bus.start("third"));
+            List<Integer> local = bus.consume(bus.sender);
+            int before = bus.sent;
+
+            bus.publish(35, MESSAGE_BYTES);
+            bus.simulation.sleep(ofSeconds(2));
+
+            assertThat(notYetConnected).isEqualTo(local).isEqualTo(bus.all().subList(before, bus.sent));
+        });
+    }
+
+    @Test
+    void aBurstExceedsTheDefaultLimitUnlessItsMemberIsKnownToBeStalled() {
+        Simulation.run(1, simulation -> {
+            Bus bus = new Bus(simulation, new GossipNodeOptions().setPhiThreshold(1_000));
+            int beyondLimit = (int)
+                    (Environment.of(Objects.requireNonNull(bus.sender.vertx())).maxHeapBytes() / 7 / 250_000);
+            Fault block = bus.consumer.stallApplication();
+            bus.stream(45);
+
+            bus.publish(beyondLimit, 250_000);
+            long rejected = bus.usage().rejectedMessages();
+            assertThat(rejected).isPositive();
+
+            block.end();
+            simulation.sleep(ofSeconds(30));
+            bus.received.clear();
+            bus.publish(beyondLimit, 250_000);
+            assertThat(bus.usage().rejectedMessages()).isEqualTo(rejected);
+            simulation.await(() -> bus.received.size() == beyondLimit);
         });
     }
 

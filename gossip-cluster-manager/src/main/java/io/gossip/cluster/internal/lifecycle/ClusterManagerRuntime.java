@@ -118,9 +118,8 @@ public final class ClusterManagerRuntime {
         controlKeys = new ControlKeyWriter(node, context);
         Environment environment = Environment.of(vertx);
         // A queued message also keeps its body, which can take several times the heap of its encoding.
-        busBacklog = new BusBacklog(
-                Objects.requireNonNullElse(node.options().getMaxBusQueueBytes(), environment.maxHeapBytes() / 8),
-                environment::nanoTime);
+        busBacklog =
+                BusBacklog.of(node.options().getMaxBusQueueBytes(), environment.maxHeapBytes(), environment::nanoTime);
         busConnections = new BusConnections(vertx, busBacklog);
         staleConnections = new EventBusReconnectTrigger(node.self(), busConnections::reconnect, controlKeys::setLater);
         maps = new MapReplicationRuntime(node, context, controlKeys, statusRecorder, this::onTick);
@@ -163,6 +162,7 @@ public final class ClusterManagerRuntime {
      */
     public static Future<ClusterManagerRuntime> start(
             Vertx vertx, GossipNodeOptions options, Consumer<EventBusMemberAndConsumerRegistry> onCreated) {
+        EventBusOptionsAccessor.useKeepAlive(vertx);
         EventBusOptionsAccessor.usePort(vertx, options.getBusPort());
         ClusterManagerAddressHints addressHints =
                 new ClusterManagerAddressHints(true, EventBusOptionsAccessor.clusterHost(vertx));
@@ -300,11 +300,19 @@ public final class ClusterManagerRuntime {
         return node.withState(access -> task.get());
     }
 
+    /** {@return the address for a new event bus connection to a member} */
+    public Future<NodeInfo> busAddress(String nodeId) {
+        return requireNoSuccessor(nodeId).compose(same -> nodeInfo(nodeId)).recover(failure -> {
+            busConnections.lookupFailed(nodeId);
+            return Future.failedFuture(failure);
+        });
+    }
+
     /**
      * Fails if another process has taken the address of a member that still seems live. Vert.x looks up that address
      * for each new connection, and would deliver the member's messages to whoever accepts it.
      */
-    public Future<Void> requireNoSuccessor(String nodeId) {
+    private Future<Void> requireNoSuccessor(String nodeId) {
         return onContext(() -> members.established(nodeId))
                 .compose(member ->
                         member.map(NodeInternals.of(node)::hasSuccessor).orElseGet(() -> Future.succeededFuture(false)))

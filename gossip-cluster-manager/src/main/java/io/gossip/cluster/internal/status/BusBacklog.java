@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the event bus messages that wait for other members, decides which ones to reject, and reports the members that are behind.
@@ -19,6 +20,9 @@ import java.util.function.LongSupplier;
  * <p>Below the limit, every message is accepted. One hung member can use all of it, so there is a reserve of half the limit for the
  * others. Beyond the limit, a queue accepts messages only while it is no longer than what is left of the reserve. The longest queues are
  * therefore refused first, and an empty one never is. The total exceeds limit and reserve by at most one message for each queue.
+ *
+ * <p>A long queue does not prove that its reader is slow: a connection shares the sender's event loop, and cannot drain during a burst.
+ * So with the default limit, the same rule applies at a higher <em>burst limit</em> to connections that are not known to be stalled.
  *
  * <p><b>Threads:</b> thread-safe.
  */
@@ -33,26 +37,41 @@ public final class BusBacklog implements BusUsage.Source {
     private static final long CLOSED = Long.MIN_VALUE / 2;
 
     private final long limitBytes;
+    private final long burstLimitBytes;
     private final LongSupplier nanoClock;
     private final AtomicLong totalBytes = new AtomicLong();
     private final AtomicLong rejectedMessages = new AtomicLong();
     private final Map<String, Long> rejectedAtNanos = new ConcurrentHashMap<>();
     private final Map<String, Long> silentAtNanos = new ConcurrentHashMap<>();
 
-    public BusBacklog(long limitBytes, LongSupplier nanoClock) {
+    private BusBacklog(long limitBytes, long burstLimitBytes, LongSupplier nanoClock) {
         this.limitBytes = limitBytes;
+        this.burstLimitBytes = burstLimitBytes;
         this.nanoClock = nanoClock;
+    }
+
+    /** {@return a backlog for a value of {@code max-bus-queue-bytes}} By default, bursts and reserve end at 5/16 of the heap. */
+    public static BusBacklog of(@Nullable Long limitBytes, long heapBytes, LongSupplier nanoClock) {
+        return limitBytes == null
+                ? new BusBacklog(heapBytes / 8, heapBytes / 4, nanoClock)
+                : new BusBacklog(limitBytes, limitBytes, nanoClock);
     }
 
     /** The share of one connection. */
     public final class Account {
         private final AtomicLong bytes = new AtomicLong();
+        private volatile long ownLimitBytes = limitBytes;
 
         private Account() {}
 
+        /** Chooses between the burst limit and the limit, which applies at first. */
+        public void allowBursts(boolean isAllowed) {
+            ownLimitBytes = isAllowed ? burstLimitBytes : limitBytes;
+        }
+
         /** Adds a message of that encoded length, or returns false if it must be rejected. */
         public boolean tryAdd(int length) {
-            long excess = totalBytes.get() - limitBytes;
+            long excess = totalBytes.get() - ownLimitBytes;
             if (excess >= 0 && bytes.get() > Math.max(0, limitBytes / 2 - excess)) {
                 return false;
             }
@@ -101,6 +120,12 @@ public final class BusBacklog implements BusUsage.Source {
         silentAtNanos.put(member, nanoClock.getAsLong());
     }
 
+    /** {@return whether a connection to a member was replaced in the last minute because it made no progress} */
+    public boolean wasSilent(String member) {
+        Long at = silentAtNanos.get(member);
+        return at != null && nanoClock.getAsLong() - at < REPORT_NANOS;
+    }
+
     @Override
     public BusUsage usage() {
         return new BusUsage(totalBytes.get(), rejectedMessages.get());
@@ -133,6 +158,7 @@ public final class BusBacklog implements BusUsage.Source {
 
     private String limitReached() {
         return "the queued messages have reached max-bus-queue-bytes (" + limitBytes
+                + (burstLimitBytes > limitBytes ? ", or up to " + burstLimitBytes + " in a burst" : "")
                 + "). Check for blocked event loops at both ends, send more slowly, or raise the limit";
     }
 }

@@ -51,7 +51,7 @@ final class BusConnection {
     /** Vert.x closes the bus before the member hands over its data, so a slow member must not delay that for long. */
     private static final long SHUTDOWN_MILLIS = 10_000;
 
-    /** Vert.x encodes into buffers of at least 1 KiB that grow by doubling. A queue of this size keeps exact copies instead. */
+    /** Vert.x encodes into buffers of at least 1 KiB that grow by doubling. A queue of this size keeps exact copies, and no bodies. */
     private static final long COMPACT_BYTES = 256 * 1024;
 
     /** A frame begins with its length, the protocol version and the id of its codec. */
@@ -104,6 +104,10 @@ final class BusConnection {
         return member;
     }
 
+    boolean serves(Object candidate) {
+        return holder.equals(candidate);
+    }
+
     Future<Void> closed() {
         return closed.future();
     }
@@ -127,6 +131,7 @@ final class BusConnection {
             case "handler" -> {
                 holder = (Handler<Buffer>) arguments[0];
                 member = client.memberOf(holder);
+                account.allowBursts(client.dropsBodies() && !backlog.wasSilent(member));
                 yield proxy;
             }
             case "closeHandler" -> {
@@ -160,13 +165,16 @@ final class BusConnection {
      * Vert.x passes the result of a write to a promise whose {@code fail} always throws "already completed". That would log a stack trace
      * for each lost message, or end a publication before its other recipients. The returned future uses {@code tryFail} instead.
      */
-    private static Object forVertx(Future<Void> written) {
+    private Object forVertx(Future<Void> written) {
         if (written.succeeded()) {
             return written;
         }
         return Proxy.newProxyInstance(
                 Future.class.getClassLoader(), new Class<?>[] {Future.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("onComplete") && arguments[0] instanceof Promise<?> promise) {
+                        if (account.bytes() > COMPACT_BYTES && !written.isComplete()) {
+                            client.dropBody(promise);
+                        }
                         return written.onComplete(done -> promise.tryComplete(), promise::tryFail);
                     }
                     return method.invoke(written, arguments);
@@ -183,8 +191,7 @@ final class BusConnection {
         boolean isBehind = account.bytes() > COMPACT_BYTES;
         if (!account.tryAdd(length)) {
             // Only this type of exception makes Vert.x fail a request before its timeout. A failure in a later task
-            // would
-            // keep the message until then, without a limit.
+            // would keep the message until then, without a limit.
             return Future.failedFuture(new ReplyException(ReplyFailure.ERROR, backlog.rejected(member)));
         }
         return writer.write(isBehind ? Buffer.buffer(length).appendBuffer(frame) : frame)
@@ -207,6 +214,7 @@ final class BusConnection {
         }
         socket.handler(pong -> {
             awaitsPong = false;
+            account.allowBursts(client.dropsBodies());
             silentMillis = 0;
             holder.handle(pong);
         });

@@ -9,6 +9,7 @@ import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The outgoing connections of Vert.x's clustered event bus. Vert.x has no API for them, so this class replaces the client of the bus with
@@ -43,6 +45,7 @@ public final class BusConnections {
     private final BusBacklog backlog;
     private final RateLimitedLog warnings;
     private final List<BusConnection> open = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Client installed;
 
     public BusConnections(Vertx vertx, BusBacklog backlog) {
         this.vertx = vertx;
@@ -71,6 +74,7 @@ public final class BusConnections {
                             NetClient.class.getClassLoader(),
                             new Class<?>[] {NetClient.class},
                             (proxy, method, arguments) -> client.invoke(method, arguments)));
+            installed = client;
         } catch (ReflectiveOperationException | RuntimeException inaccessible) {
             LOG.log(
                     Level.WARNING,
@@ -86,6 +90,21 @@ public final class BusConnections {
         open.stream().filter(connection -> connection.member().equals(nodeId)).forEach(BusConnection::retire);
     }
 
+    /**
+     * Makes the next message to a member look up its address again. Call it before Vert.x learns that the lookup has failed. Vert.x 5.0.0
+     * to 5.0.5 would keep the holder, and queue all later messages in it.
+     */
+    public void lookupFailed(String nodeId) {
+        Client client = installed;
+        if (client != null) {
+            Object holder = client.holders.get(nodeId);
+            // The lookup may have been one of the application.
+            if (holder != null && open.stream().noneMatch(connection -> connection.serves(holder))) {
+                client.forget(nodeId, holder);
+            }
+        }
+    }
+
     private synchronized void warn(String subject, String line) {
         warnings.log(Level.WARNING, subject, () -> line);
     }
@@ -97,6 +116,7 @@ public final class BusConnections {
         private final Map<?, ?> holders;
         private final Field memberOfHolder;
         private final long pingReplyMillis;
+        private final @Nullable SentBodies bodies;
 
         private Client(EventBus bus, NetClient delegate, boolean usesSecret) throws ReflectiveOperationException {
             this.delegate = delegate;
@@ -109,6 +129,7 @@ public final class BusConnections {
             memberOfHolder = Class.forName(type.getPackageName() + ".OutboundConnection", false, type.getClassLoader())
                     .getDeclaredField("remoteNodeId");
             memberOfHolder.setAccessible(true);
+            bodies = SentBodies.of(bus);
         }
 
         private Object invoke(Method method, Object[] arguments) throws Throwable {
@@ -165,6 +186,17 @@ public final class BusConnections {
         /** Makes the bus create another holder for the next message. Threads that already have this one can still use it. */
         void forget(String member, Object holder) {
             holders.remove(member, holder);
+        }
+
+        /** {@return whether a long queue keeps only frames} Otherwise, the heap has no room for bursts beyond the limit. */
+        boolean dropsBodies() {
+            return bodies != null;
+        }
+
+        void dropBody(Promise<?> write) throws ReflectiveOperationException {
+            if (bodies != null) {
+                bodies.drop(write);
+            }
         }
 
         void logConnectFailure(String member, Throwable cause) {

@@ -10,7 +10,7 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the host and sets the port in the {@link EventBusOptions} of Vert.x's event bus. Vert.x does not show a cluster
+ * Reads the host and sets the port and keep-alive in the {@link EventBusOptions} of Vert.x's event bus. Vert.x does not show a cluster
  * manager these options, so this class uses a private field of the bus.
  */
 public final class EventBusOptionsAccessor {
@@ -48,6 +48,20 @@ public final class EventBusOptionsAccessor {
                             + " To keep bus-port on the module path, start the JVM with "
                             + EventBusPrivateFieldAccessor.ADD_OPENS,
                     inaccessible);
+        }
+    }
+
+    /**
+     * Enables TCP keep-alive on the server of a bus that has not started yet. The server only answers pings, so it would never notice
+     * that a sender's host has vanished. An idle timeout would also discard the messages of a sender that is merely paused.
+     */
+    public static void useKeepAlive(Vertx vertx) {
+        try {
+            Field field = optionsField(vertx);
+            EventBusOptions options = (EventBusOptions) field.get(vertx.eventBus());
+            field.set(vertx.eventBus(), new EventBusOptions(options).setTcpKeepAlive(true));
+        } catch (ReflectiveOperationException | InaccessibleObjectException inaccessible) {
+            // The bus is not clustered, or BusConnections warns about the same cause.
         }
     }
 

@@ -11,7 +11,7 @@ class BusBacklogTest {
     private static final int LENGTH = COST - BusBacklog.OVERHEAD_BYTES;
     private static final int LIMIT = 1_000 * COST;
 
-    private final BusBacklog backlog = new BusBacklog(LIMIT, () -> 0);
+    private final BusBacklog backlog = BusBacklog.of((long) LIMIT, 8L * LIMIT, () -> 0);
 
     private static int fill(Account account) {
         int accepted = 0;
@@ -19,6 +19,29 @@ class BusBacklogTest {
             accepted++;
         }
         return accepted;
+    }
+
+    private static Account bursting(BusBacklog backlog) {
+        Account account = backlog.newAccount();
+        account.allowBursts(true);
+        return account;
+    }
+
+    @Test
+    void anExplicitLimitAlsoAppliesToBursts() {
+        assertThat(fill(bursting(backlog))).isEqualTo(1_000);
+    }
+
+    @Test
+    void burstsExceedTheDefaultLimitUpToOneCeilingForAll() {
+        BusBacklog byDefault = BusBacklog.of(null, 8L * LIMIT, () -> 0);
+
+        assertThat(fill(byDefault.newAccount())).isEqualTo(1_000);
+        assertThat(fill(bursting(byDefault))).isEqualTo(1_000);
+        for (int members = 1; members <= 50; members++) {
+            assertThat(fill(bursting(byDefault))).isPositive();
+            assertThat(byDefault.usage().queuedBytes()).isLessThanOrEqualTo(LIMIT * 5L / 2 + (long) members * COST);
+        }
     }
 
     @Test
