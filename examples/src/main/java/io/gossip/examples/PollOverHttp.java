@@ -34,7 +34,7 @@ public final class PollOverHttp {
      * @param host the member's HTTP address as {@code host:port}
      */
     PollOverHttp(String host) {
-        members = URI.create("http://" + host + "/api/v1/members?wait=30s");
+        members = URI.create("http://" + host + "/api/v1/members?on=data&wait=30s");
     }
 
     /**

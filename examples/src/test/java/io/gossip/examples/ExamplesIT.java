@@ -90,10 +90,10 @@ final class ExamplesIT {
         PollOverHttp reader = new PollOverHttp("127.0.0.1:" + web.actualPort());
         List<String> updates = new ArrayList<>();
         reader.poll(updates::add);
-        assertThat(updates).last().asString().contains("\"node_id\":\"here\"").contains("\"keys\":0");
+        assertThat(updates).last().asString().contains("\"node_id\":\"here\"").doesNotContain("shop:8080");
 
-        await(GossipService.create(here, "gossip").set("color", "blue"));
-        while (!updates.get(updates.size() - 1).contains("\"keys\":1")) {
+        await(GossipService.create(here, "gossip").setService("api_gateway", 0, "shop:8080"));
+        while (!updates.get(updates.size() - 1).contains("shop:8080")) {
             reader.poll(updates::add); // blocks until the next change
         }
     }

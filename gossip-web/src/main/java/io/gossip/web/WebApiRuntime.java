@@ -138,7 +138,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
         MeterRegistry registry = integration.registry();
         meters = registry == null ? null : HttpMeters.acquire(vertx, registry, options.getAddressPrefix(), streamCount);
 
-        ConditionalLongPollHandler reads = new ConditionalLongPollHandler(cluster, longPolls, writers);
+        ConditionalLongPollHandler reads = new ConditionalLongPollHandler(vertx, cluster, longPolls, writers);
         KeyWritePreconditions preconditions = new KeyWritePreconditions(cluster, service);
         state = new ChitchatReadRoutes(vertx, cluster, reads, heartbeats);
         members = new MemberResources(vertx, cluster, reads);
@@ -341,6 +341,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
             streams.close(STOPPING);
             Future<Void> closed = cluster.close(STOPPING);
             longPolls.completeChanged();
+            writers.retryWaiting();
             return closed;
         });
     }

@@ -65,6 +65,8 @@ class ApiFuzzTest {
             "all",
             "full",
             "short",
+            "change",
+            "data",
             "storage",
             "searcher",
             "api_gateway",

@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.MemberState;
+import io.gossip.eventbus.ServiceInfo;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -84,6 +86,52 @@ class LongPollsTest {
 
         assertThat(WebFixture.await(ofOne).bodyAsJsonObject().getString("value"))
                 .isEqualTo("2");
+    }
+
+    @Test
+    void onDataIgnoreUnrelatedWritesAndEndWithTheirData() {
+        start();
+        web.node.publish(
+                "service",
+                new ServiceInfo("storage", false, 0, "old:1").toJson().encode(),
+                2);
+        Map<String, Future<HttpResponse<Buffer>>> polls = new LinkedHashMap<>();
+        WebFixture.await(
+                "the service is shown", () -> web.get("/members").bodyAsString().contains("old:1"));
+        for (String uri : List.of(
+                "/members?on=data",
+                "/api/v1/members?state=live&on=data",
+                "/api/v1/members/self?on=data",
+                "/api/v1/members/self/keys?prefix=s&on=data",
+                "/api/v1/keys/service?on=data",
+                "/api/v1/owners?service=storage&key=k&on=data")) {
+            polls.put(uri, held(uri));
+        }
+
+        int version = 3;
+        for (String uri : polls.keySet()) {
+            String tag = web.get(uri).getHeader("ETag");
+            web.node.publish("unrelated" + version, "1", version);
+            version++;
+            assertThat(web.get(uri + "&wait=20ms", Map.of("If-None-Match", tag)).statusCode())
+                    .as(uri)
+                    .isEqualTo(304);
+            assertThat(web.get(uri + "x").statusCode()).as(uri).isEqualTo(400);
+        }
+        web.node.publish(
+                "service",
+                new ServiceInfo("storage", false, 0, "new:1").toJson().encode(),
+                version);
+
+        polls.forEach((uri, poll) -> {
+            HttpResponse<Buffer> changed = WebFixture.await(TIMEOUT_SECONDS, poll);
+            assertThat(changed.bodyAsString()).as(uri).contains("new:1");
+            assertThat(changed.getHeader("ETag"))
+                    .isEqualTo(web.send(HttpMethod.HEAD, uri).getHeader("ETag"));
+        });
+        Future<HttpResponse<Buffer>> last = held("/members?on=data");
+        WebFixture.await(web.node.stopServing());
+        assertThat(WebFixture.await(TIMEOUT_SECONDS, last).statusCode()).isEqualTo(503);
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.gossip.core.state.KeyMutation;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,16 +33,16 @@ public final class ImmutableMemberEntryTable {
     private static final int UNKNOWN = -1;
     private static final int INITIAL_CHUNK_SIZE = MAX_CHUNK / 2;
 
-    private final List<List<KeyMutation>> chunks; // none is empty
+    private final List<EntryChunk> chunks; // none is empty
     private final int[] starts; // the first index of each chunk, then the total size
     private int visibleCount; // computed lazily, with a benign race; UNKNOWN until then
 
-    private ImmutableMemberEntryTable(List<List<KeyMutation>> chunks, int visibleCount) {
+    private ImmutableMemberEntryTable(List<EntryChunk> chunks, int visibleCount) {
         this.chunks = chunks;
         this.visibleCount = visibleCount;
         starts = new int[chunks.size() + 1];
         for (int i = 0; i < chunks.size(); i++) {
-            starts[i + 1] = starts[i] + chunks.get(i).size();
+            starts[i + 1] = starts[i] + chunks.get(i).entries().size();
         }
     }
 
@@ -59,7 +60,7 @@ public final class ImmutableMemberEntryTable {
         List<KeyMutation> nonSecret = reserved.stream()
                 .filter(entry -> !ReservedKeys.isSecret(entry.key()))
                 .toList();
-        List<List<KeyMutation>> chunks = new ArrayList<>();
+        List<EntryChunk> chunks = new ArrayList<>();
         if (nonSecret.size() == reserved.size()) {
             addChunks(entries, chunks);
         } else {
@@ -76,14 +77,15 @@ public final class ImmutableMemberEntryTable {
             return this;
         }
         List<KeyChange> sorted = lastOfEachKey(changes);
-        List<List<KeyMutation>> result = new ArrayList<>(chunks.size() + 1);
+        List<EntryChunk> result = new ArrayList<>(chunks.size() + 1);
         int visibleDelta = 0;
         int next = 0; // the first chunk that is not in the result yet
         for (int from = 0; from < sorted.size(); ) {
             int at = chunkOf(sorted.get(from).key());
             int to = firstIndex(
                     from + 1, sorted.size(), i -> chunkOf(sorted.get(i).key()) > at);
-            List<KeyMutation> chunk = chunks.isEmpty() ? List.of() : chunks.get(at);
+            List<KeyMutation> chunk =
+                    chunks.isEmpty() ? List.of() : chunks.get(at).retire();
             List<KeyMutation> merged = merge(chunk, sorted.subList(from, to));
             visibleDelta += visibleCount == UNKNOWN ? 0 : visibleCount(merged) - visibleCount(chunk);
             result.addAll(chunks.subList(next, at));
@@ -107,7 +109,9 @@ public final class ImmutableMemberEntryTable {
     /** Returns the last chunk whose first key is not greater than the key, or else the first chunk. */
     private int chunkOf(String key) {
         int behind = firstIndex(
-                0, chunks.size(), at -> Utf8.compare(chunks.get(at).get(0).key(), key) > 0);
+                0,
+                chunks.size(),
+                at -> Utf8.compare(chunks.get(at).entries().get(0).key(), key) > 0);
         return Math.max(0, behind - 1);
     }
 
@@ -127,8 +131,8 @@ public final class ImmutableMemberEntryTable {
         int known = visibleCount;
         if (known == UNKNOWN) {
             known = 0;
-            for (List<KeyMutation> chunk : chunks) {
-                known += visibleCount(chunk);
+            for (EntryChunk chunk : chunks) {
+                known += visibleCount(chunk.entries());
             }
             visibleCount = known;
         }
@@ -137,17 +141,28 @@ public final class ImmutableMemberEntryTable {
 
     /** Returns an unmodifiable view of all entries. */
     public List<KeyMutation> entries() {
-        return new AbstractList<>() {
-            @Override
-            public KeyMutation get(int index) {
-                return entry(Objects.checkIndex(index, size()));
-            }
+        return new Entries();
+    }
 
-            @Override
-            public int size() {
-                return ImmutableMemberEntryTable.this.size();
-            }
-        };
+    /** Returns the chunks, none of them empty, behind a list that {@link #entries()} has returned. */
+    public static List<EntryChunk> chunksOf(List<KeyMutation> entries) {
+        return ((Entries) entries).chunks();
+    }
+
+    private final class Entries extends AbstractList<KeyMutation> {
+        @Override
+        public KeyMutation get(int index) {
+            return entry(Objects.checkIndex(index, size()));
+        }
+
+        @Override
+        public int size() {
+            return ImmutableMemberEntryTable.this.size();
+        }
+
+        List<EntryChunk> chunks() {
+            return Collections.unmodifiableList(chunks);
+        }
     }
 
     /** Returns the entries with a key prefix, which are adjacent in UTF-8 order. */
@@ -165,16 +180,16 @@ public final class ImmutableMemberEntryTable {
     private KeyMutation entry(int index) {
         int at = Arrays.binarySearch(starts, index);
         int chunk = at >= 0 ? at : -at - 2;
-        return chunks.get(chunk).get(index - starts[chunk]);
+        return chunks.get(chunk).entries().get(index - starts[chunk]);
     }
 
-    private static void addChunks(List<KeyMutation> entries, List<List<KeyMutation>> target) {
+    private static void addChunks(List<KeyMutation> entries, List<EntryChunk> target) {
         if (!entries.isEmpty() && entries.size() <= MAX_CHUNK) {
-            target.add(entries);
+            target.add(new EntryChunk(entries));
             return;
         }
         for (int from = 0; from < entries.size(); from += INITIAL_CHUNK_SIZE) {
-            target.add(entries.subList(from, Math.min(entries.size(), from + INITIAL_CHUNK_SIZE)));
+            target.add(new EntryChunk(entries.subList(from, Math.min(entries.size(), from + INITIAL_CHUNK_SIZE))));
         }
     }
 

@@ -9,11 +9,13 @@ import io.gossip.eventbus.ServiceInfo;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
 import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
+import io.gossip.web.internal.cluster.DataSelection;
 import io.gossip.web.internal.cluster.HeartbeatSnapshot;
 import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.dashboard.DashboardResources;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.CoalescingRenderer;
+import io.gossip.web.internal.rendering.DataDigest;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.MemberFragmentCache;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
@@ -24,7 +26,9 @@ import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Serves the chitchat-compatible reads {@code GET /} and {@code GET /members}.
@@ -32,6 +36,7 @@ import java.util.List;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class ChitchatReadRoutes {
+    private final Vertx vertx;
     private final LocalNodeViewTracker cluster;
     private final ConditionalLongPollHandler reads;
     private final CachedNodeQuery<HeartbeatSnapshot> heartbeats;
@@ -39,21 +44,26 @@ public final class ChitchatReadRoutes {
     private final MemberFragmentCache<byte[]> fragments =
             new MemberFragmentCache<>(member -> Utf8JsonWriter.bytes(json(member)));
     private final CoalescingRenderer<ChitchatStateRenderer.Source, ChitchatStateRenderer.Documents> states;
-    private final CoalescingRenderer<ClusterPicture, RenderedJsonDocument> liveMembers;
-    private final CoalescingRenderer<ClusterPicture, RenderedJsonDocument> allMembers;
+    private final MemberFragmentCache<DataDigest> digests =
+            new MemberFragmentCache<>(member -> DataDigest.of(json(member).encode()));
+    private final Map<ListQuery, CoalescingRenderer<ClusterPicture, RenderedJsonDocument>> lists = new HashMap<>();
+
+    private record ListQuery(boolean all, boolean onData) {
+        boolean matches(MemberPicture member) {
+            return all || member.isLive();
+        }
+    }
 
     public ChitchatReadRoutes(
             Vertx vertx,
             LocalNodeViewTracker cluster,
             ConditionalLongPollHandler reads,
             CachedNodeQuery<HeartbeatSnapshot> heartbeats) {
+        this.vertx = vertx;
         this.cluster = cluster;
         this.reads = reads;
         this.heartbeats = heartbeats;
         states = new CoalescingRenderer<>(vertx, stateRenderer::render);
-        liveMembers =
-                new CoalescingRenderer<>(vertx, picture -> tag(picture, false), picture -> document(picture, false));
-        allMembers = new CoalescingRenderer<>(vertx, picture -> tag(picture, true), picture -> document(picture, true));
     }
 
     public void addTo(ResourceRouter resources) {
@@ -86,26 +96,46 @@ public final class ChitchatReadRoutes {
     }
 
     private void members(RoutingContext context) {
-        RequestParameters parameters = RequestParameters.ignoringUnknown(context, "all", RequestParameters.WAIT);
+        RequestParameters parameters =
+                RequestParameters.ignoringUnknown(context, "all", RequestParameters.WAIT, RequestParameters.ON);
         boolean all = parameters.flag("all");
+        ListQuery query = new ListQuery(all, parameters.onData());
+        CoalescingRenderer<ClusterPicture, RenderedJsonDocument> list = lists.computeIfAbsent(
+                query,
+                missing -> new CoalescingRenderer<>(
+                        vertx, picture -> tag(picture, all), picture -> document(picture, query)));
+        if (query.onData()) {
+            reads.respondOnData(
+                    context,
+                    parameters.waitMillis(),
+                    picture -> new DataSelection(
+                            List.of(query, picture), () -> dataTag(picture, query), () -> list.of(picture)));
+            return;
+        }
         reads.respond(
                 context,
                 parameters.waitMillis(),
-                picture -> new ConditionalLongPollHandler.Selected(
-                        tag(picture, all), () -> (all ? allMembers : liveMembers).of(picture)));
+                picture -> new ConditionalLongPollHandler.Selected(tag(picture, all), () -> list.of(picture)));
     }
 
     private static EntityTag tag(ClusterPicture picture, boolean all) {
         return EntityTag.of(picture, all ? "members-all" : "members");
     }
 
-    private RenderedJsonDocument document(ClusterPicture picture, boolean all) {
+    private EntityTag dataTag(ClusterPicture picture, ListQuery query) {
+        return digests.of(picture, query::matches)
+                .reduce(DataDigest.EMPTY, DataDigest::plus)
+                .tag();
+    }
+
+    private RenderedJsonDocument document(ClusterPicture picture, ListQuery query) {
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append("{\"members\":");
         target.appendArray(
-                fragments.of(picture), i -> all || picture.members().get(i).isLive());
+                fragments.of(picture), i -> query.matches(picture.members().get(i)));
         target.append("}");
-        return new RenderedJsonDocument(tag(picture, all), target.finish());
+        return new RenderedJsonDocument(
+                query.onData() ? dataTag(picture, query) : tag(picture, query.all()), target.finish());
     }
 
     private static JsonObject json(MemberPicture member) {

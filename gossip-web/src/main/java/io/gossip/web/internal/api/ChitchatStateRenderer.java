@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.StatusName;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.gossip.web.internal.cluster.HeartbeatSnapshot;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.EntityTag;
@@ -16,16 +16,20 @@ import io.gossip.web.internal.rendering.RenderedJsonDocument;
 import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.gossip.web.internal.rendering.Utf8JsonWriter;
 import io.vertx.core.json.JsonArray;
-import java.io.IOException;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Renders the body of {@code GET /} from one cached fragment per member. A fragment is split at the heartbeat, which is
- * the only value that changes without a publication.
+ * the only value that changes without a publication. It refers to the JSON that each {@link EntryChunk} keeps, so a change
+ * encodes only its own chunk again.
  *
  * <p><b>Threads:</b> calls must be sequential.
  */
 final class ChitchatStateRenderer {
+    private static final Function<List<KeyMutation>, SharedResponseChunks> KEY_VALUES =
+            ChitchatStateRenderer::keyValues;
+
     private final MemberFragmentCache<Fragment> fragments = new MemberFragmentCache<>(ChitchatStateRenderer::fragment);
 
     /** The input of a rendering. The snapshots in it are compared by identity. */
@@ -90,8 +94,11 @@ final class ChitchatStateRenderer {
 
     private static Fragment fragment(MemberPicture member) {
         ChunkedBodyBuilder rest = new ChunkedBodyBuilder();
-        Utf8JsonWriter.write(rest, json -> keyValues(json, member.entries()));
-        rest.append(",\"max_version\":" + Long.toUnsignedString(member.maxVersion()) + ",\"last_gc_version\":"
+        rest.append("{");
+        rest.appendElements(ImmutableMemberEntryTable.chunksOf(member.entries()).stream()
+                .map(chunk -> chunk.derive(KEY_VALUES))
+                .toList());
+        rest.append("},\"max_version\":" + Long.toUnsignedString(member.maxVersion()) + ",\"last_gc_version\":"
                 + Long.toUnsignedString(member.lastGcVersion()) + "}");
         return new Fragment(
                 Utf8JsonWriter.bytes(JsonFieldCodec.identity(member.identity())),
@@ -99,17 +106,16 @@ final class ChitchatStateRenderer {
                 rest.finish());
     }
 
-    private static void keyValues(JsonGenerator json, List<KeyMutation> entries) throws IOException {
-        json.writeStartObject();
-        for (KeyMutation entry : entries) {
-            json.writeFieldName(Utf8JsonWriter.wellFormed(entry.key()));
+    private static SharedResponseChunks keyValues(List<KeyMutation> entries) {
+        return Utf8JsonWriter.elements(entries, (json, entry) -> {
+            json.writeString(Utf8JsonWriter.wellFormed(entry.key()));
+            json.writeRaw(':');
             json.writeStartObject();
             Utf8JsonWriter.text(json, "value", entry.value());
             Utf8JsonWriter.unsigned(json, "version", entry.version());
             json.writeStringField("status", StatusName.of(entry.status()));
             json.writeEndObject();
-        }
-        json.writeEndObject();
+        });
     }
 
     /**

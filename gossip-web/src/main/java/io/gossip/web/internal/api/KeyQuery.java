@@ -1,12 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.Utf8;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.internal.snapshot.EntryChunk;
 import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
+import io.gossip.eventbus.internal.snapshot.PredicateBinarySearch;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A filter and a page over the keys of a member.
@@ -20,22 +25,84 @@ record KeyQuery(String prefix, boolean reserved, Optional<String> after, int lim
     /** The limit that selects all entries. */
     static final int ALL = Integer.MAX_VALUE;
 
+    private static final Function<List<KeyMutation>, Counts> COUNTS = Counts::of;
+
     /**
      * A page of entries.
      *
-     * @param entries the entries, in UTF-8 order of their keys
+     * @param chunks the entries in UTF-8 order of their keys, among tombstones that are not part of the page
      * @param more whether further entries match
      */
-    record Result(List<KeyMutation> entries, boolean more) {}
+    record Result(List<EntryChunk> chunks, boolean more) {}
 
-    /** Returns the visible entries of a member that match this query. */
+    /** Finds the matching entries. Chunks that match as a whole are the member's own, which all queries share. */
     Result in(MemberPicture member) {
-        List<KeyMutation> found = member.entries(prefix).stream()
+        List<EntryChunk> found = new ArrayList<>();
+        int room = limit;
+        for (EntryChunk chunk : candidates(member)) {
+            EntryChunk matching = matchesWhole(chunk) ? chunk : matching(chunk, ALL);
+            int count = matching.derive(COUNTS).present();
+            if (count > room) {
+                found.add(matching(matching, room));
+                return new Result(found, true);
+            }
+            found.add(matching);
+            room -= count;
+        }
+        return new Result(found, false);
+    }
+
+    private List<EntryChunk> candidates(MemberPicture member) {
+        List<EntryChunk> chunks = ImmutableMemberEntryTable.chunksOf(member.entries());
+        int from = PredicateBinarySearch.firstIndex(0, chunks.size(), at -> !isBelow(lastKey(chunks.get(at))));
+        int to = PredicateBinarySearch.firstIndex(from, chunks.size(), at -> isAbove(firstKey(chunks.get(at))));
+        return chunks.subList(from, to);
+    }
+
+    private boolean matchesWhole(EntryChunk chunk) {
+        return !isBelow(firstKey(chunk))
+                && !isAbove(lastKey(chunk))
+                && (reserved || chunk.derive(COUNTS).reserved() == 0);
+    }
+
+    private EntryChunk matching(EntryChunk chunk, int max) {
+        return new EntryChunk(chunk.entries().stream()
+                .filter(entry -> entry.key().startsWith(prefix) && !isBelow(entry.key()))
                 .filter(entry -> ImmutableMemberEntryTable.isVisible(entry, reserved))
-                .filter(entry -> after.isEmpty() || Utf8.compare(entry.key(), after.get()) > 0)
-                .limit(limit + 1L)
+                .limit(max)
+                .toList());
+    }
+
+    private boolean isBelow(String key) {
+        return Utf8.compare(key, prefix) < 0 || (after.isPresent() && Utf8.compare(key, after.get()) <= 0);
+    }
+
+    private boolean isAbove(String key) {
+        return !key.startsWith(prefix) && Utf8.compare(key, prefix) > 0;
+    }
+
+    private static String firstKey(EntryChunk chunk) {
+        return chunk.entries().get(0).key();
+    }
+
+    private static String lastKey(EntryChunk chunk) {
+        return chunk.entries().get(chunk.entries().size() - 1).key();
+    }
+
+    static List<KeyMutation> withoutTombstones(List<KeyMutation> entries) {
+        return entries.stream()
+                .filter(entry -> ImmutableMemberEntryTable.isVisible(entry, true))
                 .toList();
-        boolean more = found.size() > limit;
-        return new Result(more ? found.subList(0, limit) : found, more);
+    }
+
+    private record Counts(int present, long reserved) {
+        static Counts of(List<KeyMutation> entries) {
+            List<KeyMutation> present = withoutTombstones(entries);
+            return new Counts(
+                    present.size(),
+                    present.stream()
+                            .filter(entry -> ReservedKeys.isReserved(entry.key()))
+                            .count());
+        }
     }
 }

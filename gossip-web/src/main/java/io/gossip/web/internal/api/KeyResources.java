@@ -10,6 +10,7 @@ import io.gossip.eventbus.WriteReply;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
+import io.gossip.web.internal.cluster.DataSelection;
 import io.gossip.web.internal.cluster.KeyWritePreconditions;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.FailureResponder;
@@ -27,6 +28,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -48,11 +50,11 @@ public final class KeyResources {
         lists = new QueryDocumentCache<>(
                 vertx,
                 MemberKeyValuesRenderer.Source::tag,
-                memberQuery -> new MemberKeyValuesRenderer(memberQuery.query()));
+                memberQuery -> new MemberKeyValuesRenderer(memberQuery.query(), memberQuery.onData()));
     }
 
     /** A query over the keys of one member. */
-    private record MemberQuery(String nodeId, KeyQuery query) {}
+    private record MemberQuery(String nodeId, KeyQuery query, boolean onData) {}
 
     public void addTo(ResourceRouter resources) {
         resources.add(HttpResource.json("/api/v1/members/{nodeId}/keys").read(this::list));
@@ -78,7 +80,15 @@ public final class KeyResources {
 
     private void list(RoutingContext context) {
         RequestParameters parameters = RequestParameters.of(
-                context, "key", "prefix", "reserved", "after", "limit", "node_id", RequestParameters.WAIT);
+                context,
+                "key",
+                "prefix",
+                "reserved",
+                "after",
+                "limit",
+                "node_id",
+                RequestParameters.WAIT,
+                RequestParameters.ON);
         Optional<String> nodeId = parameters.get("node_id");
         long wait = parameters.waitMillis();
         KeyQuery query = new KeyQuery(
@@ -88,23 +98,41 @@ public final class KeyResources {
                 parameters.limit(MAX_LIMIT).orElse(KeyQuery.ALL));
         if (parameters.get("key").isPresent()) {
             getEntry(context, parameters);
-            return;
+        } else if (parameters.onData()) {
+            reads.respondOnData(context, wait, picture -> {
+                MemberPicture member = member(picture, nodeId);
+                return new DataSelection(
+                        List.of(query, member),
+                        () -> MemberKeyValuesRenderer.dataTag(query, member),
+                        () -> render(picture, member, query, true));
+            });
+        } else {
+            reads.respond(context, wait, picture -> {
+                MemberPicture member = member(picture, nodeId);
+                return new ConditionalLongPollHandler.Selected(
+                        tag(picture), () -> render(picture, member, query, false));
+            });
         }
-        reads.respond(context, wait, picture -> {
-            MemberPicture member = member(picture, nodeId);
-            MemberQuery memberQuery = new MemberQuery(member.identity().nodeId(), query);
-            EntityTag tag = EntityTag.of(picture, MemberKeyValuesRenderer.REPRESENTATION);
-            return new ConditionalLongPollHandler.Selected(
-                    tag, () -> lists.of(memberQuery, new MemberKeyValuesRenderer.Source(tag, member)));
-        });
+    }
+
+    private Future<RenderedJsonDocument> render(
+            ClusterPicture picture, MemberPicture member, KeyQuery query, boolean onData) {
+        return lists.of(
+                new MemberQuery(member.identity().nodeId(), query, onData),
+                new MemberKeyValuesRenderer.Source(tag(picture), member));
+    }
+
+    private static EntityTag tag(ClusterPicture picture) {
+        return EntityTag.of(picture, MemberKeyValuesRenderer.REPRESENTATION);
     }
 
     private void getEntry(RoutingContext context) {
-        getEntry(context, RequestParameters.of(context, RequestParameters.WAIT));
+        getEntry(context, RequestParameters.of(context, RequestParameters.WAIT, RequestParameters.ON));
     }
 
     private void getEntry(RoutingContext context, RequestParameters parameters) {
         String key = key(parameters);
+        boolean unused = parameters.onData(); // only validated: the tag of an entry always depends on its data alone
         reads.respond(context, parameters.waitMillis(), picture -> entry(picture, parameters.get("node_id"), key));
     }
 

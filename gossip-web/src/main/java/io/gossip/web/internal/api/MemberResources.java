@@ -7,6 +7,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
+import io.gossip.web.internal.cluster.DataSelection;
 import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.rendering.CoalescingRenderer;
 import io.gossip.web.internal.rendering.EntityTag;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Serves the membership resources {@code /api/v1/cluster}, {@code /api/v1/members} and
@@ -42,7 +44,9 @@ public final class MemberResources {
     private final ConditionalLongPollHandler reads;
     private final MemberSummaryRenderer summaries = new MemberSummaryRenderer();
     private final CoalescingRenderer<Source, RenderedJsonDocument> clusterSummary;
-    private final QueryDocumentCache<MemberSummaryRenderer.Filter, ClusterPicture> lists;
+    private final QueryDocumentCache<ListQuery, ClusterPicture> lists;
+
+    private record ListQuery(MemberSummaryRenderer.Filter filter, boolean onData) {}
 
     /** The input from which {@code /api/v1/cluster} is rendered. */
     private record Source(ClusterPicture picture, ProtocolVersion protocolVersion) {
@@ -62,7 +66,7 @@ public final class MemberResources {
         lists = new QueryDocumentCache<>(
                 vertx,
                 picture -> EntityTag.of(picture, MemberSummaryRenderer.LIST),
-                filter -> picture -> summaries.list(filter, picture));
+                query -> picture -> summaries.list(query.filter(), query.onData(), picture));
     }
 
     public void addTo(ResourceRouter resources, MemberRemovalResource removal) {
@@ -121,25 +125,48 @@ public final class MemberResources {
     }
 
     private void members(RoutingContext context) {
-        RequestParameters parameters =
-                RequestParameters.of(context, "state", "service", "node_id", RequestParameters.WAIT);
+        RequestParameters parameters = RequestParameters.of(
+                context, "state", "service", "node_id", RequestParameters.WAIT, RequestParameters.ON);
         MemberSummaryRenderer.Filter filter = new MemberSummaryRenderer.Filter(
                 state(parameters.oneOf("state", STATES)), parameters.get("service"), parameters.get("node_id"));
+        ListQuery query = new ListQuery(filter, parameters.onData());
+        if (query.onData()) {
+            reads.respondOnData(
+                    context,
+                    parameters.waitMillis(),
+                    picture -> new DataSelection(
+                            List.of(filter, picture),
+                            () -> summaries.dataTag(filter, picture),
+                            () -> lists.of(query, picture)));
+            return;
+        }
         reads.respond(
                 context,
                 parameters.waitMillis(),
                 picture -> new ConditionalLongPollHandler.Selected(
-                        EntityTag.of(picture, MemberSummaryRenderer.LIST), () -> lists.of(filter, picture)));
+                        EntityTag.of(picture, MemberSummaryRenderer.LIST), () -> lists.of(query, picture)));
     }
 
     private void member(RoutingContext context) {
-        RequestParameters parameters = RequestParameters.of(context, RequestParameters.WAIT);
+        RequestParameters parameters = RequestParameters.of(context, RequestParameters.WAIT, RequestParameters.ON);
         String nodeId = parameters.required("node_id");
+        if (parameters.onData()) {
+            reads.respondOnData(context, parameters.waitMillis(), picture -> {
+                MemberPicture member = find(picture, nodeId);
+                Supplier<EntityTag> tag =
+                        () -> MemberSummaryRenderer.digest(member).tag();
+                return new DataSelection(
+                        List.of(member),
+                        tag,
+                        () -> Future.succeededFuture(MemberSummaryRenderer.one(tag.get(), member)));
+            });
+            return;
+        }
         reads.respond(context, parameters.waitMillis(), picture -> {
             MemberPicture member = find(picture, nodeId);
+            EntityTag tag = EntityTag.of(picture, MemberSummaryRenderer.ONE);
             return new ConditionalLongPollHandler.Selected(
-                    EntityTag.of(picture, MemberSummaryRenderer.ONE),
-                    () -> Future.succeededFuture(MemberSummaryRenderer.one(picture, member)));
+                    tag, () -> Future.succeededFuture(MemberSummaryRenderer.one(tag, member)));
         });
     }
 

@@ -10,6 +10,7 @@ import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.diagnosis.Facts.ListedMember;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
+import io.gossip.web.internal.rendering.DataDigest;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.MemberFragmentCache;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
@@ -31,8 +32,12 @@ final class MemberSummaryRenderer {
     static final String LIST = "members-v1";
     static final String ONE = "member";
 
+    /** The fields that differ between members that agree, or change with writes of unrelated keys. */
+    private static final List<String> NOT_DATA = List.of("since_ms", "keys", "max_version", "last_gc_version");
+
     private final MemberFragmentCache<byte[]> fragments =
             new MemberFragmentCache<>(member -> Utf8JsonWriter.bytes(json(member)));
+    private final MemberFragmentCache<DataDigest> digests = new MemberFragmentCache<>(MemberSummaryRenderer::digest);
 
     /**
      * A filter over members. An empty component matches all members.
@@ -54,7 +59,7 @@ final class MemberSummaryRenderer {
     }
 
     /** Renders the members that match a filter. */
-    RenderedJsonDocument list(Filter filter, ClusterPicture picture) {
+    RenderedJsonDocument list(Filter filter, boolean onData, ClusterPicture picture) {
         List<byte[]> members = fragments.of(picture);
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append("{\"sequence\":" + Long.toUnsignedString(picture.sequence()) + ",\"cluster_id\":");
@@ -62,12 +67,25 @@ final class MemberSummaryRenderer {
         target.append(",\"members\":");
         target.appendArray(members, i -> filter.matches(picture.members().get(i)));
         target.append("}");
-        return new RenderedJsonDocument(EntityTag.of(picture, LIST), target.finish());
+        return new RenderedJsonDocument(
+                onData ? dataTag(filter, picture) : EntityTag.of(picture, LIST), target.finish());
     }
 
     /** Renders one member. */
-    static RenderedJsonDocument one(ClusterPicture picture, MemberPicture member) {
-        return RenderedJsonDocument.of(EntityTag.of(picture, ONE), json(member));
+    static RenderedJsonDocument one(EntityTag tag, MemberPicture member) {
+        return RenderedJsonDocument.of(tag, json(member));
+    }
+
+    EntityTag dataTag(Filter filter, ClusterPicture picture) {
+        return digests.of(picture, filter::matches)
+                .reduce(DataDigest.of(picture.clusterId()), DataDigest::plus)
+                .tag();
+    }
+
+    static DataDigest digest(MemberPicture member) {
+        JsonObject json = json(member);
+        NOT_DATA.forEach(json::remove);
+        return DataDigest.of(json.encode());
     }
 
     /** Returns the number of member fragments rendered so far. */

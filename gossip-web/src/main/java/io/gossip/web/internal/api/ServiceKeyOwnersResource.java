@@ -7,6 +7,8 @@ import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.ServiceProvider;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
+import io.gossip.web.internal.cluster.DataSelection;
+import io.gossip.web.internal.rendering.DataDigest;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
 import io.gossip.web.internal.routing.HttpProblemException;
@@ -17,6 +19,9 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * {@code GET /api/v1/owners}: the first owners of a key among the ready providers of a service.
@@ -37,34 +42,62 @@ public final class ServiceKeyOwnersResource {
     }
 
     private void respond(RoutingContext context) {
-        RequestParameters parameters = RequestParameters.of(context, "service", "key", "limit", RequestParameters.WAIT);
+        RequestParameters parameters =
+                RequestParameters.of(context, "service", "key", "limit", RequestParameters.WAIT, RequestParameters.ON);
         String service = parameters.required("service");
         String key = parameters.required("key");
         int limit = parameters.limit(MAX_LIMIT).orElse(1);
+        if (parameters.onData()) {
+            reads.respondOnData(context, parameters.waitMillis(), picture -> {
+                requireProvider(picture, service);
+                List<Owner> owners = owners(picture, service, key, limit);
+                Supplier<EntityTag> tag =
+                        () -> DataDigest.of(json(owners).encode()).tag();
+                return new DataSelection(owners, tag, () -> document(tag.get(), owners));
+            });
+            return;
+        }
         reads.respond(context, parameters.waitMillis(), picture -> {
-            if (picture.providers(service).isEmpty()) {
-                throw new HttpProblemException(
-                        404,
-                        "the service '" + Utf8.shortened(service, 80)
-                                + "' has no ready provider: check its name, or start a member that offers it."
-                                + " A member is ready when it is live and has all required keys");
-            }
+            requireProvider(picture, service);
             EntityTag tag = EntityTag.of(picture, "owners");
             return new ConditionalLongPollHandler.Selected(
-                    tag,
-                    () -> Future.succeededFuture(RenderedJsonDocument.of(tag, owners(picture, service, key, limit))));
+                    tag, () -> document(tag, owners(picture, service, key, limit)));
         });
     }
 
-    private static JsonObject owners(ClusterPicture picture, String service, String key, int limit) {
-        JsonArray owners = new JsonArray();
-        for (ServiceProvider provider : picture.owners(service, key, limit)) {
-            JsonObject owner = new JsonObject()
+    private static void requireProvider(ClusterPicture picture, String service) {
+        if (picture.providers(service).isEmpty()) {
+            throw new HttpProblemException(
+                    404,
+                    "the service '" + Utf8.shortened(service, 80)
+                            + "' has no ready provider: check its name, or start a member that offers it."
+                            + " A member is ready when it is live and has all required keys");
+        }
+    }
+
+    private static List<Owner> owners(ClusterPicture picture, String service, String key, int limit) {
+        return picture.owners(service, key, limit).stream()
+                .map(provider ->
+                        new Owner(provider, picture.member(provider.member()).flatMap(MemberPicture::zone)))
+                .toList();
+    }
+
+    private static Future<RenderedJsonDocument> document(EntityTag tag, List<Owner> owners) {
+        return Future.succeededFuture(RenderedJsonDocument.of(tag, json(owners)));
+    }
+
+    private static JsonObject json(List<Owner> owners) {
+        return new JsonObject()
+                .put("owners", new JsonArray(owners.stream().map(Owner::toJson).toList()));
+    }
+
+    private record Owner(ServiceProvider provider, Optional<String> zone) {
+        JsonObject toJson() {
+            JsonObject json = new JsonObject()
                     .put("id", JsonFieldCodec.identity(provider.member()))
                     .put("service", provider.service().toJson());
-            picture.member(provider.member()).flatMap(MemberPicture::zone).ifPresent(zone -> owner.put("zone", zone));
-            owners.add(owner);
+            zone.ifPresent(name -> json.put("zone", name));
+            return json;
         }
-        return new JsonObject().put("owners", owners);
     }
 }

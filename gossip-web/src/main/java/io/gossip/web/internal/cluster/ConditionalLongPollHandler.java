@@ -9,16 +9,24 @@ import io.gossip.web.internal.rendering.RenderedJsonDocument;
 import io.gossip.web.internal.rendering.SlowClientEvictingBodySender;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles conditional requests and long polls for data in the latest snapshot. The response is 304 if the client's
  * entity tag is current, and has only headers for HEAD. In both cases, the document is not rendered.
+ *
+ * <p>By default, a tag names a snapshot of this member, and is known at once. With {@code on=data}, it is a digest of
+ * the selected data, which a worker computes. A request that has waited, for a change or for memory, starts again with
+ * the latest snapshot.
  *
  * <p><b>Threads:</b> confined to one context.
  */
@@ -26,12 +34,17 @@ public final class ConditionalLongPollHandler {
     private final LocalNodeViewTracker cluster;
     private final LongPollRegistry longPolls;
     private final SlowClientEvictingBodySender writers;
+    private final DataTags dataTags;
 
     public ConditionalLongPollHandler(
-            LocalNodeViewTracker cluster, LongPollRegistry longPolls, SlowClientEvictingBodySender writers) {
+            Vertx vertx,
+            LocalNodeViewTracker cluster,
+            LongPollRegistry longPolls,
+            SlowClientEvictingBodySender writers) {
         this.cluster = cluster;
         this.longPolls = longPolls;
         this.writers = writers;
+        dataTags = new DataTags(vertx);
     }
 
     /** Serves a request whose response includes the seed nodes or the protocol version, which are refreshed first. */
@@ -47,16 +60,43 @@ public final class ConditionalLongPollHandler {
      * @param selector finds the requested data
      */
     public void respond(RoutingContext context, long waitMillis, Selector selector) {
-        try {
+        Runnable again = () -> respond(context, 0, selector);
+        reportingFailure(context, () -> {
             Selected selected = selector.in(cluster.current());
             EntityTag tag = selected.tag();
-            EntityTagCondition.requireMatch(context, tag);
-            if (waitMillis > 0 && EntityTagCondition.listsTag(context, tag)) {
-                longPolls.hold(
-                        context, waitMillis, () -> isUnchanged(tag, selector), () -> respond(context, 0, selector));
+            if (mustHold(context, waitMillis, tag)) {
+                longPolls.hold(context, waitMillis, () -> isUnchanged(tag, selector), again);
             } else if (!respondedWithoutBody(context, tag)) {
-                selected.document().get().onComplete(document -> send(context, document), FailureResponder.to(context));
+                send(context, selected.document().get(), again);
             }
+        });
+    }
+
+    /** Serves a request with {@code on=data}, like {@link #respond}. */
+    public void respondOnData(
+            RoutingContext context, long waitMillis, Function<ClusterPicture, DataSelection> selector) {
+        Runnable again = () -> respondOnData(context, 0, selector);
+        Handler<EntityTag> proceed = tag -> reportingFailure(context, () -> {
+            if (mustHold(context, waitMillis, tag)) {
+                new DataPoll(tag, selector).hold(context, waitMillis, again);
+            } else if (!respondedWithoutBody(context, tag)) {
+                send(context, selector.apply(cluster.current()).document().get(), again);
+            }
+        });
+        reportingFailure(context, () -> {
+            ClusterPicture picture = cluster.current();
+            dataTags.of(picture, selector.apply(picture)).onComplete(proceed, FailureResponder.to(context));
+        });
+    }
+
+    private static boolean mustHold(RoutingContext context, long waitMillis, EntityTag tag) {
+        EntityTagCondition.requireMatch(context, tag);
+        return waitMillis > 0 && EntityTagCondition.listsTag(context, tag);
+    }
+
+    private static void reportingFailure(RoutingContext context, Runnable step) {
+        try {
+            step.run();
         } catch (RuntimeException failure) {
             FailureResponder.send(context, failure);
         }
@@ -86,8 +126,14 @@ public final class ConditionalLongPollHandler {
         return false;
     }
 
-    private void send(RoutingContext context, RenderedJsonDocument document) {
-        if (context.response().ended() || context.response().closed()) {
+    private void send(RoutingContext context, Future<RenderedJsonDocument> rendering, Runnable again) {
+        rendering.onComplete(document -> send(context, document, again), FailureResponder.to(context));
+    }
+
+    private void send(RoutingContext context, RenderedJsonDocument document, Runnable again) {
+        if (context.response().ended()
+                || context.response().closed()
+                || !writers.admit(context.request(), document.body(), again)) {
             return;
         }
         HttpServerResponse response = contentHeaders(context.response(), document.tag())
@@ -110,6 +156,47 @@ public final class ConditionalLongPollHandler {
         response.headers().add("Vary", "Accept"); // keeps the value of the application's CorsHandler
         return response.putHeader("ETag", tag.text())
                 .putHeader("Cache-Control", "no-cache"); // cacheable, but must be revalidated
+    }
+
+    /** A held poll with {@code on=data}. It awaits one tag at a time, and so skips snapshots in a burst of changes. */
+    private final class DataPoll {
+        private final EntityTag tag;
+        private final Function<ClusterPicture, DataSelection> selector;
+        private Runnable recheck = () -> {};
+        private @Nullable List<?> inputs;
+        private Future<EntityTag> latest;
+
+        DataPoll(EntityTag tag, Function<ClusterPicture, DataSelection> selector) {
+            this.tag = tag;
+            this.selector = selector;
+            latest = Future.succeededFuture(tag);
+        }
+
+        void hold(RoutingContext context, long waitMillis, Runnable respond) {
+            recheck = longPolls.hold(context, waitMillis, this::seemsUnchanged, respond);
+            recheck.run(); // the data may have changed while its tag was computed
+        }
+
+        private boolean seemsUnchanged() {
+            try {
+                ClusterPicture picture = cluster.current();
+                if (!latest.isComplete()) {
+                    return true;
+                }
+                if (!tag.equals(latest.result())) {
+                    return false;
+                }
+                DataSelection selection = selector.apply(picture);
+                if (!selection.inputs().equals(inputs)) {
+                    inputs = selection.inputs();
+                    latest = dataTags.of(picture, selection);
+                    latest.onComplete(computed -> recheck.run());
+                }
+                return true;
+            } catch (RuntimeException unavailable) { // the response will report it
+                return false;
+            }
+        }
     }
 
     /** Finds the requested data in a snapshot. */

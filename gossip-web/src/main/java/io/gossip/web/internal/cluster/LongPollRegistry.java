@@ -41,11 +41,12 @@ public final class LongPollRegistry implements LocalNodeViewListener {
      * @param millis the maximum wait time, which must be positive
      * @param isUnchanged whether the requested data is still the same; evaluated after every change
      * @param respond sends the response; called once after a change or the timeout, unless the client disconnects
+     * @return a task that evaluates {@code isUnchanged} again
      * @throws HttpProblemException 503 if the limit has been reached
      */
-    void hold(RoutingContext context, long millis, BooleanSupplier isUnchanged, Runnable respond) {
+    Runnable hold(RoutingContext context, long millis, BooleanSupplier isUnchanged, Runnable respond) {
         if (context.response().closed()) {
-            return;
+            return () -> {};
         }
         if (pending.size() >= limit) {
             throw new HttpProblemException(
@@ -61,6 +62,7 @@ public final class LongPollRegistry implements LocalNodeViewListener {
             poll.completeIfDue();
         });
         CallerContext.onDisconnect(context.response(), poll::cancel);
+        return poll::completeIfDue;
     }
 
     /** Responds to all polls whose data has changed. */
@@ -105,7 +107,7 @@ public final class LongPollRegistry implements LocalNodeViewListener {
         }
 
         void completeIfDue() {
-            if ((timedOut || !isUnchanged.getAsBoolean()) && cancel()) {
+            if (pending.contains(this) && (timedOut || !isUnchanged.getAsBoolean()) && cancel()) {
                 respond.run();
             }
         }

@@ -73,12 +73,25 @@ public final class ChunkedBodyBuilder extends OutputStream {
     }
 
     public void append(SharedResponseChunks other) {
-        for (Buffer chunk : other.buffers()) {
-            if (chunk.length() < MIN_SHARED_CHUNK_BYTES) {
-                append(chunk.getBytes());
-            } else {
-                finishChunk();
-                chunks.add(chunk);
+        other.buffers().forEach(this::append);
+    }
+
+    private void append(Buffer chunk) {
+        if (chunk.length() < MIN_SHARED_CHUNK_BYTES) {
+            append(chunk.getBytes());
+        } else {
+            finishChunk();
+            chunks.add(chunk);
+        }
+    }
+
+    /** Appends results of {@link Utf8JsonWriter#elements}, without the comma before the first element. */
+    public void appendElements(List<SharedResponseChunks> parts) {
+        boolean first = true;
+        for (SharedResponseChunks part : parts) {
+            for (Buffer chunk : part.buffers()) {
+                append(first ? chunk.slice(1, chunk.length()) : chunk);
+                first = false;
             }
         }
     }
@@ -87,6 +100,20 @@ public final class ChunkedBodyBuilder extends OutputStream {
     public SharedResponseChunks finish() {
         finishChunk();
         return new SharedResponseChunks(chunks);
+    }
+
+    /** Like {@link #finish()}, but avoids a short last chunk, which each body that includes this part would copy. */
+    SharedResponseChunks finishPart() {
+        if (used < MIN_SHARED_CHUNK_BYTES && !chunks.isEmpty()) {
+            byte[] tail = Arrays.copyOf(current, used);
+            Buffer last = chunks.remove(chunks.size() - 1);
+            int half = last.length() / 2;
+            chunks.add(Buffer.buffer(last.getBytes(0, half)));
+            used = 0;
+            append(last.getBytes(half, last.length()));
+            append(tail);
+        }
+        return finish();
     }
 
     private void ensureCapacity() {

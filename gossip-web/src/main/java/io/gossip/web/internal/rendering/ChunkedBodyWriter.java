@@ -7,6 +7,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -18,10 +19,12 @@ import java.util.function.LongSupplier;
 final class ChunkedBodyWriter {
     private final HttpServerRequest request;
     private final HttpServerResponse response;
-    private final SharedResponseChunks body;
+    private final Consumer<ChunkedBodyWriter> onFinished;
     private final LongSupplier nanoTime;
     private final PerResponseWriteThrottle throttle;
     private final long startNanos;
+    private SharedResponseChunks body;
+    private long writtenBytes;
     private Iterator<Buffer> remaining;
     private long progressNanos;
     private boolean finished;
@@ -32,9 +35,15 @@ final class ChunkedBodyWriter {
      * @param request the request, whose response headers are already set
      * @param body the body to write
      * @param scheduler resumes writing after a pause; see {@link PerResponseWriteThrottle}
+     * @param onFinished called once, just before the body is released
      */
     ChunkedBodyWriter(
-            HttpServerRequest request, SharedResponseChunks body, LongSupplier nanoTime, Consumer<Runnable> scheduler) {
+            HttpServerRequest request,
+            SharedResponseChunks body,
+            LongSupplier nanoTime,
+            Consumer<Runnable> scheduler,
+            Consumer<ChunkedBodyWriter> onFinished) {
+        this.onFinished = onFinished;
         this.request = request;
         this.response = request.response();
         this.body = body;
@@ -49,9 +58,20 @@ final class ChunkedBodyWriter {
         return body;
     }
 
-    /** Returns whether all chunks were written or the client has disconnected. */
-    boolean isFinished() {
-        return finished || response.closed();
+    /** Releases the body if the client has disconnected. */
+    void finishIfClosed() {
+        if (response.closed()) {
+            finish();
+        }
+    }
+
+    long remainingBytes() {
+        return body.length() - writtenBytes;
+    }
+
+    /** Estimates the time that the rest takes at the average speed so far. */
+    double remainingNanos(long now) {
+        return (double) (now - startNanos) * remainingBytes() / Math.max(1, writtenBytes);
     }
 
     long startNanos() {
@@ -65,11 +85,14 @@ final class ChunkedBodyWriter {
 
     /** Writes chunks until the queue is full. */
     void write() {
-        if (isFinished()) {
+        finishIfClosed();
+        if (finished) {
             return;
         }
         while (remaining.hasNext() && throttle.isWritable()) {
-            throttle.write(remaining.next());
+            Buffer chunk = remaining.next();
+            writtenBytes += chunk.length();
+            throttle.write(chunk);
             progressNanos = nanoTime.getAsLong();
         }
         if (!remaining.hasNext()) {
@@ -83,14 +106,19 @@ final class ChunkedBodyWriter {
      * queued bytes, or at the idle timeout.
      */
     void abort() {
-        if (!isFinished()) {
+        if (!finished) {
             finish();
             Future<Void> unused = request.connection().close();
         }
     }
 
     private void finish() {
-        finished = true;
-        remaining = Collections.emptyIterator();
+        if (!finished) {
+            finished = true;
+            onFinished.accept(this);
+            // The pending writes of a stalled connection still refer to this writer.
+            body = new SharedResponseChunks(List.of());
+            remaining = Collections.emptyIterator();
+        }
     }
 }

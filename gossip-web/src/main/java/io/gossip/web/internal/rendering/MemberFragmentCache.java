@@ -10,6 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +42,14 @@ public final class MemberFragmentCache<T> {
         }
         entries = next;
         return fragments;
+    }
+
+    /** Returns the fragments of the members that match a filter. */
+    public Stream<T> of(ClusterPicture picture, Predicate<MemberPicture> filter) {
+        List<T> all = of(picture);
+        return IntStream.range(0, all.size())
+                .filter(i -> filter.test(picture.members().get(i)))
+                .mapToObj(all::get);
     }
 
     /** Returns the number of fragments rendered so far. */

@@ -40,7 +40,29 @@ final class ResponseBodyMemoryCounter {
         }
     }
 
-    long total() {
-        return total;
+    boolean contains(SharedResponseChunks body) {
+        return bodyReferences.containsKey(body);
+    }
+
+    /** Returns the number of distinct bodies. */
+    int bodies() {
+        return bodyReferences.size();
+    }
+
+    /** Returns the length of the largest body, or 0. */
+    long largest() {
+        return bodyReferences.keySet().stream()
+                .mapToLong(SharedResponseChunks::length)
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns the bytes that all bodies would use together with another one. */
+    long totalWith(SharedResponseChunks body) {
+        long sum = total;
+        for (Buffer chunk : body.buffers()) {
+            sum += chunkReferences.containsKey(chunk) ? 0 : chunk.length();
+        }
+        return sum;
     }
 }

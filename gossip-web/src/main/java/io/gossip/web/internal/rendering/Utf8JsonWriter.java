@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Encodes JSON directly to UTF-8 bytes. */
 public final class Utf8JsonWriter {
@@ -23,6 +24,19 @@ public final class Utf8JsonWriter {
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
+    }
+
+    /** Encodes a part of an array or object, with a comma before each element. */
+    public static <T> SharedResponseChunks elements(List<T> elements, ElementWriter<T> writer) {
+        ChunkedBodyBuilder target = new ChunkedBodyBuilder();
+        write(target, json -> {
+            json.setRootValueSeparator(null);
+            for (T element : elements) {
+                json.writeRaw(',');
+                writer.write(json, element);
+            }
+        });
+        return target.finishPart();
     }
 
     /** Encodes any JSON value. */
@@ -62,6 +76,11 @@ public final class Utf8JsonWriter {
                 .map(point -> point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE ? 0xfffd : point)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
+    }
+
+    /** A function that writes one element to a generator. */
+    public interface ElementWriter<T> {
+        void write(JsonGenerator json, T element) throws IOException;
     }
 
     /** A function that writes JSON to a generator. */

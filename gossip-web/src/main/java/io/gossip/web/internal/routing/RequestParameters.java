@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestParameters {
     public static final String WAIT = "wait";
+    public static final String ON = "on";
     private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
     private final Set<String> names;
@@ -125,6 +126,11 @@ public final class RequestParameters {
                     "parameter 'limit' must be a whole number between 1 and " + max + ", was '" + abbreviate(text)
                             + "'");
         });
+    }
+
+    /** Returns whether the parameter {@value #ON} asks for a tag that depends only on the selected data. */
+    public boolean onData() {
+        return oneOf(ON, List.of("change", "data")).equals("data");
     }
 
     /** Returns a boolean parameter, which defaults to false. */

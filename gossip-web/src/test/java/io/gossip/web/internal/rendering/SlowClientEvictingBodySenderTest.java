@@ -25,7 +25,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -144,38 +146,115 @@ class SlowClientEvictingBodySenderTest {
         assertThat(reader.closed).isTrue();
     }
 
-    @Test
-    void disconnectsTheLongestStalledClientAtTheMemoryLimit() {
-        ManualClient first = new ManualClient();
-        ManualClient second = new ManualClient();
-        ManualClient third = new ManualClient();
-        writers.write(first.request(), body(5, HALF));
-        nanos.incrementAndGet();
-        writers.write(second.request(), body(5, HALF));
-        nanos.incrementAndGet();
-        first.drain();
+    private ManualClient ask(Supplier<SharedResponseChunks> latest) {
+        ManualClient client = new ManualClient();
+        ask(client.request(), latest);
+        return client;
+    }
 
-        writers.write(third.request(), body(5, HALF));
+    private void ask(HttpServerRequest request, Supplier<SharedResponseChunks> latest) {
+        SharedResponseChunks body = latest.get();
+        if (writers.admit(request, body, () -> ask(request, latest))) {
+            writers.write(request, body);
+        }
+    }
 
-        assertThat(List.of(first.closed, second.closed, third.closed)).containsExactly(false, true, false);
+    private void read(ManualClient client) {
+        client.drain();
+        while (!pauses.isEmpty()) {
+            pauses.remove().run();
+        }
     }
 
     @Test
-    void countsSharedChunksOnceAndSparesTheNewestDocument() {
+    void waitsForRoomAndThenSendsTheLatestDocumentToAll() {
+        ManualClient reader = ask(() -> body(7, HALF));
+        AtomicReference<SharedResponseChunks> latest = new AtomicReference<>(body(7, HALF));
+        List<ManualClient> waiting = List.of(ask(latest::get), ask(latest::get));
+        assertThat(waiting).allMatch(client -> client.written.isEmpty());
+
+        SharedResponseChunks newer = body(8, HALF);
+        latest.set(newer);
+        IntStream.range(0, 3).forEach(i -> read(reader));
+
+        assertThat(reader.ended).isTrue();
+        assertThat(waiting)
+                .allSatisfy(client -> assertThat(client.written.get(0))
+                        .isSameAs(newer.buffers().get(0)));
+    }
+
+    @Test
+    void disconnectsAStalledReaderForRoomOnlyAfterTenSeconds() {
+        ManualClient active = ask(() -> body(5, HALF));
+        ManualClient stalled = ask(() -> body(5, HALF));
+        ManualClient waiting = ask(() -> body(5, HALF));
+
+        advanceSeconds(9);
+        read(active);
+        assertThat(writers.abortedCount()).isZero();
+        advanceSeconds(1);
+
+        assertThat(List.of(active.closed, stalled.closed)).containsExactly(false, true);
+        assertThat(waiting.written).isNotEmpty();
+    }
+
+    @Test
+    void disconnectsNobodyForARequestThatHasGone() {
+        ManualClient stalled = ask(() -> body(10, HALF));
+        ask(() -> body(10, HALF)).closed = true;
+
+        advanceSeconds(11);
+
+        assertThat(stalled.closed).isFalse();
+    }
+
+    @Test
+    void aSlowReaderFinishesAndDelaysOthersByTenSecondsOnly() {
+        List<ManualClient> clients = new ArrayList<>();
+        for (int second = 0; second < 70; second++) {
+            if (second % 5 == 0) {
+                clients.add(ask(() -> new SharedResponseChunks(IntStream.range(0, 120)
+                        .mapToObj(i -> Buffer.buffer(new byte[HALF]))
+                        .toList())));
+            }
+            clients.forEach(this::read);
+            advanceSeconds(1);
+            assertThat(writers.size()).as("documents in memory").isLessThanOrEqualTo(2);
+            assertThat(clients.size() > 1 && !clients.get(1).written.isEmpty()).isEqualTo(second >= 14);
+        }
+
+        assertThat(clients.get(0).ended).isTrue();
+        assertThat(clients.get(1).closed).isTrue();
+    }
+
+    @Test
+    void steadyReadersAreSparedAndOnlySmallBodiesPassAnOverdueRequest() {
+        SharedResponseChunks popular = body(5, HALF);
+        List<ManualClient> steady = List.of(ask(() -> popular), ask(() -> body(7, HALF)));
+        ManualClient overdue = ask(() -> body(10, HALF));
+        advanceSeconds(9);
+        steady.forEach(this::read);
+        advanceSeconds(2);
+
+        ManualClient late = ask(() -> popular);
+        assertThat(ask(() -> body(2, HALF)).ended).isTrue();
+        advanceSeconds(1);
+        assertThat(late.written).isEmpty();
+        assertThat(overdue.written).isEmpty();
+
+        steady.forEach(this::read);
+        assertThat(overdue.written).isNotEmpty();
+        assertThat(writers.abortedCount()).isZero();
+    }
+
+    @Test
+    void countsSharedChunksOnceEvenAboveTheLimit() {
         SharedResponseChunks large = body(5, 4 * HALF);
         List<Buffer> more = new ArrayList<>(large.buffers());
         more.add(Buffer.buffer("changed"));
-        ManualClient first = new ManualClient();
-        ManualClient second = new ManualClient();
-        SlowClientEvictingBodySender generous = writers(21L * HALF);
-        generous.write(first.request(), large);
-        generous.write(second.request(), new SharedResponseChunks(more));
-        assertThat(generous.abortedCount()).isZero();
 
-        writers.write(first.request(), large);
-        assertThat(writers.abortedCount()).as("more than all may take together").isZero();
-        writers.write(second.request(), large);
-        assertThat(writers.abortedCount()).isZero();
+        assertThat(List.of(ask(() -> large), ask(() -> large), ask(() -> new SharedResponseChunks(more))))
+                .noneMatch(client -> client.written.isEmpty());
     }
 
     @Test
@@ -247,14 +326,20 @@ class SlowClientEvictingBodySenderTest {
                 closed = true;
                 return Future.succeededFuture();
             });
-            return proxyOf(
-                    HttpServerRequest.class, (method, argument) -> method.equals("response") ? response : connection);
+            return proxyOf(HttpServerRequest.class, (method, argument) -> switch (method) {
+                case "response" -> response;
+                case "hashCode" -> hashCode();
+                default -> connection;
+            });
         }
 
         private @Nullable Object response(String method, @Nullable Object argument) {
             switch (method) {
                 case "closed" -> {
                     return closed;
+                }
+                case "ended" -> {
+                    return ended;
                 }
                 case "write" -> {
                     written.add((Buffer) argument);

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.cluster;
+
+import io.gossip.web.internal.rendering.EntityTag;
+import io.gossip.web.internal.rendering.RenderedJsonDocument;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * What a request with {@code on=data} selects in one snapshot.
+ *
+ * @param inputs all that the tag depends on, cheap to compare; selections with equal inputs share one computation
+ * @param tag computes the tag on a worker thread
+ * @param document renders this or a later state, with the tag of the state that it shows
+ */
+public record DataSelection(List<?> inputs, Supplier<EntityTag> tag, Supplier<Future<RenderedJsonDocument>> document) {}

@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.api;
+
+import static io.gossip.web.FakeNode.SELF;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.core.event.ClusterSnapshot;
+import io.gossip.core.event.MemberSnapshot;
+import io.gossip.core.event.MemberState;
+import io.gossip.core.identity.Utf8;
+import io.gossip.core.state.KeyChange;
+import io.gossip.core.state.KeyMutation;
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.KeysPublication;
+import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
+import io.gossip.testkit.RandomSeed;
+import io.gossip.web.FakeNode;
+import io.gossip.web.internal.cluster.HeartbeatSnapshot;
+import io.gossip.web.internal.rendering.EntityTag;
+import io.gossip.web.internal.rendering.RenderedJsonDocument;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+class IncrementalRenderingTest {
+    private static final List<String> PREFIXES = List.of("", "a", "a1", "gossip:x", "z\"é", "z\"é2");
+
+    private final Random random = new Random(RandomSeed.get());
+    private final ChitchatStateRenderer states = new ChitchatStateRenderer();
+    private ClusterPicture picture = pictureOf(List.of());
+    private long version;
+
+    private static ClusterPicture pictureOf(List<KeyMutation> entries) {
+        MemberSnapshot self = FakeNode.member(SELF, MemberState.LIVE, 1, entries.toArray(KeyMutation[]::new));
+        return ClusterPicture.of(0, new ClusterSnapshot("c", SELF, List.of(self), List.of()));
+    }
+
+    @Test
+    void bodiesAndTagsAgreeWithAScanOfAllEntries() {
+        for (int round = 0; round < 30; round++) {
+            KeyChange.Kind[] kinds = KeyChange.Kind.values();
+            change(round % 10 == 1 ? 1_000 : round, () -> kinds[random.nextInt(kinds.length)]);
+
+            JsonObject expected = new JsonObject();
+            for (KeyMutation entry : self().entries()) {
+                JsonObject json = JsonFieldCodec.entry(entry);
+                expected.put((String) json.remove("key"), json);
+            }
+            assertThat(text(state())).contains("\"key_values\":" + expected.encode() + ",\"max_version\"");
+            for (String prefix : PREFIXES) {
+                Optional<String> after = Optional.of(randomKey()).filter(key -> random.nextInt(3) == 0);
+                check(new KeyQuery(
+                        prefix,
+                        random.nextBoolean(),
+                        after,
+                        random.nextBoolean() ? KeyQuery.ALL : 1 + random.nextInt(600)));
+            }
+        }
+    }
+
+    private void check(KeyQuery query) {
+        List<KeyMutation> matching = self().entries(query.prefix()).stream()
+                .filter(entry -> ImmutableMemberEntryTable.isVisible(entry, query.reserved()))
+                .filter(entry -> Utf8.compare(entry.key(), query.after().orElse("")) > 0)
+                .toList();
+        JsonObject expected = new JsonObject()
+                .put("node", JsonFieldCodec.identity(SELF))
+                .put(
+                        "keys",
+                        new JsonArray(matching.stream()
+                                .limit(query.limit())
+                                .map(JsonFieldCodec::entry)
+                                .toList()))
+                .put("more", matching.size() > query.limit());
+
+        RenderedJsonDocument document = keys(query);
+
+        assertThat(text(document)).as("%s", query).isEqualTo(expected.encode());
+        assertThat(document.tag())
+                .as("the tag at a member with other chunks, and without the other entries")
+                .isEqualTo(MemberKeyValuesRenderer.dataTag(
+                        query, pictureOf(matching).members().get(0)));
+    }
+
+    @Test
+    void oneChangedKeyLeavesNineTenthsOfABodyShared() {
+        change(20_000, () -> KeyChange.Kind.SET);
+        KeyQuery all = new KeyQuery("", true, Optional.empty(), KeyQuery.ALL);
+        for (Supplier<RenderedJsonDocument> render :
+                List.<Supplier<RenderedJsonDocument>>of(this::state, () -> keys(all))) {
+            RenderedJsonDocument before = render.get();
+            Set<Buffer> known = Collections.newSetFromMap(new IdentityHashMap<>());
+            known.addAll(before.body().buffers());
+
+            change(1, () -> KeyChange.Kind.SET);
+
+            RenderedJsonDocument after = render.get();
+            assertThat(after.tag()).isNotEqualTo(before.tag());
+            assertThat(after.body().buffers().stream()
+                            .filter(known::contains)
+                            .mapToLong(Buffer::length)
+                            .sum())
+                    .isGreaterThan(after.body().length() * 9 / 10);
+        }
+    }
+
+    private void change(int count, Supplier<KeyChange.Kind> kinds) {
+        List<KeyChange> changes = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            KeyChange.Kind kind = kinds.get();
+            version++;
+            changes.add(
+                    new KeyChange(randomKey(), kind == KeyChange.Kind.SET ? "value " + version : "", version, kind));
+        }
+        picture = picture.after(new KeysPublication(picture.sequence() + 1, "c", SELF, false, version, 0, changes));
+    }
+
+    private String randomKey() {
+        return PREFIXES.get(random.nextInt(PREFIXES.size())) + random.nextInt(5_000);
+    }
+
+    private MemberPicture self() {
+        return picture.members().get(0);
+    }
+
+    private RenderedJsonDocument state() {
+        return states.render(new ChitchatStateRenderer.Source(picture, List.of(), new HeartbeatSnapshot(picture)))
+                .fullIds();
+    }
+
+    private RenderedJsonDocument keys(KeyQuery query) {
+        return new MemberKeyValuesRenderer(query, true)
+                .apply(new MemberKeyValuesRenderer.Source(EntityTag.of(picture, "keys"), self()));
+    }
+
+    private static String text(RenderedJsonDocument document) {
+        Buffer joined = Buffer.buffer();
+        document.body().buffers().forEach(joined::appendBuffer);
+        return joined.toString();
+    }
+}
