@@ -163,6 +163,15 @@ jobs:
               mvn -pl gossip-cluster-manager -am test -Dtest=ReplicaSimulationTest
               -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.replica.runs=1000
             minutes: 60
+          - name: pollers
+            command: >-
+              mvn -pl gossip-web -am test -Dtest=PollersIT -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.pollers.minutes=5 -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 30
+          - name: proxy
+            build: -DskipTests package
+            command: .ci/proxy long
+            minutes: 10
           - name: hung-consumer
             command: >-
               mvn -pl gossip-cluster-manager -am test -Dtest=HungConsumerIT -Dsurefire.failIfNoSpecifiedTests=false
@@ -248,7 +257,7 @@ jobs:
         timeout-minutes: 5
         run: |
           sudo apt-get -qq update
-          sudo apt-get -qq -y install --no-install-recommends iproute2 nftables
+          sudo apt-get -qq -y install --no-install-recommends iproute2 nftables nginx
           # .ci/discovery runs in a user namespace, where root has no special access to the runner's home directory.
           chmod o+x "$HOME"
 
