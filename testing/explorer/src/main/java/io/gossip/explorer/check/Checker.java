@@ -13,6 +13,10 @@ public enum Checker {
     REMOVAL,
     /** When a write to a session is acknowledged, every serving member has it, also during faults. */
     READ_YOUR_WRITES,
+    /** In the session store, no request finds a session that has ended, or gives it a new id. */
+    LOGOUT,
+    /** In the session store, a confirmed change lasts despite parallel requests, and no flush is refused without a rival. */
+    PARALLEL_CHANGES,
     /** A member that becomes ready has the sessions of every seed node that it could reach, or that its settings make it wait for. */
     JOIN,
     /** The operations on consistent maps and counters are linearizable, including a last read of each. */
@@ -54,6 +58,8 @@ public enum Checker {
             case DURABILITY -> SessionRules.checkReads(history, exemptions, Operation.Kind.SESSION_PUT);
             case REMOVAL -> SessionRules.checkReads(history, exemptions, Operation.Kind.SESSION_REMOVE);
             case READ_YOUR_WRITES -> SessionRules.checkAcknowledgements(history, exemptions);
+            case LOGOUT -> new BrowserRules(history, exemptions).checkEnds();
+            case PARALLEL_CHANGES -> new BrowserRules(history, exemptions).checkChanges();
             case JOIN -> SessionRules.checkJoins(history, exemptions);
             case LINEARIZABILITY -> Linearizability.check(history, exemptions);
             case EXCLUSION -> Exclusion.check(history, exemptions);

@@ -73,7 +73,7 @@ final class ExpiryRules {
             verdict.judge(
                     read.isFound() == isValid,
                     reason == null ? Harm.STALE_READ : Harm.LOST_CONSISTENT_DATA,
-                    isCertain || reason != null ? reason : forTransfer(put, read, history, exemptions),
+                    isCertain || reason != null ? reason : forTransfer(put.life(), read.life(), put.invoked(), read.returned(), put.isConsistent(), history, exemptions),
                     () -> put + ". Then " + (isCleared ? "the map was cleared, and " : "") + read);
         }
     }
@@ -87,19 +87,17 @@ final class ExpiryRules {
     }
 
     /** {@return why an entry or its removal may have reached the reader late, or never} Any member may have passed it on. */
-    private static @Nullable Reason forTransfer(CacheCall put, CacheCall read, History history, Exemptions exemptions) {
-        double from = put.invoked();
-        double to = read.returned();
+    static @Nullable Reason forTransfer(Life writer, Life reader, double from, double to, boolean isConsistent, History history, Exemptions exemptions) {
         List<Life> members = history.dataLives().stream()
                 .filter(life -> life.runsWithin(from, to))
                 .toList();
         if (members.stream()
-                .anyMatch(life -> !exemptions.faults().areConnected(life, read.life(), from, to)
-                        || !exemptions.faults().areConnected(life, put.life(), from, to)
-                        || (put.isConsistent() && life.hasCrashed() && life.ended <= to))) {
+                .anyMatch(life -> !exemptions.faults().areConnected(life, reader, from, to)
+                        || !exemptions.faults().areConnected(life, writer, from, to)
+                        || (isConsistent && life.hasCrashed() && life.ended <= to))) {
             return Reason.CUT_OFF;
         }
-        if (members.stream().anyMatch(life -> exemptions.joins.areStrangers(life, read.life(), from))) {
+        if (members.stream().anyMatch(life -> exemptions.joins.areStrangers(life, reader, from))) {
             return Reason.STRANGERS;
         }
         return Reason.NOBODY_STAYED.when(

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** When a member may lack an acknowledged write to a session, for a while or for good. */
 final class SessionExemptions {
     /** The time for which a removal is remembered while no known member is absent. */
-    private static final long TOMBSTONE_MILLIS = 600_000;
+    static final long TOMBSTONE_MILLIS = 600_000;
 
     /** A stopping member waits this long for an heir. */
     private static final long HANDOVER_MILLIS = 25_000;

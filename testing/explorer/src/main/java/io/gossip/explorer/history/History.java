@@ -76,6 +76,7 @@ public final class History {
     public final List<Subscription> subscriptions = new ArrayList<>();
     public final List<BusMessage> messages = new ArrayList<>();
     public final List<CacheCall> cacheCalls = new ArrayList<>();
+    public final List<Visit> visits = new ArrayList<>();
     public final List<Burst> bursts = new ArrayList<>();
 
     /** The same comparisons as {@link #joins}, at the time when the member first passed readiness. */

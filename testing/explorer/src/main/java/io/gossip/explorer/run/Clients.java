@@ -30,6 +30,7 @@ final class Clients {
     private static final long MAX_GAP_MILLIS = 100;
     private static final long RUSH_MILLIS = 200;
     private static final long LULL_AFTER_MILLIS = 12_000;
+    private static final int OPERATIONS_PER_PAGE = 16;
     private static final int OTHER_LOCKS = 2;
     private static final int RECENT_SESSIONS = 10;
     private static final int OPERATIONS_PER_KEY = 12;
@@ -66,6 +67,7 @@ final class Clients {
     private final boolean hasSmallLimits;
     private final Prober prober;
     private final BusClients bus;
+    private final Browsers browsers;
     private final List<CacheClients> caches = new ArrayList<>();
     private double lastEvent;
     private boolean isSuspended;
@@ -73,6 +75,7 @@ final class Clients {
     private int counterOperations;
     private int values;
     private int rounds;
+    private int operations;
     private boolean isStopped;
 
     Clients(
@@ -92,6 +95,7 @@ final class Clients {
         this.hasConsistentData = scenario.hasConsistentData();
         this.isFull = scenario.has(Trait.FULL_WORKLOAD);
         this.bus = new BusClients(cluster, history, random);
+        this.browsers = new Browsers(cluster, history, simulation.random("browsers"), hasConsistentData && scenario.has(Trait.ORDINARY));
         caches.add(new CacheClients(cluster, history, random, false));
         if (hasConsistentData) {
             caches.add(new CacheClients(cluster, history, random, true));
@@ -103,6 +107,9 @@ final class Clients {
         simulation.after(ofMillis(random.nextLong(1, maxGapMillis())), () -> {
             if (!isStopped && round == rounds) {
                 anyMember().ifPresent(isFull && random.nextInt(5) < 2 ? this::operateFurther : this::operate);
+                if (isFull && !isSuspended && ++operations % OPERATIONS_PER_PAGE == 0) {
+                    browsers.browse(cluster.running().stream().filter(prober::isInService).toList());
+                }
                 start();
             }
         });
@@ -289,6 +296,7 @@ final class Clients {
         if (serving.isEmpty()) {
             return;
         }
+        browsers.audit(serving);
         for (Session session : sessions) {
             if (!session.isWaiting) {
                 serving.stream()

@@ -3,6 +3,8 @@ package io.gossip.explorer.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.explorer.history.Visit;
+import io.gossip.explorer.history.Visit.Purpose;
 import io.gossip.explorer.history.Burst;
 import io.gossip.explorer.history.BusMessage;
 import io.gossip.explorer.history.BusMessage.Mode;
@@ -59,6 +61,48 @@ class WorkloadRulesTest {
         assertThat(checker.check(history, new Exemptions(history)).violations()).isEmpty();
         forgery.run();
         assertThat(checker.check(history, new Exemptions(history)).violations()).hasSize(1);
+    }
+
+    /** Adds a confirmed request, whose mark is its time. Without marks, it has found no session. */
+    private Visit visit(Purpose purpose, Life life, int seconds, String... found) {
+        Visit visit = new Visit(purpose, life, 0, false, "v" + seconds, seconds * 1_000.0);
+        visit.found = found.length == 0 ? null : Set.of(found);
+        visit.loaded = visit.invoked + 1;
+        visit.flushing = visit.invoked + 2;
+        visit.confirmed = visit.invoked + 3;
+        history.visits.add(visit);
+        return visit;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPartitionExcusesAnEndedSessionOnlyOnTheOtherSideAndWhileItLasts(boolean hasHealed) {
+        disturb(Action.ISOLATE);
+        visit(Purpose.LOG_OUT, one, 110, "v1");
+        visit(Purpose.READ, two, 120, "v1");
+        assertBreaks(Checker.LOGOUT, () -> visit(Purpose.READ, hasHealed ? two : one, hasHealed ? 300 : 130, "v1"));
+    }
+
+    @Test
+    void anEndedSessionGetsNoNewId() {
+        Visit slow = visit(Purpose.REGENERATE, two, 50, "v1");
+        slow.confirmed = 53_000;
+        visit(Purpose.LOG_OUT, one, 51, "v1");
+        assertBreaks(Checker.LOGOUT, () -> slow.flushing = 52_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ADD", "APPEND"})
+    void aConfirmedChangeLasts(Purpose purpose) {
+        visit(Purpose.LOG_IN, one, 50);
+        visit(purpose, one, 51, "v50");
+        visit(Purpose.READ, two, 52, "v50", "v51");
+        assertBreaks(Checker.PARALLEL_CHANGES, () -> visit(Purpose.READ, two, 53, "v50"));
+    }
+
+    @Test
+    void aFlushWithoutARivalIsNotRefused() {
+        assertBreaks(Checker.PARALLEL_CHANGES, () -> visit(Purpose.ADD, one, 50, "v1").isRefused = true);
     }
 
     private void probe(int seconds, boolean isReady, boolean isAlive, String... problems) {

@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Visit;
+import io.gossip.explorer.history.Visit.Purpose;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The promises of the session store. A wrong wall clock excuses nothing, and neither does a partition that has healed.
+ * Sessions are in a consistent map only in ordinary scenarios, so they have no exemption there.
+ */
+record BrowserRules(History history, Exemptions exemptions) {
+    Verdict checkEnds() {
+        Verdict verdict = new Verdict();
+        for (List<Visit> session : sessions()) {
+            for (Visit end : session.stream().filter(visit -> visit.purpose.ends()).toList()) {
+                for (Visit later : session) {
+                    if (end.confirmed < later.invoked && later.loaded != History.NEVER) {
+                        verdict.judge(later.found == null, Harm.UNDONE_REMOVAL, forMiss(end, later, later.loaded), () -> end + ". Then " + later);
+                    } else if (end.confirmed < later.flushing && later.flushing != History.NEVER && later.purpose == Purpose.REGENERATE) {
+                        verdict.judge(later.confirmed == History.NEVER, Harm.UNDONE_REMOVAL, forMiss(end, later, later.flushing), () -> end + ". Then " + later);
+                    }
+                }
+            }
+        }
+        return verdict;
+    }
+
+    Verdict checkChanges() {
+        Verdict verdict = new Verdict();
+        for (List<Visit> session : sessions()) {
+            double ending = session.stream()
+                    .filter(visit -> visit.purpose.ends())
+                    .mapToDouble(visit -> visit.flushing)
+                    .reduce(History.NEVER, Math::min);
+            for (Visit change : session) {
+                if (change.isRefused && change.purpose != Purpose.APPEND) {
+                    verdict.check(change.purpose != Purpose.READ && ending != History.NEVER, () -> change + ", was refused without a rival");
+                }
+                if (change.purpose != Purpose.READ && !change.purpose.ends()) {
+                    session.stream()
+                            .filter(read -> change.confirmed < read.invoked && (read.found != null || read.loaded < ending))
+                            .forEach(read -> checkChange(session.get(0), change, read, verdict));
+                }
+            }
+        }
+        return verdict;
+    }
+
+    /** A change of the shared attribute can lose to any that was made out of contact, at any time since the login. */
+    private void checkChange(Visit login, Visit change, Visit read, Verdict verdict) {
+        Reason reason = change.purpose == Purpose.APPEND && !change.isConsistent
+                ? ExpiryRules.forTransfer(change.life, read.life, login.invoked, read.loaded, false, history, exemptions)
+                : forMiss(change, read, read.loaded);
+        verdict.judge(read.found != null && read.found.contains(change.mark), Harm.STALE_READ, reason, () -> change + ". Then " + read);
+    }
+
+    /** {@return why the member of a request need not know of a confirmed write by a time} */
+    private @Nullable Reason forMiss(Visit write, Visit request, double time) {
+        if (write.isConsistent) {
+            return null;
+        }
+        double forgotten = write.flushing + SessionExemptions.TOMBSTONE_MILLIS;
+        if (write.purpose.ends()
+                && time >= forgotten
+                && history.dataLives().stream()
+                        .anyMatch(life -> life.runsWithin(forgotten, forgotten) && exemptions.joins.areStrangers(life, write.life, forgotten))) {
+            return Reason.UNKNOWN_WRITER;
+        }
+        double from = Math.max(write.flushing, request.invoked - Checker.SETTLE_MILLIS);
+        boolean isInContact = write.life.serves(from, time)
+                && write.life.meeting(request.life) <= from
+                && !exemptions.joins.areStrangers(write.life, request.life, from)
+                && exemptions.faults().areConnected(write.life, request.life, from, time);
+        return isInContact || write.life.equals(request.life)
+                ? null
+                : ExpiryRules.forTransfer(write.life, request.life, write.flushing, time, false, history, exemptions);
+    }
+
+    private Collection<List<Visit>> sessions() {
+        return history.visits.stream()
+                .collect(Collectors.groupingBy(visit -> visit.session, TreeMap::new, Collectors.toList()))
+                .values();
+    }
+}

@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.run;
+
+import io.gossip.cluster.GossipSessionStore;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Visit;
+import io.gossip.explorer.history.Visit.Purpose;
+import io.vertx.core.Future;
+import io.vertx.ext.web.Session;
+import io.vertx.ext.web.sstore.SessionStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+
+/** Loads pages of six parallel requests, each at a random member. A request calls the session store as vertx-web's handler does. */
+final class Browsers {
+    private static final String CONSISTENT = "consistent-sessions";
+    private static final long TIMEOUT_MILLIS = Duration.ofHours(12).toMillis();
+    private static final int REQUESTS_PER_PAGE = 6;
+    private static final int RECENT_COOKIES = 3;
+
+    /** What the requests of a page do, apart from reading. */
+    private static final List<List<Purpose>> PAGES = List.of(
+            List.of(Purpose.ADD),
+            List.of(Purpose.ADD, Purpose.ADD, Purpose.ADD),
+            List.of(Purpose.ADD, Purpose.ADD, Purpose.APPEND),
+            List.of(Purpose.APPEND, Purpose.APPEND),
+            List.of(Purpose.LOG_OUT, Purpose.ADD, Purpose.ADD),
+            List.of(Purpose.LOG_OUT, Purpose.REGENERATE),
+            List.of(Purpose.REGENERATE, Purpose.ADD));
+
+    private static final class Cookie {
+        final int number;
+        final boolean isConsistent;
+        String id = "";
+        Future<?> page = Future.succeededFuture();
+
+        Cookie(int number, boolean isConsistent) {
+            this.number = number;
+            this.isConsistent = isConsistent;
+        }
+    }
+
+    private final Cluster cluster;
+    private final History history;
+    private final SplittableRandom random;
+    private final boolean usesConsistentMap;
+    private final List<Cookie> cookies = new ArrayList<>();
+
+    Browsers(Cluster cluster, History history, SplittableRandom random, boolean usesConsistentMap) {
+        this.cluster = cluster;
+        this.history = history;
+        this.random = random;
+        this.usesConsistentMap = usesConsistentMap;
+    }
+
+    void browse(List<Application> serving) {
+        boolean isNew = cookies.isEmpty() || random.nextInt(4) == 0;
+        Cookie cookie = isNew
+                ? new Cookie(cookies.size(), usesConsistentMap && random.nextInt(3) == 0)
+                : cookies.get(cookies.size() - 1 - random.nextInt(Math.min(cookies.size(), RECENT_COOKIES)));
+        List<Application> members = able(serving, cookie);
+        if (members.isEmpty() || !cookie.page.isComplete()) {
+            return;
+        }
+        List<Purpose> purposes = new ArrayList<>();
+        if (isNew) {
+            cookies.add(cookie);
+            purposes.add(Purpose.LOG_IN);
+        } else {
+            purposes.addAll(PAGES.get(random.nextInt(PAGES.size())));
+            purposes.addAll(Collections.nCopies(REQUESTS_PER_PAGE - purposes.size(), Purpose.READ));
+        }
+        int maxWorkMillis = random.nextBoolean() ? 1 : 20;
+        cookie.page = Future.join(purposes.stream()
+                .map(purpose -> visit(members.get(random.nextInt(members.size())), cookie, purpose, 1 + random.nextInt(maxWorkMillis)))
+                .toList());
+    }
+
+    /** Reads every session at every member. */
+    void audit(List<Application> serving) {
+        cookies.forEach(cookie -> able(serving, cookie).forEach(member -> visit(member, cookie, Purpose.READ, 1)));
+    }
+
+    private static List<Application> able(List<Application> members, Cookie cookie) {
+        return members.stream().filter(member -> cookie.isConsistent || !member.life().isLite()).toList();
+    }
+
+    private Future<Void> visit(Application application, Cookie cookie, Purpose purpose, int workMillis) {
+        Visit visit = new Visit(
+                purpose, application.life(), cookie.number, cookie.isConsistent, "v" + history.visits.size(), cluster.now());
+        history.visits.add(visit);
+        return application.member().call(vertx -> {
+            SessionStore store = GossipSessionStore.create(vertx, cookie.isConsistent ? CONSISTENT : Application.SESSIONS);
+            if (purpose == Purpose.LOG_IN) {
+                Session session = store.createSession(TIMEOUT_MILLIS);
+                cookie.id = session.id();
+                return flush(store, session, visit);
+            }
+            return store.get(cookie.id).compose(session -> {
+                visit.loaded = cluster.now();
+                if (session == null) {
+                    return Future.succeededFuture();
+                }
+                Set<String> marks = new TreeSet<>();
+                session.data().values().forEach(value -> Collections.addAll(marks, value.toString().split(" ", -1)));
+                visit.found = marks;
+                return vertx.timer(workMillis).compose(worked -> flush(store, session, visit));
+            });
+        });
+    }
+
+    private Future<Void> flush(SessionStore store, Session session, Visit visit) {
+        visit.flushing = cluster.now();
+        Future<Void> flush =
+                switch (visit.purpose) {
+                    case LOG_IN -> store.put(session.put("cart", visit.mark));
+                    case READ -> store.put(session);
+                    case ADD -> store.put(session.put(visit.mark, visit.mark));
+                    case APPEND -> store.put(session.put("cart", session.<String>get("cart") + " " + visit.mark));
+                    case LOG_OUT -> store.delete(session.id());
+                    case REGENERATE -> store.delete(session.regenerateId().oldId()).compose(deleted -> store.put(session));
+                };
+        return flush.onComplete(
+                stored -> visit.confirmed = cluster.now(),
+                failure -> visit.isRefused = String.valueOf(failure.getMessage()).startsWith("Cannot store the session"));
+    }
+}
