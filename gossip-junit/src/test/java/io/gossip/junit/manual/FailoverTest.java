@@ -4,6 +4,7 @@ package io.gossip.junit.manual;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.gossip.cluster.GossipSessionStore;
 import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.junit.ClusterTest;
@@ -11,7 +12,6 @@ import io.gossip.junit.TestCluster;
 import io.gossip.junit.TestMember;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Session;
-import io.vertx.ext.web.sstore.ClusteredSessionStore;
 import io.vertx.ext.web.sstore.SessionStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +32,11 @@ class FailoverTest {
         assertNotEquals(elected.get(0), elected.get(1));
         cluster.heal();
 
-        SessionStore first = ClusteredSessionStore.create(members.get(0).vertx());
+        SessionStore first = GossipSessionStore.create(members.get(0).vertx());
         Session session = first.createSession(60_000).put("user", "alice");
         cluster.await(first.put(session));
         members.get(0).kill();
-        SessionStore second = ClusteredSessionStore.create(members.get(1).vertx());
+        SessionStore second = GossipSessionStore.create(members.get(1).vertx());
         assertEquals("alice", cluster.await(second.get(session.id())).get("user"));
     }
 }

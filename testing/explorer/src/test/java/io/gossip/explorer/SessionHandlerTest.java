@@ -46,7 +46,9 @@ class SessionHandlerTest {
                     })
                     .onComplete(second -> context.next(), context::fail);
         });
-        router.route().handler(context -> context.end(context.user() == null ? "anonymous" : context.user().subject()));
+        router.route()
+                .handler(context -> context.end(
+                        context.user() == null ? "anonymous" : context.user().subject()));
         return router;
     }
 
@@ -65,17 +67,18 @@ class SessionHandlerTest {
         Future<String> send(HttpMethod method, String path) {
             String address = shop.member(requests++ % 3).host().address();
             String header = cookies.entrySet().stream().map(Object::toString).collect(Collectors.joining("; "));
-            return shop.member(0).call(vertx -> http.request(method, 8080, address, path)
-                    .compose(request -> request.putHeader("Cookie", header)
-                            .putHeader("X-XSRF-TOKEN", cookies.getOrDefault("XSRF-TOKEN", ""))
-                            .send())
-                    .compose(response -> {
-                        for (String cookie : response.cookies()) {
-                            String[] pair = cookie.split(";", 2)[0].split("=", 2);
-                            cookies.put(pair[0], pair[1]);
-                        }
-                        return response.body().map(Object::toString);
-                    }));
+            return shop.member(0)
+                    .call(vertx -> http.request(method, 8080, address, path)
+                            .compose(request -> request.putHeader("Cookie", header)
+                                    .putHeader("X-XSRF-TOKEN", cookies.getOrDefault("XSRF-TOKEN", ""))
+                                    .send())
+                            .compose(response -> {
+                                for (String cookie : response.cookies()) {
+                                    String[] pair = cookie.split(";", 2)[0].split("=", 2);
+                                    cookies.put(pair[0], pair[1]);
+                                }
+                                return response.body().map(Object::toString);
+                            }));
         }
 
         String open(HttpMethod method, String path) {
@@ -90,7 +93,11 @@ class SessionHandlerTest {
     void aLoginARefreshAFormAndALogoutLastWhileThePagePolls(Shop.Kind kind) {
         Shop.run(kind, shop -> {
             for (int i = 0; i < 3; i++) {
-                shop.fleet.at(shop.member(i), vertx -> vertx.createHttpServer().requestHandler(routes(vertx, shop.map)).listen(8080));
+                shop.fleet.at(
+                        shop.member(i),
+                        vertx -> vertx.createHttpServer()
+                                .requestHandler(routes(vertx, shop.map))
+                                .listen(8080));
             }
             Browser browser = new Browser(shop);
             browser.open(HttpMethod.GET, "/");

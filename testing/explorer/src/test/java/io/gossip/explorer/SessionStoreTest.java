@@ -43,13 +43,16 @@ class SessionStoreTest {
     }
 
     private static void changeInParallel(Shop shop, String id) {
-        List<Session> page = IntStream.range(0, 6).mapToObj(i -> shop.load(i % 3, id)).toList();
+        List<Session> page =
+                IntStream.range(0, 6).mapToObj(i -> shop.load(i % 3, id)).toList();
         page.get(0).<JsonObject>get("cart").put("book", 1);
         page.get(1).put("language", "en");
         page.get(2).remove("user");
         page.get(3).put("theme", "dark");
 
-        shop.simulation.await(Future.all(IntStream.range(0, 6).mapToObj(i -> shop.flush(i % 3, page.get(i))).toList()));
+        shop.simulation.await(Future.all(IntStream.range(0, 6)
+                .mapToObj(i -> shop.flush(i % 3, page.get(i)))
+                .toList()));
 
         assertThat(shop.copies(id))
                 .hasSize(3)
@@ -69,7 +72,10 @@ class SessionStoreTest {
     @Test
     void itWorksWithASecret(@TempDir Path folder) throws IOException {
         Path secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef".repeat(4));
-        Shop.run(EVENTUAL, options -> options.setSecretFile(secret.toString()), shop -> changeInParallel(shop, shop.logIn(HOUR)));
+        Shop.run(
+                EVENTUAL,
+                options -> options.setSecretFile(secret.toString()),
+                shop -> changeInParallel(shop, shop.logIn(HOUR)));
     }
 
     @ParameterizedTest
@@ -130,7 +136,8 @@ class SessionStoreTest {
                 Future<Void> first = store.put(session);
                 Future<Void> second = store.put(session.put("step", 2));
                 log.appendString("b");
-                return Future.all(first, second, store.put(session.put("step", 1))).map(session.id());
+                return Future.all(first, second, store.put(session.put("step", 1)))
+                        .map(session.id());
             });
 
             assertThat(shop.load(0, id).data()).isEqualTo(Map.of("log", Buffer.buffer("ab"), "step", 1));
@@ -201,7 +208,8 @@ class SessionStoreTest {
         Shop.run(EVENTUAL, shop -> {
             String ended = shop.logIn(HOUR);
             String changed = shop.logIn(HOUR);
-            Fault partition = shop.simulation.network().partition(List.of(shop.member(2).host()));
+            Fault partition =
+                    shop.simulation.network().partition(List.of(shop.member(2).host()));
             shop.sleep(20_000);
             shop.at(0, store -> store.delete(ended));
             shop.store(0, shop.load(0, changed).put("user", null).put("theme", "dark"));
@@ -223,7 +231,9 @@ class SessionStoreTest {
         Shop.run(EVENTUAL, shop -> {
             SessionStore store = shop.at(0, Future::succeededFuture);
             assertThat(store.retryTimeout()).isEqualTo(250);
-            List<Fault> blocks = shop.fleet.data.stream().map(member -> member.host().block(Port.PEER)).toList();
+            List<Fault> blocks = shop.fleet.data.stream()
+                    .map(member -> member.host().block(Port.PEER))
+                    .toList();
             shop.sleep(30_000);
             assertThat(store.retryTimeout()).isEqualTo(5_000);
 
@@ -245,7 +255,8 @@ class SessionStoreTest {
     void aSessionExpiresNeitherEarlyNorMoreThanFivePercentLate(Kind kind) {
         Shop.run(kind, shop -> {
             for (long lastUse : new long[] {150, 250, 9_900}) {
-                List<String> ids = List.of(shop.logIn(10_000), shop.withGenericStore(0, store -> Shop.logIn(store, 10_000)));
+                List<String> ids =
+                        List.of(shop.logIn(10_000), shop.withGenericStore(0, store -> Shop.logIn(store, 10_000)));
                 shop.sleep(lastUse);
                 ids.forEach(id -> shop.store(2, shop.load(2, id)));
                 shop.sleep(10_000);
@@ -383,17 +394,21 @@ class SessionStoreTest {
             shop.store(0, session.put("b", new Unreadable()));
 
             assertThat(shop.copies(id)).isEmpty();
-            assertThat(shop.simulation.timeline().toString()).contains("Unreadable").doesNotContain("her password", id);
+            assertThat(shop.simulation.timeline().toString())
+                    .contains("Unreadable")
+                    .doesNotContain("her password", id);
         });
     }
 
     @Test
     void aLiteMemberRefusesTheDefaultMapAndNoStoreIsRegistered() {
         Shop.run(CONSISTENT, shop -> {
-            assertThatThrownBy(() -> GossipSessionStore.create(Objects.requireNonNull(shop.member(2).vertx())))
+            assertThatThrownBy(() -> GossipSessionStore.create(
+                            Objects.requireNonNull(shop.member(2).vertx())))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("use a consistent map");
-            SessionStore found = shop.fleet.at(shop.member(0), vertx -> Future.succeededFuture(SessionStore.create(vertx)));
+            SessionStore found =
+                    shop.fleet.at(shop.member(0), vertx -> Future.succeededFuture(SessionStore.create(vertx)));
             assertThat(found).isNotInstanceOf(GossipSessionStore.class);
         });
     }

@@ -83,9 +83,11 @@ final class Shop {
     }
 
     Future<Void> flush(int member, Session session) {
-        return submit(member, store -> session.isRegenerated()
-                ? store.delete(session.oldId()).compose(deleted -> store.put(session))
-                : store.put(session));
+        return submit(
+                member,
+                store -> session.isRegenerated()
+                        ? store.delete(session.oldId()).compose(deleted -> store.put(session))
+                        : store.put(session));
     }
 
     void store(int member, Session session) {

@@ -19,12 +19,23 @@ record BrowserRules(History history, Exemptions exemptions) {
     Verdict checkEnds() {
         Verdict verdict = new Verdict();
         for (List<Visit> session : sessions()) {
-            for (Visit end : session.stream().filter(visit -> visit.purpose.ends()).toList()) {
+            for (Visit end :
+                    session.stream().filter(visit -> visit.purpose.ends()).toList()) {
                 for (Visit later : session) {
                     if (end.confirmed < later.invoked && later.loaded != History.NEVER) {
-                        verdict.judge(later.found == null, Harm.UNDONE_REMOVAL, forMiss(end, later, later.loaded), () -> end + ". Then " + later);
-                    } else if (end.confirmed < later.flushing && later.flushing != History.NEVER && later.purpose == Purpose.REGENERATE) {
-                        verdict.judge(later.confirmed == History.NEVER, Harm.UNDONE_REMOVAL, forMiss(end, later, later.flushing), () -> end + ". Then " + later);
+                        verdict.judge(
+                                later.found == null,
+                                Harm.UNDONE_REMOVAL,
+                                forMiss(end, later, later.loaded),
+                                () -> end + ". Then " + later);
+                    } else if (end.confirmed < later.flushing
+                            && later.flushing != History.NEVER
+                            && later.purpose == Purpose.REGENERATE) {
+                        verdict.judge(
+                                later.confirmed == History.NEVER,
+                                Harm.UNDONE_REMOVAL,
+                                forMiss(end, later, later.flushing),
+                                () -> end + ". Then " + later);
                     }
                 }
             }
@@ -41,11 +52,14 @@ record BrowserRules(History history, Exemptions exemptions) {
                     .reduce(History.NEVER, Math::min);
             for (Visit change : session) {
                 if (change.isRefused && change.purpose != Purpose.APPEND) {
-                    verdict.check(change.purpose != Purpose.READ && ending != History.NEVER, () -> change + ", was refused without a rival");
+                    verdict.check(
+                            change.purpose != Purpose.READ && ending != History.NEVER,
+                            () -> change + ", was refused without a rival");
                 }
                 if (change.purpose != Purpose.READ && !change.purpose.ends()) {
                     session.stream()
-                            .filter(read -> change.confirmed < read.invoked && (read.found != null || read.loaded < ending))
+                            .filter(read ->
+                                    change.confirmed < read.invoked && (read.found != null || read.loaded < ending))
                             .forEach(read -> checkChange(session.get(0), change, read, verdict));
                 }
             }
@@ -56,9 +70,14 @@ record BrowserRules(History history, Exemptions exemptions) {
     /** A change of the shared attribute can lose to any that was made out of contact, at any time since the login. */
     private void checkChange(Visit login, Visit change, Visit read, Verdict verdict) {
         Reason reason = change.purpose == Purpose.APPEND && !change.isConsistent
-                ? ExpiryRules.forTransfer(change.life, read.life, login.invoked, read.loaded, false, history, exemptions)
+                ? ExpiryRules.forTransfer(
+                        change.life, read.life, login.invoked, read.loaded, false, history, exemptions)
                 : forMiss(change, read, read.loaded);
-        verdict.judge(read.found != null && read.found.contains(change.mark), Harm.STALE_READ, reason, () -> change + ". Then " + read);
+        verdict.judge(
+                read.found != null && read.found.contains(change.mark),
+                Harm.STALE_READ,
+                reason,
+                () -> change + ". Then " + read);
     }
 
     /** {@return why the member of a request need not know of a confirmed write by a time} */
@@ -70,7 +89,8 @@ record BrowserRules(History history, Exemptions exemptions) {
         if (write.purpose.ends()
                 && time >= forgotten
                 && history.dataLives().stream()
-                        .anyMatch(life -> life.runsWithin(forgotten, forgotten) && exemptions.joins.areStrangers(life, write.life, forgotten))) {
+                        .anyMatch(life -> life.runsWithin(forgotten, forgotten)
+                                && exemptions.joins.areStrangers(life, write.life, forgotten))) {
             return Reason.UNKNOWN_WRITER;
         }
         double from = Math.max(write.flushing, request.invoked - Checker.SETTLE_MILLIS);

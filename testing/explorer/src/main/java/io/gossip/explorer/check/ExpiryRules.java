@@ -73,7 +73,16 @@ final class ExpiryRules {
             verdict.judge(
                     read.isFound() == isValid,
                     reason == null ? Harm.STALE_READ : Harm.LOST_CONSISTENT_DATA,
-                    isCertain || reason != null ? reason : forTransfer(put.life(), read.life(), put.invoked(), read.returned(), put.isConsistent(), history, exemptions),
+                    isCertain || reason != null
+                            ? reason
+                            : forTransfer(
+                                    put.life(),
+                                    read.life(),
+                                    put.invoked(),
+                                    read.returned(),
+                                    put.isConsistent(),
+                                    history,
+                                    exemptions),
                     () -> put + ". Then " + (isCleared ? "the map was cleared, and " : "") + read);
         }
     }
@@ -87,7 +96,14 @@ final class ExpiryRules {
     }
 
     /** {@return why an entry or its removal may have reached the reader late, or never} Any member may have passed it on. */
-    static @Nullable Reason forTransfer(Life writer, Life reader, double from, double to, boolean isConsistent, History history, Exemptions exemptions) {
+    static @Nullable Reason forTransfer(
+            Life writer,
+            Life reader,
+            double from,
+            double to,
+            boolean isConsistent,
+            History history,
+            Exemptions exemptions) {
         List<Life> members = history.dataLives().stream()
                 .filter(life -> life.runsWithin(from, to))
                 .toList();

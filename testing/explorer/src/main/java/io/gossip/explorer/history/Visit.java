@@ -58,7 +58,8 @@ public final class Visit {
 
     @Override
     public String toString() {
-        return purpose + " " + mark + " of " + (isConsistent ? "consistent " : "") + "session " + session + " at " + life
+        return purpose + " " + mark + " of " + (isConsistent ? "consistent " : "") + "session " + session + " at "
+                + life
                 + ", invoked at " + History.format(invoked) + ", found " + found
                 + (confirmed == History.NEVER ? "" : ", confirmed at " + History.format(confirmed));
     }

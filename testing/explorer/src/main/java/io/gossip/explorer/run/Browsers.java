@@ -77,7 +77,11 @@ final class Browsers {
         }
         int maxWorkMillis = random.nextBoolean() ? 1 : 20;
         cookie.page = Future.join(purposes.stream()
-                .map(purpose -> visit(members.get(random.nextInt(members.size())), cookie, purpose, 1 + random.nextInt(maxWorkMillis)))
+                .map(purpose -> visit(
+                        members.get(random.nextInt(members.size())),
+                        cookie,
+                        purpose,
+                        1 + random.nextInt(maxWorkMillis)))
                 .toList());
     }
 
@@ -87,15 +91,23 @@ final class Browsers {
     }
 
     private static List<Application> able(List<Application> members, Cookie cookie) {
-        return members.stream().filter(member -> cookie.isConsistent || !member.life().isLite()).toList();
+        return members.stream()
+                .filter(member -> cookie.isConsistent || !member.life().isLite())
+                .toList();
     }
 
     private Future<Void> visit(Application application, Cookie cookie, Purpose purpose, int workMillis) {
         Visit visit = new Visit(
-                purpose, application.life(), cookie.number, cookie.isConsistent, "v" + history.visits.size(), cluster.now());
+                purpose,
+                application.life(),
+                cookie.number,
+                cookie.isConsistent,
+                "v" + history.visits.size(),
+                cluster.now());
         history.visits.add(visit);
         return application.member().call(vertx -> {
-            SessionStore store = GossipSessionStore.create(vertx, cookie.isConsistent ? CONSISTENT : Application.SESSIONS);
+            SessionStore store =
+                    GossipSessionStore.create(vertx, cookie.isConsistent ? CONSISTENT : Application.SESSIONS);
             if (purpose == Purpose.LOG_IN) {
                 Session session = store.createSession(TIMEOUT_MILLIS);
                 cookie.id = session.id();
@@ -107,7 +119,10 @@ final class Browsers {
                     return Future.succeededFuture();
                 }
                 Set<String> marks = new TreeSet<>();
-                session.data().values().forEach(value -> Collections.addAll(marks, value.toString().split(" ", -1)));
+                session.data()
+                        .values()
+                        .forEach(value ->
+                                Collections.addAll(marks, value.toString().split(" ", -1)));
                 visit.found = marks;
                 return vertx.timer(workMillis).compose(worked -> flush(store, session, visit));
             });
@@ -116,17 +131,17 @@ final class Browsers {
 
     private Future<Void> flush(SessionStore store, Session session, Visit visit) {
         visit.flushing = cluster.now();
-        Future<Void> flush =
-                switch (visit.purpose) {
-                    case LOG_IN -> store.put(session.put("cart", visit.mark));
-                    case READ -> store.put(session);
-                    case ADD -> store.put(session.put(visit.mark, visit.mark));
-                    case APPEND -> store.put(session.put("cart", session.<String>get("cart") + " " + visit.mark));
-                    case LOG_OUT -> store.delete(session.id());
-                    case REGENERATE -> store.delete(session.regenerateId().oldId()).compose(deleted -> store.put(session));
-                };
+        Future<Void> flush = switch (visit.purpose) {
+            case LOG_IN -> store.put(session.put("cart", visit.mark));
+            case READ -> store.put(session);
+            case ADD -> store.put(session.put(visit.mark, visit.mark));
+            case APPEND -> store.put(session.put("cart", session.<String>get("cart") + " " + visit.mark));
+            case LOG_OUT -> store.delete(session.id());
+            case REGENERATE -> store.delete(session.regenerateId().oldId()).compose(deleted -> store.put(session));
+        };
         return flush.onComplete(
                 stored -> visit.confirmed = cluster.now(),
-                failure -> visit.isRefused = String.valueOf(failure.getMessage()).startsWith("Cannot store the session"));
+                failure ->
+                        visit.isRefused = String.valueOf(failure.getMessage()).startsWith("Cannot store the session"));
     }
 }

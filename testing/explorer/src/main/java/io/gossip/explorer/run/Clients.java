@@ -95,7 +95,8 @@ final class Clients {
         this.hasConsistentData = scenario.hasConsistentData();
         this.isFull = scenario.has(Trait.FULL_WORKLOAD);
         this.bus = new BusClients(cluster, history, random);
-        this.browsers = new Browsers(cluster, history, simulation.random("browsers"), hasConsistentData && scenario.has(Trait.ORDINARY));
+        this.browsers = new Browsers(
+                cluster, history, simulation.random("browsers"), hasConsistentData && scenario.has(Trait.ORDINARY));
         caches.add(new CacheClients(cluster, history, random, false));
         if (hasConsistentData) {
             caches.add(new CacheClients(cluster, history, random, true));
@@ -108,7 +109,9 @@ final class Clients {
             if (!isStopped && round == rounds) {
                 anyMember().ifPresent(isFull && random.nextInt(5) < 2 ? this::operateFurther : this::operate);
                 if (isFull && !isSuspended && ++operations % OPERATIONS_PER_PAGE == 0) {
-                    browsers.browse(cluster.running().stream().filter(prober::isInService).toList());
+                    browsers.browse(cluster.running().stream()
+                            .filter(prober::isInService)
+                            .toList());
                 }
                 start();
             }

@@ -3,8 +3,6 @@ package io.gossip.explorer.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.explorer.history.Visit;
-import io.gossip.explorer.history.Visit.Purpose;
 import io.gossip.explorer.history.Burst;
 import io.gossip.explorer.history.BusMessage;
 import io.gossip.explorer.history.BusMessage.Mode;
@@ -18,6 +16,8 @@ import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.history.Probe;
 import io.gossip.explorer.history.Subscription;
+import io.gossip.explorer.history.Visit;
+import io.gossip.explorer.history.Visit.Purpose;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Step;
 import java.util.List;

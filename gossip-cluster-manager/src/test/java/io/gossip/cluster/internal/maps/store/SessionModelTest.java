@@ -72,7 +72,12 @@ class SessionModelTest {
 
     /** {@code has} is the bit set of the writes that have arrived, and {@code had} what it was before the member's own. */
     private record Member(
-            Copy copy, @Nullable List<Change> changes, @Nullable Copy write, int has, int had, boolean isConfirmed) {}
+            Copy copy,
+            @Nullable List<Change> changes,
+            @Nullable Copy write,
+            int has,
+            int had,
+            boolean isConfirmed) {}
 
     @Test
     void threeWritersLoseNoChangeAndUndoNoLogout() {
@@ -84,7 +89,9 @@ class SessionModelTest {
                 for (int j = i; j < all.length; j++) {
                     for (int k = j; k < all.length; k++) {
                         Model model = new Model(List.of(all[i], all[j], all[k]), skew, SessionModelTest::merge);
-                        assertThat(model.violations()).as("%s, skew %s", model.requests, skew).isEmpty();
+                        assertThat(model.violations())
+                                .as("%s, skew %s", model.requests, skew)
+                                .isEmpty();
                         states += model.visited.size();
                     }
                 }
@@ -175,7 +182,8 @@ class SessionModelTest {
             for (int j = 0; j < MEMBERS; j++) {
                 Copy write = state[j].write;
                 if (write != null && !has(m.has, j)) {
-                    steps.add(new Member(merged(m.copy, write), m.changes, m.write, m.has | 1 << j, m.had, m.isConfirmed));
+                    steps.add(new Member(
+                            merged(m.copy, write), m.changes, m.write, m.has | 1 << j, m.had, m.isConfirmed));
                 }
             }
             return steps;
@@ -211,7 +219,9 @@ class SessionModelTest {
                 SessionValue other = state[j].copy.value;
                 if (j < i && state[j].has == m.has && value != null && other != null) {
                     require(value.attributes().equals(other.attributes()), "the same writes give different sessions");
-                    require(merged(m.copy, state[j].copy).equals(merged(state[j].copy, m.copy)), "anti-entropy does not end");
+                    require(
+                            merged(m.copy, state[j].copy).equals(merged(state[j].copy, m.copy)),
+                            "anti-entropy does not end");
                 }
             }
             require(knowsLogout == (value == null), "a logout is undone, or a session is lost");
@@ -242,7 +252,8 @@ class SessionModelTest {
         private int writersOf(Member[] state, String name) {
             int writers = 0;
             for (int j = 0; j < MEMBERS; j++) {
-                boolean hasChanged = state[j].write != null && !requireNonNull(state[j].changes).isEmpty();
+                boolean hasChanged = state[j].write != null
+                        && !requireNonNull(state[j].changes).isEmpty();
                 writers |= hasChanged && requests.get(j).name.equals(name) ? 1 << j : 0;
             }
             return writers;
@@ -260,7 +271,8 @@ class SessionModelTest {
         private static int concurrentWith(Member[] state, int i) {
             int writers = 0;
             for (int j = 0; j < MEMBERS; j++) {
-                writers |= j != i && state[j].write != null && !has(state[j].had, i) && !has(state[i].had, j) ? 1 << j : 0;
+                writers |=
+                        j != i && state[j].write != null && !has(state[j].had, i) && !has(state[i].had, j) ? 1 << j : 0;
             }
             return writers;
         }

@@ -58,7 +58,8 @@ class SessionValueTest {
         byte[] index = new byte[in.position(in.position() + 10).getInt()];
         in.get(index);
 
-        assertThat(SessionFormat.decode(MapKeyValueSerializer.encode(readByVertx(TWO).put("a", index))))
+        assertThat(SessionFormat.decode(
+                        MapKeyValueSerializer.encode(readByVertx(TWO).put("a", index))))
                 .isNull();
     }
 
