@@ -10,11 +10,13 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Session;
 import io.vertx.ext.web.sstore.ClusteredSessionStore;
 import io.vertx.ext.web.sstore.SessionStore;
+import java.util.Objects;
 
 /** The commands of a {@link MemberProcess} that earlier releases cannot load. */
 final class DurabilityCommands {
     enum Action {
         IS_DURABLE,
+        LOG_INDEX,
         PROBLEMS,
         BACKUP,
         RESTORE,
@@ -30,6 +32,9 @@ final class DurabilityCommands {
         String argument = command.getString("argument");
         return switch (Action.valueOf(command.getString("action"))) {
             case IS_DURABLE -> node.group().orElseThrow().status().map(storage.latest()::isDurable);
+            case LOG_INDEX ->
+                Future.succeededFuture(
+                        Objects.requireNonNull(storage.latest().log()).index());
             case PROBLEMS -> Future.succeededFuture(Health.describe(Health.problems(node)));
             case BACKUP -> storage.backup();
             case RESTORE -> storage.restore(argument);

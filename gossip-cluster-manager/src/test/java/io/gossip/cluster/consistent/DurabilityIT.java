@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.cluster.consistent.DurabilityCommands.Action;
 import io.gossip.cluster.sessions.Await;
 import io.gossip.testkit.RandomSeed;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +27,6 @@ class DurabilityIT {
     private static final List<Integer> HOSTS = List.of(1, 2, 3);
     private static final List<List<Integer>> ORDERS =
             List.of(HOSTS, List.of(1, 3, 2), List.of(2, 1, 3), List.of(2, 3, 1), List.of(3, 1, 2), List.of(3, 2, 1));
-    private static final Path RELEASE = Path.of("..", "target", "baseline", "cluster-manager-0.4.0");
 
     private final Random random = new Random(RandomSeed.get());
     private final Set<Integer> releasedHosts = new HashSet<>();
@@ -160,7 +158,6 @@ class DurabilityIT {
 
     @Test
     void becomesDurableInARollingUpdateAndRollsBack() {
-        assertThat(RELEASE).as("the jars that .ci/baseline builds").isDirectory();
         releasedHosts.addAll(HOSTS);
         Load load = new Load();
         for (int host : HOSTS) {
@@ -242,10 +239,6 @@ class DurabilityIT {
         if (!releasedHosts.contains(host)) {
             return List.of("-Dgossip.consistent-data-dir=" + directory(host));
         }
-        List<String> classPath =
-                new ArrayList<>(List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)));
-        classPath.removeIf(entry -> !entry.contains("test-classes") && !entry.contains("test-kit"));
-        classPath.add(RELEASE + "/*");
-        return List.of("-cp", String.join(File.pathSeparator, classPath));
+        return ProcessCluster.releaseOptions("0.4.0");
     }
 }

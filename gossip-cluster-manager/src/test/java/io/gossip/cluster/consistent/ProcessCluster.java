@@ -7,7 +7,9 @@ import io.gossip.cluster.sessions.Await;
 import io.gossip.testkit.Cluster;
 import io.gossip.testkit.MemberJvm;
 import io.gossip.testkit.Network;
+import java.io.File;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +53,17 @@ final class ProcessCluster extends Cluster<MemberHandle> {
         super("consistent", name);
         this.expectedMembers = expectedMembers;
         this.jvmOptionsByHost = jvmOptionsByHost;
+    }
+
+    /** Returns the JVM options with which a member runs an earlier release. */
+    static List<String> releaseOptions(String version) {
+        Path jars = Path.of("..", "target", "baseline", "cluster-manager-" + version);
+        assertThat(jars).as("the jars that .ci/baseline builds").isDirectory();
+        List<String> classPath =
+                new ArrayList<>(List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)));
+        classPath.removeIf(entry -> !entry.contains("test-classes") && !entry.contains("test-kit"));
+        classPath.add(jars + "/*");
+        return List.of("-cp", String.join(File.pathSeparator, classPath));
     }
 
     /** Starts the expected members at the hosts from 1 on, and waits for their group. */

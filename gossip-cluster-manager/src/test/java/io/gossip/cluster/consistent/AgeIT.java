@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.consistent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.cluster.consistent.DurabilityCommands.Action;
+import io.gossip.cluster.consistent.Operation.Kind;
+import io.gossip.cluster.sessions.Await;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Three durable members with years of writes behind them, which begin with release 0.5.0. */
+class AgeIT {
+    private static final List<Integer> HOSTS = List.of(1, 2, 3);
+    private static final long INDEX = 10_000_000_000L;
+
+    /** Twenty counters with such a name fill the group. */
+    private static final String ORDER = "x".repeat(50_000);
+
+    private final Set<Integer> releasedHosts = new HashSet<>(HOSTS);
+    private final ProcessCluster cluster = new ProcessCluster("age", 3, this::options);
+    private long invoices;
+    private int orders;
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    @Test
+    void anOldGroupKeepsThreeVotersInAnUpgradeAndARolloutAndRollsBackAfterARestore() throws IOException {
+        String group = cluster.bootstrap().group();
+        checkData();
+        cluster.running().forEach(MemberHandle::kill);
+        StoredLogs.age(HOSTS.stream().map(this::directory).toList(), INDEX);
+        cluster.start(HOSTS);
+        checkData();
+
+        releasedHosts.clear();
+        rollOut("upgrade");
+        rollOut("rollout");
+        ProcessCluster.Roles roles = cluster.awaitGroup();
+        assertThat(roles.group()).isEqualTo(group);
+        for (MemberHandle voter : roles.voters()) {
+            assertThat(Long.parseLong(voter.durability(Action.LOG_INDEX, ""))).isGreaterThan(INDEX);
+        }
+
+        Path backup = Path.of(roles.leader().durability(Action.BACKUP, ""));
+        roles.leader().durability(Action.RESTORE, backup.getFileName().toString());
+        cluster.awaitGroup(now -> assertThat(now.group()).isNotEqualTo(group));
+        releasedHosts.addAll(HOSTS);
+        rollOut("rollback");
+    }
+
+    /** The members are killed, so that each release continues from the log of the other. */
+    @Test
+    void countersAtZeroAreFreeOnlyWhileNoVoterRunsTheRelease() {
+        cluster.bootstrap();
+        checkData();
+        finishOrders(20);
+
+        MemberHandle oldLeader = cluster.awaitGroup().leader();
+        cluster.awaitGroup().followers().forEach(follower -> crashInto(follower, false));
+        assertFull();
+        MemberHandle oldFollower = crashInto(oldLeader, true);
+        assertFull();
+        crashInto(oldFollower, false);
+        finishOrders(60);
+
+        MemberHandle newLeader = cluster.awaitGroup().leader();
+        cluster.awaitGroup().followers().forEach(follower -> crashInto(follower, true));
+        assertFull();
+        crashInto(newLeader, false);
+        assertFull();
+
+        releasedHosts.clear();
+        cluster.running().forEach(MemberHandle::kill);
+        cluster.start(HOSTS);
+        checkData();
+        finishOrders(30);
+    }
+
+    private void rollOut(String name) {
+        for (MemberHandle member : cluster.running()) {
+            member.leave();
+            member.awaitEnd();
+            long startNanos = System.nanoTime();
+            cluster.start(member.host());
+            checkData();
+            cluster.reportTime(name + " of host " + member.host() + ": three voters", startNanos);
+        }
+    }
+
+    /** Starts the successor only when another member leads. */
+    private MemberHandle crashInto(MemberHandle member, boolean isReleased) {
+        member.kill();
+        Await.until(() -> cluster.running().get(0).call(Kind.ADD, "probe", 1));
+        releasedHosts.remove(member.host());
+        if (isReleased) {
+            releasedHosts.add(member.host());
+        }
+        MemberHandle successor = cluster.start(member.host());
+        checkData();
+        return successor;
+    }
+
+    private void checkData() {
+        List<MemberHandle> voters = cluster.awaitGroup().voters();
+        assertThat(voters).hasSize(3);
+        for (MemberHandle voter : voters) {
+            assertThat(voter.call(Kind.ADD, "invoices", 1)).isEqualTo(++invoices);
+            assertThat(voter.call(Kind.COUNT, ORDER + 0, 0)).isZero();
+        }
+    }
+
+    private void finishOrders(int count) {
+        for (int i = 0; i < count; i++, orders++) {
+            MemberHandle member = cluster.running().get(i % 3);
+            assertThat(member.call(Kind.ADD, ORDER + orders, 1)).isEqualTo(1);
+            assertThat(member.call(Kind.ADD, ORDER + orders, -1)).isZero();
+        }
+    }
+
+    private void assertFull() {
+        for (MemberHandle member : cluster.running()) {
+            RemoteFailure failure =
+                    member.perform(Kind.ADD, ORDER + ORDER, 1, 0).failure();
+            assertThat(Objects.requireNonNull(failure, "the write succeeded").type())
+                    .isEqualTo(RemoteFailure.STATE_LIMIT);
+        }
+        cluster.report("full under a leader that runs "
+                + (releasedHosts.contains(cluster.awaitGroup().leader().host()) ? "0.5.0" : "this tree"));
+    }
+
+    private Path directory(int host) {
+        return cluster.directory().toAbsolutePath().resolve("data-" + host);
+    }
+
+    private List<String> options(int host) {
+        List<String> options = new ArrayList<>(
+                List.of("-Dgossip.consistent-data-dir=" + directory(host), "-Dgossip.max-consistent-bytes=1MiB"));
+        if (releasedHosts.contains(host)) {
+            options.addAll(ProcessCluster.releaseOptions("0.5.0"));
+        }
+        return options;
+    }
+}
