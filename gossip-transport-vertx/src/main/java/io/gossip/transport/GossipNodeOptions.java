@@ -67,8 +67,6 @@ public class GossipNodeOptions {
     public static final int DEFAULT_FANOUT = 3;
     /** The default minimum time between two eager pushes: 20 ms. */
     public static final long DEFAULT_PUSH_PAUSE_MILLIS = 20;
-    /** The least default time within which a lost machine is detected. */
-    private static final long MIN_DEFAULT_SILENCE_MILLIS = 4_000;
     /** The default failure detector mode. */
     public static final DetectorRule DEFAULT_DETECTOR = DetectorSettings.DEFAULT_RULE;
     /** The default maximum size of the member list, including this node: 10,000. */
@@ -187,6 +185,23 @@ public class GossipNodeOptions {
     private GossipNodeOptions setMillis(Option<Long> option, Duration value) {
         // Unlike toMillis(), this saturates, so an enormous duration gets the option's own error.
         return set(option, TimeUnit.MILLISECONDS.convert(value));
+    }
+
+    /** {@return the version of the recommended defaults, or null if every option has its original default} */
+    public @Nullable String getDefaults() {
+        return values.find(DEFAULTS);
+    }
+
+    /**
+     * Selects the defaults that a release recommends. An option that is set overrides them, whatever the order of the calls.
+     * What a version selects never changes after its release. A change needs a restart, and a cluster can make it in a
+     * rolling update.
+     *
+     * @param value {@code "0.6"}, or null (the default) for the original default of every option
+     * @return these options
+     */
+    public GossipNodeOptions setDefaults(@Nullable String value) {
+        return set(DEFAULTS, value);
     }
 
     /** {@return the name of this member, or null if one is generated at the start} */
@@ -881,15 +896,27 @@ public class GossipNodeOptions {
         return set(SILENCE_TIMEOUT, value);
     }
 
-    /** The default grows with the other settings, so that whoever has made the failure detector patient keeps that. */
     long effectiveSilenceTimeoutMillis() {
-        Long chosen = getSilenceTimeoutMillis();
-        if (chosen != null) {
-            return chosen;
-        }
-        return getDetector() == DetectorRule.REFERENCE
-                ? 0
-                : Math.max(MIN_DEFAULT_SILENCE_MILLIS, (long) (getPhiThreshold() * getGossipIntervalMillis() / 2));
+        return silenceTimeoutMillis(values);
+    }
+
+    /** {@return how long a silent member may count as paused instead of dead; zero if it never does} */
+    public Duration getPauseTimeout() {
+        return Duration.ofMillis(values.get(PAUSE_TIMEOUT));
+    }
+
+    /**
+     * Sets how long a silent member counts as paused instead of dead, while its machine still accepts connections. A paused
+     * member stays live and misses no publication, but requests prefer other members. A process that hangs for good is
+     * declared dead later. This needs the {@linkplain #setLifeLine life line} and a {@linkplain #setSilenceTimeoutMillis
+     * silence timeout} above 0. A change needs a restart.
+     *
+     * @param value 0 (the default) to 1 day; {@code pauseTimeoutMillis} in JSON. The {@linkplain #setDefaults defaults} 0.6
+     *     select four silence timeouts, which is 16 s, unless the threshold or the mode of the failure detector is changed.
+     * @return these options
+     */
+    public GossipNodeOptions setPauseTimeout(Duration value) {
+        return setMillis(PAUSE_TIMEOUT, value);
     }
 
     /** {@return the TCP port for connections between members; 0 for any free port} */
@@ -1202,7 +1229,7 @@ public class GossipNodeOptions {
         }
     }
 
-    /** {@return all options that have a value, in the form that the JSON constructor reads} */
+    /** {@return all options that have a value, in the form that the JSON constructor reads} Those that follow {@link #setDefaults} appear only if they are set. */
     public JsonObject toJson() {
         return values.toJson();
     }

@@ -20,6 +20,7 @@ import io.gossip.config.internal.type.AddressType;
 import io.gossip.config.internal.type.OptionalTimeoutType;
 import io.gossip.config.internal.type.PathType;
 import io.gossip.config.internal.type.UnsignedLongType;
+import io.gossip.config.internal.type.VersionType;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.engine.Profile;
 import io.gossip.core.engine.ProtocolChoice;
@@ -33,6 +34,7 @@ import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionException;
 import io.gossip.transport.option.OptionTable;
+import io.gossip.transport.option.OptionValues;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -51,6 +53,7 @@ public final class NodeOptionTable {
     private static final int MAX_ID_BYTES = 1_024;
     static final int MIN_DATAGRAM_BYTES = 512;
     static final int MIN_STREAM_BYTES = 65_535;
+    private static final long MIN_DEFAULT_SILENCE_MILLIS = 4_000;
     private static final long HOUR = 3_600_000;
     private static final long YEAR = 365 * 24 * HOUR;
 
@@ -89,6 +92,12 @@ public final class NodeOptionTable {
             .description(
                     "The failure domain of this member, such as an availability zone or a rack. Raft voters are spread "
                             + "over zones.")
+            .fixed();
+
+    static final Option<String> DEFAULTS = OPTIONS.define(IDENTITY, "defaults", new VersionType(List.of("0.6")))
+            .defaultText("none; every key has its original default")
+            .description("The version of the recommended defaults. A key that is set overrides them.")
+            .guidance("Set it in every new cluster. A running cluster can adopt it in a rolling update.")
             .fixed();
 
     static final Option<String> SECRET_FILE = OPTIONS.define(SECURITY, "secretFile", PathType.FILE)
@@ -406,6 +415,20 @@ public final class NodeOptionTable {
                             + "A value below four gossip intervals may be exceeded.")
             .fixed();
 
+    static final Option<Long> PAUSE_TIMEOUT = OPTIONS.define(
+                    FAILURE_DETECTION, "pauseTimeoutMillis", Form.millis(0, 24 * HOUR))
+            .defaultValue(0L)
+            .computedDefaultSince("0.6", NodeOptionTable::recommendedPauseMillis)
+            .defaultText(
+                    "0; with defaults=0.6, four times silence-timeout (16s), unless phi-threshold or detector is changed")
+            .description(
+                    "The time for which a silent member counts as paused instead of dead, while its machine still accepts "
+                            + "connections. 0 leaves the decision to missing heartbeats.")
+            .guidance(
+                    "A longer timeout tolerates longer pauses, but a process that hangs for good, or a lost machine behind a "
+                            + "sidecar, is declared dead later. It needs the life line, and a `silence-timeout` above 0.")
+            .fixed();
+
     static final Option<Integer> PEER_PORT = OPTIONS.define(NETWORK, "peerPort", Form.whole(0, 65_535))
             .defaultText("any free port")
             .description(
@@ -599,6 +622,25 @@ public final class NodeOptionTable {
             .live();
 
     private NodeOptionTable() {}
+
+    /** The default grows with the other settings, so that whoever has made the failure detector patient keeps that. */
+    static long silenceTimeoutMillis(OptionValues values) {
+        Long chosen = values.find(SILENCE_TIMEOUT);
+        if (chosen != null) {
+            return chosen;
+        }
+        return values.get(DETECTOR) == DetectorRule.REFERENCE
+                ? 0
+                : Math.max(MIN_DEFAULT_SILENCE_MILLIS, (long)
+                        (values.get(PHI_THRESHOLD) * values.get(GOSSIP_INTERVAL) / 2));
+    }
+
+    /** Whoever has tuned the detector has chosen when a member is dead. Values are compared, because JSON sets every default. */
+    private static long recommendedPauseMillis(OptionValues values) {
+        boolean isTuned =
+                values.get(PHI_THRESHOLD) != DEFAULT_PHI_THRESHOLD || values.get(DETECTOR) != DEFAULT_DETECTOR;
+        return isTuned ? 0 : 4 * silenceTimeoutMillis(values);
+    }
 
     private static void checkNodeId(String name, String value) {
         OptionException.unless(

@@ -68,6 +68,8 @@ class GossipNodeOptionsTest {
             .put("plainSocket", true)
             .put("lifeLine", false)
             .put("silenceTimeoutMillis", 9_000L)
+            .put("defaults", "0.6")
+            .put("pauseTimeoutMillis", 26_000L)
             .put("peerPort", 24)
             .put("lifeLinePort", 20)
             .put("busPort", 25)

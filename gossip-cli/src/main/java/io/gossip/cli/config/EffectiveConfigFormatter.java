@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.LayeredConfiguration;
 import io.gossip.config.internal.source.RawSetting;
+import io.gossip.config.internal.value.OptionValueStore;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,7 +31,9 @@ final class EffectiveConfigFormatter {
                                 key.name(), valueText(setting), setting.origin().where()))
                         .orElseGet(() -> new Row(
                                 key.name(),
-                                referenceToAlternative(key, configuration).orElseGet(key::defaultText),
+                                referenceToAlternative(key, configuration)
+                                        .or(() -> versionedDefault(key, configuration))
+                                        .orElseGet(key::defaultText),
                                 DEFAULT_ORIGIN)))
                 .toList();
         int keyWidth = rows.stream().mapToInt(row -> row.key().length()).max().orElse(0);
@@ -74,9 +77,21 @@ final class EffectiveConfigFormatter {
                         "value",
                         reference.isPresent()
                                 ? null
-                                : key.defaultValue().map(Object::toString).orElse(null))
+                                : key.defaultValue()
+                                        .map(Object::toString)
+                                        .or(() -> versionedDefault(key, configuration))
+                                        .orElse(null))
                 .put("source", DEFAULT_ORIGIN)
                 .put("where", reference.orElseGet(key::defaultText));
+    }
+
+    private static Optional<String> versionedDefault(ConfigKey key, LayeredConfiguration configuration) {
+        if (!key.table().isVersioned(key.option())) {
+            return Optional.empty();
+        }
+        OptionValueStore values = new OptionValueStore(key.table());
+        values.read(configuration.validPart().toJson(key.table()));
+        return key.defaultValue(values).map(Object::toString);
     }
 
     /** The default of a key does not apply if its alternative is set. */

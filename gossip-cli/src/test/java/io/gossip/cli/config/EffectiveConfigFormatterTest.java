@@ -12,6 +12,18 @@ import org.junit.jupiter.api.Test;
 
 final class EffectiveConfigFormatterTest {
     @Test
+    void showsTheValuesThatTheDefaultsSelect() {
+        ConfigKeyCatalog keys = ProgramOptionTable.KEYS;
+        RawSetting defaults = RawSetting.ofArguments(keys.find("defaults").orElseThrow(), List.of("0.6"), "--defaults");
+        LayeredConfiguration configuration = LayeredConfiguration.layered(keys, List.of(List.of(defaults)));
+
+        assertThat(EffectiveConfigFormatter.lines(configuration))
+                .anyMatch(line -> line.matches("pause-timeout +16s +default"));
+        assertThat(EffectiveConfigFormatter.json(configuration).toString())
+                .contains("\"pause-timeout\",\"value\":\"16s\"");
+    }
+
+    @Test
     void showsEveryKeyWithItsOrigin() {
         ConfigKeyCatalog keys = ProgramOptionTable.KEYS;
         RawSetting seeds = new RawSetting(

@@ -342,6 +342,7 @@ final class ValidatedNodeConfigTest {
                     "dead-node-memory",
                     "push-pause",
                     "silence-timeout",
+                    "pause-timeout",
                     "peer-port",
                     "life-line-port",
                     "max-event-streams",

@@ -5,6 +5,7 @@ import io.gossip.transport.option.ConfigKeyMetadata.Scope;
 import io.gossip.transport.option.ConfigKeyMetadata.Topic;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,17 @@ public final class ConfigKeyBuilder<T> {
     /** Sets the default value. */
     public ConfigKeyBuilder<T> defaultValue(T value) {
         defaultValue = value;
+        return this;
+    }
+
+    /** Sets the default that applies if the user has chosen this version of the defaults, or a later one. */
+    public ConfigKeyBuilder<T> defaultSince(String version, T value) {
+        return computedDefaultSince(version, values -> value);
+    }
+
+    /** Does the same as {@link #defaultSince} for a default that depends on other options. */
+    public ConfigKeyBuilder<T> computedDefaultSince(String version, Function<OptionValues, T> value) {
+        table.addDefault(name, version, value);
         return this;
     }
 

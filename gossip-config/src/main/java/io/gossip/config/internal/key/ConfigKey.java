@@ -9,9 +9,11 @@ import io.gossip.transport.option.ConfigKeyMetadata;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionTable;
+import io.gossip.transport.option.OptionValues;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A row of an option table as users see it: a key in a file, a flag and an environment variable.
@@ -109,19 +111,25 @@ public record ConfigKey(String name, OptionTable table, Option<?> option, Config
 
     /** {@return the default as users would write it in a file, or empty if the key has no single default value} */
     public Optional<Object> defaultValue() {
-        return displayDefault(option);
+        return table.isVersioned(option) ? Optional.empty() : displayDefault(option, null);
+    }
+
+    /** {@return the default that applies beside the given values, as users would write it in a file} */
+    public Optional<Object> defaultValue(OptionValues values) {
+        return displayDefault(option, values);
     }
 
     /** {@return the default value, or a phrase that describes the behaviour if the key is not set} */
     public String defaultText() {
         return Objects.requireNonNullElseGet(
                 metadata.defaultText(),
-                () -> defaultValue().map(Object::toString).orElse("none"));
+                () -> displayDefault(option, null).map(Object::toString).orElse("none"));
     }
 
-    private static <T> Optional<Object> displayDefault(Option<T> option) {
-        T value = option.byDefault();
-        return value != null && option.form() instanceof ScalarType<T> type
+    private <T> Optional<Object> displayDefault(Option<T> row, @Nullable OptionValues values) {
+        T selected = values == null ? null : table.selectedDefault(row, values);
+        T value = selected != null ? selected : row.byDefault();
+        return value != null && row.form() instanceof ScalarType<T> type
                 ? Optional.of(type.display(value))
                 : Optional.empty();
     }

@@ -4,6 +4,7 @@ package io.gossip.config.internal.value;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionException;
 import io.gossip.transport.option.OptionTable;
+import io.gossip.transport.option.OptionValues;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> confined to one thread.
  */
-public final class OptionValueStore {
+public final class OptionValueStore implements OptionValues {
     private final OptionTable table;
     private final Map<String, Object> set;
 
@@ -32,17 +33,20 @@ public final class OptionValueStore {
         this.set = new HashMap<>(other.set);
     }
 
-    /** {@return the value of an option that is set or has a default} */
-    public <T> T get(Option<T> option) {
-        return Objects.requireNonNull(find(option), option.name());
-    }
-
-    /** {@return the value of an option, or null if it is not set and has no default} */
     // Safe, because every stored value has passed through the type of its option.
     @SuppressWarnings("unchecked")
+    @Override
     public <T> @Nullable T find(Option<T> option) {
         T value = (T) set.get(option.name());
+        if (value == null) {
+            value = table.selectedDefault(option, this);
+        }
         return value != null ? value : option.byDefault();
+    }
+
+    /** Omits versioned defaults. Once written and read again, they would count as set, and no longer follow the version. */
+    private <T> @Nullable T stated(Option<T> option) {
+        return table.isVersioned(option) && !isSet(option) ? null : find(option);
     }
 
     /** {@return whether the option was set explicitly} */
@@ -86,7 +90,7 @@ public final class OptionValueStore {
         }
     }
 
-    /** {@return all options that have a value, including defaults} */
+    /** {@return all options that have a value, including the defaults that are not versioned} */
     public JsonObject toJson() {
         JsonObject json = new JsonObject();
         table.options().forEach(option -> write(option, json));
@@ -94,7 +98,7 @@ public final class OptionValueStore {
     }
 
     private <T> void write(Option<T> option, JsonObject json) {
-        T value = find(option);
+        T value = stated(option);
         if (value != null) {
             json.put(option.name(), option.form().write(value));
         }
@@ -103,7 +107,7 @@ public final class OptionValueStore {
     /** {@return the options whose values differ, in the order of the table} */
     public List<Option<?>> differences(OptionValueStore others) {
         return table.options().stream()
-                .filter(option -> !Objects.equals(find(option), others.find(option)))
+                .filter(option -> !Objects.equals(stated(option), others.stated(option)))
                 .toList();
     }
 
