@@ -21,5 +21,6 @@ module io.gossip.core {
             io.gossip.cluster,
             io.gossip.common,
             io.gossip.consistent,
+            io.gossip.eventbus,
             io.gossip.transport;
 }

@@ -5,6 +5,9 @@ import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Member;
+import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.internal.table.Pause;
 import io.gossip.core.ownership.Rendezvous;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.eventbus.internal.json.SnapshotJsonWriter;
@@ -20,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +47,7 @@ public final class ClusterPicture {
     // Computed lazily. Two threads may race, and compute the same result.
     private volatile @Nullable Map<String, List<ServiceProvider>> services;
     private volatile @Nullable Map<String, Rendezvous<ServiceProvider>> ownership;
+    private volatile @Nullable Set<NodeIdentity> paused;
 
     ClusterPicture(
             long sequence,
@@ -105,15 +110,40 @@ public final class ClusterPicture {
      */
     public ClusterPicture refreshed(ClusterSnapshot snapshot) {
         return of(
-                sequence,
-                snapshot,
-                requiredKeys,
-                identity -> member(identity).flatMap(MemberPicture::since).orElse(null));
+                        sequence,
+                        snapshot,
+                        requiredKeys,
+                        identity ->
+                                member(identity).flatMap(MemberPicture::since).orElse(null))
+                .withPauses(fresh ->
+                        member(fresh.identity()).map(MemberPicture::pause).orElse(Pause.NONE));
+    }
+
+    /** Returns this snapshot with the node's current pauses, which publications do not carry. Call it on the node's context. */
+    ClusterPicture withPausesOf(MemberTable table) {
+        return withPauses(shown -> {
+            Member row = table.find(shown.identity());
+            // The table may already have a death that a later publication reports.
+            return row != null && row.isLiveOrPaused() ? row.pause() : shown.pause();
+        });
+    }
+
+    private ClusterPicture withPauses(Function<MemberPicture, Pause> pauseOf) {
+        ImmutableSortedMemberTable changed = members;
+        for (int at = 0; at < members.size(); at++) {
+            MemberPicture member = members.get(at);
+            Pause pause = member.isLive() ? pauseOf.apply(member) : Pause.NONE;
+            if (pause != member.pause()) {
+                changed = changed.with(at, member.with(pause));
+            }
+        }
+        return next(sequence, changed);
     }
 
     /**
      * Applies a publication. Changes to unknown members are ignored. A publication has no timestamp, so
-     * {@link MemberPicture#since()} becomes the current time for each member that changes its state.
+     * {@link MemberPicture#since()} becomes the current time for each member that changes its state. It does not carry
+     * {@linkplain MemberPicture#isPaused pauses} either, so read those from a {@link ClusterView}.
      *
      * @param publication the publication whose sequence number follows {@link #sequence()}
      * @return the next snapshot
@@ -193,12 +223,14 @@ public final class ClusterPicture {
     }
 
     /**
-     * Returns whether a member is live and has all {@link #requiredKeys()}. A member is listed before its keys have
+     * Returns whether a member is live, is not {@linkplain MemberPicture#isOverdue overdue}, and has all
+     * {@link #requiredKeys()}. A member is listed before its keys have
      * arrived, so send work only to ready members. Liveness is deliberately independent of readiness: otherwise nodes
      * that require different keys would disagree about which members are live.
      */
     public boolean isReady(MemberPicture member) {
         return member.isLive()
+                && !member.isOverdue()
                 && requiredKeys.stream().allMatch(key -> member.value(key).isPresent());
     }
 
@@ -268,6 +300,18 @@ public final class ClusterPicture {
                         Rendezvous.hash(key),
                         count,
                         provider -> member(provider.member()).flatMap(MemberPicture::zone));
+    }
+
+    Set<NodeIdentity> paused() {
+        Set<NodeIdentity> known = paused;
+        if (known == null) {
+            known = members.stream()
+                    .filter(MemberPicture::isPaused)
+                    .map(MemberPicture::identity)
+                    .collect(Collectors.toSet());
+            paused = known;
+        }
+        return known;
     }
 
     private Rendezvous<ServiceProvider> ownership(String type) {
@@ -375,6 +419,7 @@ public final class ClusterPicture {
         MemberPicture before = members.get(at);
         MemberPicture after = before.with(change);
         ClusterPicture next = next(change.sequence(), members.with(at, after));
+        next.paused = paused;
         Map<String, List<ServiceProvider>> known = services;
         if (known != null
                 && isReady(before) == next.isReady(after)

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
@@ -43,7 +42,6 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -379,6 +377,9 @@ public class GossipVerticle extends VerticleBase {
         member.setNode(node);
         member.setService(service);
         member.snapshots().setRefillCheck(NodeInternals.of(node)::isRefilling);
+        member.snapshots()
+                .setPauseMarker(
+                        picture -> picture.withPausesOf(NodeInternals.of(node).members()));
         // Publishing runs the application's interceptors, which must stay off the event loop of a cluster manager's
         // node.
         Executor publishing = NodeInternals.of(node).callbacks().executor();
@@ -411,7 +412,7 @@ public class GossipVerticle extends VerticleBase {
                                             options.getRequiredKeys(),
                                             identity -> now));
                         },
-                        publisher::publish,
+                        publisher,
                         member.snapshots()::checkRefills))
                 .compose(observing -> {
                     if (!ownsNode) {
@@ -434,10 +435,14 @@ public class GossipVerticle extends VerticleBase {
 
     /** Observes within the node's protocol step, because the service expects the snapshot to match the node's state. */
     private static Future<Subscription> observeOnNode(
-            GossipNode node, Handler<ClusterSnapshot> first, Handler<List<ClusterEvent>> changes, Runnable afterRound) {
-        return node.withState(access -> node.observe(first, changes).<Subscription>map(events -> {
+            GossipNode node, Handler<ClusterSnapshot> first, ClusterChangePublisher publisher, Runnable afterRound) {
+        return node.withState(access -> node.observe(first, publisher::publish).<Subscription>map(events -> {
                     Subscription rounds = node.observeRounds(duration -> afterRound.run());
-                    return () -> events.cancel().eventually(rounds::cancel);
+                    Runnable cancelPauses = NodeInternals.of(node).observePauses(publisher::publishPause);
+                    return () -> {
+                        cancelPauses.run();
+                        return events.cancel().eventually(rounds::cancel);
+                    };
                 }))
                 .compose(observing -> observing);
     }

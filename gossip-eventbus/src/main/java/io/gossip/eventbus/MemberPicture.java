@@ -6,6 +6,7 @@ import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Zones;
+import io.gossip.core.internal.table.Pause;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberPicture {
     private final NodeIdentity identity;
     private final MemberState state;
+    private final Pause pause;
     private final @Nullable Instant since;
     private final long heartbeat;
     private final long maxVersion;
@@ -49,8 +51,21 @@ public final class MemberPicture {
             long maxVersion,
             long lastGcVersion,
             ImmutableMemberEntryTable keys) {
+        this(identity, state, Pause.NONE, since, heartbeat, maxVersion, lastGcVersion, keys);
+    }
+
+    private MemberPicture(
+            NodeIdentity identity,
+            MemberState state,
+            Pause pause,
+            @Nullable Instant since,
+            long heartbeat,
+            long maxVersion,
+            long lastGcVersion,
+            ImmutableMemberEntryTable keys) {
         this.identity = identity;
         this.state = state;
+        this.pause = pause;
         this.since = since;
         this.heartbeat = heartbeat;
         this.maxVersion = maxVersion;
@@ -85,11 +100,19 @@ public final class MemberPicture {
         return next;
     }
 
+    MemberPicture with(Pause newPause) {
+        return new MemberPicture(identity, state, newPause, since, heartbeat, maxVersion, lastGcVersion, keys);
+    }
+
+    Pause pause() {
+        return pause;
+    }
+
     MemberPicture with(KeysPublication change) {
         List<KeyChange> changes = change.changes();
         ImmutableMemberEntryTable newKeys = (change.reset() ? ImmutableMemberEntryTable.EMPTY : keys).with(changes);
         MemberPicture next = new MemberPicture(
-                identity, state, since, heartbeat, change.maxVersion(), change.lastGcVersion(), newKeys);
+                identity, state, pause, since, heartbeat, change.maxVersion(), change.lastGcVersion(), newKeys);
         if (!change.reset() && changes.stream().noneMatch(one -> one.key().equals(ServiceInfo.KEY))) {
             next.parsed = parsed;
         }
@@ -119,6 +142,22 @@ public final class MemberPicture {
     /** {@return whether the member is live} */
     public boolean isLive() {
         return state == MemberState.LIVE;
+    }
+
+    /**
+     * {@return whether the member is live, but its process is silent while its machine still responds} This needs a
+     * {@linkplain io.gossip.transport.GossipNodeOptions#setPauseTimeout pause timeout} on the local node.
+     */
+    public boolean isPaused() {
+        return pause != Pause.NONE;
+    }
+
+    /**
+     * {@return whether the member has been {@linkplain #isPaused paused} for so long that phi has passed its threshold} It is
+     * then not {@linkplain ClusterPicture#isReady ready}, so it provides no service and owns no key.
+     */
+    public boolean isOverdue() {
+        return pause == Pause.LONG;
     }
 
     /**
@@ -209,10 +248,18 @@ public final class MemberPicture {
         return identity + " " + state + " keys=" + keyCount() + " maxVersion=" + Long.toUnsignedString(maxVersion);
     }
 
+    private static Pause pauseOf(JsonObject json) {
+        if (json.getValue("overdue") instanceof Boolean isOverdue && isOverdue) {
+            return Pause.LONG;
+        }
+        return json.getValue("paused") instanceof Boolean isPaused && isPaused ? Pause.SHORT : Pause.NONE;
+    }
+
     static MemberPicture fromJson(JsonObject json) {
         return new MemberPicture(
                 JsonFieldCodec.identity(JsonFieldCodec.object(json, "id")),
                 MemberState.valueOf(JsonFieldCodec.text(json, "state").toUpperCase(Locale.ROOT)),
+                pauseOf(json),
                 json.getValue("since_ms") instanceof Number millis ? Instant.ofEpochMilli(millis.longValue()) : null,
                 JsonFieldCodec.unsigned(json, "heartbeat"),
                 JsonFieldCodec.unsigned(json, "max_version"),

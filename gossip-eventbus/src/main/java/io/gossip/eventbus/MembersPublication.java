@@ -11,6 +11,8 @@ import java.util.List;
  * lists only if its changes happened in that order: it can join and become live in one publication, but it cannot die
  * and become live again.
  *
+ * <p>A publication without changes means that a {@linkplain MemberPicture#isPaused pause} has changed, which the snapshot shows.
+ *
  * @param sequence the sequence number, which counts membership and key publications together
  * @param clusterId the id of the cluster
  * @param joined the members that are listed for the first time, initially as dead and without keys

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.internal.view.ServiceProviderWatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -88,6 +90,23 @@ public final class ServiceRegistry {
     }
 
     /**
+     * Leaves out the {@linkplain MemberPicture#isPaused paused} providers, as {@link #next} does. Use it to balance requests, but
+     * not to assign keys, which should not move in every short pause.
+     *
+     * @return the providers that are not paused, in the given order; all of them if all are paused
+     */
+    public List<ServiceProvider> preferred(List<ServiceProvider> providers) {
+        Set<NodeIdentity> paused = view.current().paused();
+        if (paused.isEmpty()) {
+            return providers;
+        }
+        List<ServiceProvider> running = providers.stream()
+                .filter(provider -> !paused.contains(provider.member()))
+                .toList();
+        return running.isEmpty() ? providers : running;
+    }
+
+    /**
      * Selects a provider of a service type by round-robin, starting at a random one.
      *
      * @return the next provider, or empty if there are none
@@ -161,7 +180,7 @@ public final class ServiceRegistry {
     }
 
     private Optional<ServiceProvider> next(Slot slot) {
-        List<ServiceProvider> providers = providers(slot);
+        List<ServiceProvider> providers = preferred(providers(slot));
         if (providers.isEmpty()) {
             return Optional.empty();
         }

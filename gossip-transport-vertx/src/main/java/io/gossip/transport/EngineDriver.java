@@ -15,6 +15,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.internal.table.Pause;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.internal.discovery.PeriodicSeedRefresher;
@@ -256,6 +257,9 @@ final class EngineDriver {
         handle(new Input.RoundDue());
         rounds.next(engine.nextRoundNanos());
         roundPulse.beat(maxRoundGapMillis());
+        if (liveness != null) {
+            liveness.roundEnded();
+        }
         if (persistence != null) {
             persistence.roundDone().forEach(peer -> contact(peer.address(), peer.nodeId()));
         }
@@ -318,6 +322,36 @@ final class EngineDriver {
         @Override
         public long silenceTimeoutMillis() {
             return options.effectiveSilenceTimeoutMillis();
+        }
+
+        @Override
+        public long pauseTimeoutMillis() {
+            return options.getPauseTimeout().toMillis();
+        }
+
+        @Override
+        public double suspicion(NodeIdentity member) {
+            return engine.phi(member, environment.nanoTime()) / options.getPhiThreshold();
+        }
+
+        @Override
+        public void excuse(NodeIdentity member, long silenceMillis) {
+            engine.excuse(member, TimeUnit.MILLISECONDS.toNanos(silenceMillis));
+        }
+
+        @Override
+        public void setPause(NodeIdentity member, Pause pause) {
+            List<MemberEvent> events = members.setPause(member, pause, environment.nanoTime());
+            if (!events.isEmpty()) {
+                String change = switch (pause) {
+                    case NONE -> " is no longer paused";
+                    case SHORT -> " is paused: it is silent, but its machine accepts connections";
+                    case LONG -> " is still paused, so its keys move, and writes no longer wait for it";
+                };
+                logger.log(Level.INFO, "Member " + ErrorTextSanitizer.oneLine(member.toString()) + change);
+                tableChanged(events);
+                listeners.pauseChanged();
+            }
         }
 
         @Override
@@ -469,8 +503,7 @@ final class EngineDriver {
         effects.forEach(this::dispatch);
     }
 
-    private void changed(List<ClusterEvent> changes) {
-        List<MemberEvent> events = members.apply(changes, environment.nanoTime());
+    private void tableChanged(List<MemberEvent> events) {
         seeds.alone(members.isAloneButForLite());
         if (persistence != null) {
             persistence.changed(events);
@@ -479,6 +512,10 @@ final class EngineDriver {
             liveness.changed(events);
         }
         listeners.membersChanged(events);
+    }
+
+    private void changed(List<ClusterEvent> changes) {
+        tableChanged(members.apply(changes, environment.nanoTime()));
         listeners.changed(changes);
         for (ClusterEvent change : changes) {
             if (change instanceof ClusterEvent.MemberDead || change instanceof ClusterEvent.MemberLeft) {

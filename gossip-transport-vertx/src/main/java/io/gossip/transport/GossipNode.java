@@ -606,6 +606,11 @@ public final class GossipNode {
         }
 
         @Override
+        public Runnable observePauses(Runnable observer) {
+            return driver.listeners().observePauses(observer);
+        }
+
+        @Override
         public MemberTable members() {
             return driver.members();
         }

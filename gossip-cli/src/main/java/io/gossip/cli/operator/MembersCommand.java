@@ -81,7 +81,9 @@ public final class MembersCommand extends AbstractHttpApiCommand {
             JsonNode id = member.path("id");
             table.row(
                     id.path("node_id").asText(),
-                    member.path("state").asText(),
+                    member.path("paused").asBoolean()
+                            ? "paused"
+                            : member.path("state").asText(),
                     id.path("generation_id").asText(),
                     id.path("gossip_advertise_addr").asText(),
                     service(member.path("service")),

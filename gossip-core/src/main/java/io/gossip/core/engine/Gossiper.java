@@ -275,6 +275,33 @@ public final class Gossiper {
     }
 
     /**
+     * Returns the suspicion level of a member.
+     *
+     * @param member the member
+     * @param nowNanos the monotonic time in nanoseconds, not earlier than in the previous call
+     * @return phi, or NaN if the member is unknown or has no sample
+     */
+    public double phi(NodeIdentity member, long nowNanos) {
+        TrackedMember known = members.find(member);
+        return known == null
+                ? Double.NaN
+                : members.detector.phi(known.slot(), members.hearing().listenedNanos(nowNanos));
+    }
+
+    /**
+     * Keeps phi from declaring a live member dead, because the driver has found that it is only paused.
+     *
+     * @param member the member; nothing happens if it is unknown
+     * @param silenceNanos the {@linkplain #silenceNanos silence} at which phi applies again; 0 when the pause has ended
+     */
+    public void excuse(NodeIdentity member, long silenceNanos) {
+        TrackedMember known = members.find(member);
+        if (known != null) {
+            known.excuse(silenceNanos);
+        }
+    }
+
+    /**
      * Declares a member dead because the driver cannot reach its host. Unlike after {@link Input.ProcessGone}, its next
      * heartbeat makes it live again, also a relayed one.
      *

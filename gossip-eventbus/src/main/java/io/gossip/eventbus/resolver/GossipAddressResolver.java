@@ -88,8 +88,8 @@ public final class GossipAddressResolver implements AddressResolver<ServiceAddre
          */
         E endpoint() {
             Long shard = address.shard();
-            List<ServiceProvider> providers =
-                    shard == null ? services.providers(address.type()) : services.providers(address.type(), shard);
+            List<ServiceProvider> providers = services.preferred(
+                    shard == null ? services.providers(address.type()) : services.providers(address.type(), shard));
             CachedEndpoint<E> known = last;
             if (known == null || !known.providers.equals(providers)) {
                 known = new CachedEndpoint<>(providers, build(providers));

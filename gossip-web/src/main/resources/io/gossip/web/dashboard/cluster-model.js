@@ -34,6 +34,7 @@ class Member {
     this.id = id;
     this.key = keyOf(id);
     this.state = 'dead';
+    this.paused = false;
     this.since = null;
     this.zone = null;
     this.host = null;
@@ -76,6 +77,7 @@ export class ClusterModel {
       const key = keyOf(shown.id);
       const member = previous.get(key) ?? new Member(shown.id);
       member.state = shown.state;
+      member.paused = shown.paused ?? false;
       member.since = shown.since_ms ?? null;
       member.zone = shown.zone ?? null;
       member.host = shown.host_name ?? null;
@@ -113,7 +115,7 @@ export class ClusterModel {
    *
    * @param {'members'|'keys'} type
    * @param {object} body
-   * @returns {boolean} false after a sequence gap or for an unknown member; the caller must then load a snapshot
+   * @returns {boolean} false after a sequence gap, for an unknown member or for a pause; the caller must then load a snapshot
    */
   apply(type, body) {
     if (type === 'keys' && body.changes.length) this.changedAt = body.time_ms;
@@ -127,12 +129,14 @@ export class ClusterModel {
     for (const id of body.joined) {
       if (!this.members.has(keyOf(id))) this.members.set(keyOf(id), new Member(id));
     }
-    let known = true;
+    // A publication without changes stands for a pause, which only the list of members shows.
+    let known = ['joined', 'alive', 'dead', 'left', 'removed'].some((list) => body[list].length);
     for (const state of ['alive', 'dead', 'left']) {
       for (const id of body[state]) {
         const member = this.members.get(keyOf(id));
         if (member) {
           member.state = state === 'alive' ? 'live' : state;
+          member.paused = false;
           member.since = body.time_ms;
         } else known = false;
       }

@@ -129,10 +129,11 @@ export class MembersPanel {
     const { vitals, id } = member;
     const self = this.#model.isSelf(id);
     setAttribute(row, 'class', member.state);
-    setAttribute(state, 'class', `c-state is-${member.state}`);
+    const shownState = member.paused ? 'paused' : member.state;
+    setAttribute(state, 'class', `c-state is-${shownState}`);
     const [, word, since] = state.children;
-    setText(word, member.state);
-    setText(since, member.since === null ? '' : duration(this.#model.age(member.since)));
+    setText(word, shownState);
+    setText(since, member.since === null || member.paused ? '' : duration(this.#model.age(member.since)));
     setAttribute(state, 'title', member.since === null ? null : `${member.state} since ${new Date(member.since).toLocaleString('en')}`);
     const [choose, { firstChild: address, lastChild: page }] = name.children;
     const shownName = nameOf(id.node_id);

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class LostMachineTest {
     private static final Duration SETTLED = ofSeconds(30);
+    private static final int MEMBERS = Integer.getInteger("gossip.members", 8);
 
     @ParameterizedTest
     @CsvSource({"2, 2", "2, 30", "3, 2", "3, 30", "20, 2", "20, 30"})
@@ -168,6 +169,84 @@ class LostMachineTest {
                 .isGreaterThan(ofSeconds(20));
     }
 
+    private static GossipNodeOptions tolerant() {
+        return new GossipNodeOptions().setDefaults("0.6");
+    }
+
+    /** Of three adjacent members, the middle one has no running neighbour. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void withAPauseTimeoutLongPausesCauseNoFalsePositive(int together) {
+        Simulation.run(1, simulation -> {
+            Cluster cluster = new Cluster(simulation, MEMBERS, tolerant());
+            for (int seconds : List.of(14, 10, 6)) {
+                cluster.members
+                        .subList(2, 2 + together)
+                        .forEach(member -> member.pause().endAfter(ofSeconds(seconds)));
+                simulation.sleep(ofSeconds(seconds).plusMillis(4_170));
+            }
+
+            assertThat(cluster.deaths).isEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kill, 3, 1", "kill, 12, 1", "cut, 3, 4", "cut, 9, 4", "nothing, 14, 5"})
+    void aPauseEndsInDeathAfterACrashALossOrTheTimeout(String fault, int pausedSeconds, int withinSeconds) {
+        Simulation.run(1, simulation -> {
+            Cluster cluster = new Cluster(simulation, 6, tolerant());
+            Member member = cluster.members.get(2);
+            member.pause();
+            simulation.sleep(ofSeconds(pausedSeconds));
+            assertThat(cluster.deaths).isEmpty();
+            if (fault.equals("kill")) {
+                member.kill();
+            } else if (fault.equals("cut")) {
+                cluster.isolate(member);
+            }
+
+            assertThat(cluster.timeUntil(() -> cluster.isDeadForAll(member)))
+                    .isLessThanOrEqualTo(ofSeconds(withinSeconds));
+        });
+    }
+
+    @Test
+    void withAPauseTimeoutLossesAndCrashesAreDetectedAsQuickly() {
+        List<Duration> without = meanTimesBesideAPause(new GossipNodeOptions());
+        List<Duration> with = meanTimesBesideAPause(tolerant());
+        System.out.println(MEMBERS + " members detect a loss and a crash in " + with
+                + ", and without a pause timeout in " + without);
+
+        for (int i = 0; i < with.size(); i++) {
+            assertThat(with.get(i))
+                    .isLessThanOrEqualTo(without.get(i).multipliedBy(11).dividedBy(10));
+        }
+    }
+
+    /** {@return the mean times until all running members have detected a lost machine and a crash, while another member pauses} */
+    private static List<Duration> meanTimesBesideAPause(GossipNodeOptions options) {
+        int rounds = Math.max(12, 480 / MEMBERS); // single times vary by more than a tenth
+        return Simulation.call(1, simulation -> {
+            Cluster cluster = new Cluster(simulation, MEMBERS, options);
+            Duration losses = Duration.ZERO;
+            Duration crashes = Duration.ZERO;
+            for (int round = 1; round <= rounds; round++) {
+                Member lost = cluster.members.get(2 * round);
+                Member killed = cluster.members.get(2 * round + 1);
+                Fault pause = cluster.members.get(1).pause();
+                lost.host().powerOff();
+                losses = losses.plus(cluster.timeUntil(() -> cluster.isDeadForAllRunning(lost)));
+                killed.kill();
+                crashes = crashes.plus(cluster.timeUntil(() -> cluster.isDeadForAllRunning(killed)));
+                pause.end();
+                cluster.join();
+                cluster.join();
+                simulation.sleep(ofMillis(6_170));
+            }
+            return List.of(losses.dividedBy(rounds), crashes.dividedBy(rounds));
+        });
+    }
+
     private static Duration timeToDetect(GossipNodeOptions options) {
         return Simulation.call(1, simulation -> {
             Cluster cluster = new Cluster(simulation, 3, options);
@@ -250,6 +329,12 @@ class LostMachineTest {
         boolean isDeadForAll(Member subject) {
             return dead.size() >= members.size() - 1
                     && dead.stream().filter(death -> death.subject() == subject).count() == members.size() - 1;
+        }
+
+        boolean isDeadForAllRunning(Member subject) {
+            return members.stream()
+                    .allMatch(member ->
+                            member.hasEnded() || member.isPaused() || dead.contains(new Death(member, subject)));
         }
 
         /** Causes a fault twenty times, at different moments of a gossip round. */

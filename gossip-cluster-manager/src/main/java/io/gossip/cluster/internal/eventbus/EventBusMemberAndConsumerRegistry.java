@@ -8,6 +8,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.internal.table.Pause;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.transport.internal.timer.TimerScheduler;
 import io.vertx.core.spi.cluster.NodeInfo;
@@ -16,6 +17,7 @@ import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
@@ -39,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A member is <em>present</em> while it is live and has joined the bus. Only the consumers of present members are
  * indexed, because the index takes more heap than their keys. It is built from the keys whenever a member becomes present.
  * The address of a member stays available for longer, so that a reply in flight can still be delivered.
+ *
+ * <p>In a {@linkplain Pause#LONG long pause}, a member keeps its consumers, so that it misses no publication. But it owns no keys, and no
+ * join counts it or waits for it.
  *
  * <p>An update lists all consumers of an address, so one update per change would take quadratic time. But the bus routes to members,
  * and uses their numbers of consumers only as weights. For a <em>crowded</em> address, changes of the weights therefore share one
@@ -98,6 +104,8 @@ public final class EventBusMemberAndConsumerRegistry {
     private final Set<String> delayed = new LinkedHashSet<>();
 
     private final List<Runnable> membershipNotifications = new ArrayList<>();
+    private final Map<String, Pause> pauses = new ConcurrentHashMap<>();
+    private volatile boolean keepsPausedConsumers;
     private boolean isAcknowledgementDue;
     private boolean hasProgress;
     private volatile List<String> present = List.of();
@@ -170,6 +178,28 @@ public final class EventBusMemberAndConsumerRegistry {
         notifyListeners();
     }
 
+    /** {@return a thread-safe view of the Vert.x node ids of the paused members} */
+    public Set<String> paused() {
+        return Collections.unmodifiableSet(pauses.keySet());
+    }
+
+    /** Lists the consumers of a member in a long pause too, because the bus can keep requests away from them. */
+    public void keepPausedConsumers() {
+        keepsPausedConsumers = true;
+    }
+
+    private int presentAndRunning() {
+        return present.size() - Collections.frequency(pauses.values(), Pause.LONG);
+    }
+
+    private void updatePause(Member member, String nodeId, Pause pause) {
+        Pause former = pause == Pause.NONE ? pauses.remove(nodeId) : pauses.put(nodeId, pause);
+        if ((former == Pause.LONG) != (pause == Pause.LONG)) {
+            allAddressesChanged(member);
+            isAcknowledgementDue = true;
+        }
+    }
+
     public String ownNodeId() {
         return ownNodeId;
     }
@@ -188,7 +218,7 @@ public final class EventBusMemberAndConsumerRegistry {
     /** {@return the size of the bus according to the join acknowledgements} A new lite member does not make up for a missing data member. */
     public int largestReportedSize() {
         int lite = presentLite();
-        return largestReported(JoinAcknowledgement::members, present.size() - lite + unheard(false))
+        return largestReported(JoinAcknowledgement::members, presentAndRunning() - lite + unheard(false))
                 + largestReported(JoinAcknowledgement::liteMembers, lite + unheard(true));
     }
 
@@ -256,7 +286,7 @@ public final class EventBusMemberAndConsumerRegistry {
         int lite = presentLite();
         return joining.isEmpty()
                 ? Optional.empty()
-                : Optional.of(JoinAcknowledgement.of(present.size() - lite, lite, joining));
+                : Optional.of(JoinAcknowledgement.of(presentAndRunning() - lite, lite, joining));
     }
 
     /**
@@ -346,8 +376,9 @@ public final class EventBusMemberAndConsumerRegistry {
 
     /** {@return whether the member's presence differed from what the listeners knew} */
     private boolean updatePresence(Member member) {
-        boolean isPresent = isPresent(member);
+        boolean isPresent = member.isLiveOrPaused() && roles.isOnBus(member);
         String nodeId = nodeId(member);
+        updatePause(member, nodeId, isPresent ? member.pause() : Pause.NONE);
         if (isPresent == notified.containsKey(member.identity())) {
             return false;
         }
@@ -420,9 +451,11 @@ public final class EventBusMemberAndConsumerRegistry {
     public List<RegistrationInfo> registrations(String address) {
         List<RegistrationInfo> staying = new ArrayList<>();
         List<RegistrationInfo> closing = new ArrayList<>();
+        RegistrationListener keyed = keyedRoutes;
+        boolean keepsPaused = keepsPausedConsumers && (keyed == null || !keyed.wantsUpdatesFor(address));
         for (Member member : byAddress.getOrDefault(address, Set.of())) {
             String nodeId = notified.get(member.identity());
-            if (nodeId != null) {
+            if (nodeId != null && (keepsPaused || member.pause() != Pause.LONG)) {
                 boolean isClosing = member.announces(EventBusReservedKeys.CLOSING) && isOther(member);
                 for (long number :
                         EventBusReservedKeys.readNumbers(consumersOf(member).getOrDefault(address, ""))) {

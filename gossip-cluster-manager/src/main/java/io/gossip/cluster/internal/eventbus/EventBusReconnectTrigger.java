@@ -4,9 +4,12 @@ package io.gossip.cluster.internal.eventbus;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.MemberEvent;
+import io.gossip.core.internal.table.Pause;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -26,6 +29,7 @@ public final class EventBusReconnectTrigger {
     private final Consumer<String> reconnect;
     private final BiConsumer<String, Optional<String>> write;
     private final Map<NodeIdentity, Integer> failureCounts = new HashMap<>();
+    private final Set<NodeIdentity> longPaused = new HashSet<>();
 
     /**
      * Creates a trigger.
@@ -46,14 +50,22 @@ public final class EventBusReconnectTrigger {
 
     public void changed(MemberEvent event) {
         NodeIdentity member = event.member().identity();
+        // A pause leaves the connection intact, and the member's publications wait in it.
+        if (event instanceof MemberEvent.StateChanged && event.member().pause() == Pause.LONG) {
+            longPaused.add(member);
+            return;
+        }
+        boolean wasPaused = event instanceof MemberEvent.StateChanged && longPaused.remove(member);
         if (event instanceof MemberEvent.StateChanged state
-                && state.ceasedToBeLive()
+                && (state.wasLive() || wasPaused)
+                && !state.member().isLive()
                 && !state.member().hasLeft()) {
             failureCounts.merge(member, 1, Integer::sum);
             reconnect.accept(
                     EventBusReservedKeys.nodeId(member)); // its requests may arrive again before its heartbeats do
         } else if (event instanceof MemberEvent.StateChanged state
                 && state.becameLive()
+                && !wasPaused
                 && failureCounts.containsKey(member)) {
             reconnect.accept(EventBusReservedKeys.nodeId(member));
             write.accept(key(member), Optional.of(String.valueOf(failureCounts.get(member))));

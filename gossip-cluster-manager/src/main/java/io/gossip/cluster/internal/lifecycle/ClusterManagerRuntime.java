@@ -193,6 +193,9 @@ public final class ClusterManagerRuntime {
         NodeInternals.of(node).attach(ClusterManagerStatusSupplier.class, statusRecorder);
         NodeInternals.of(node).attach(BusUsage.Source.class, busBacklog);
         NodeInternals.of(node).attach(BusConnections.class, busConnections);
+        if (!node.options().getPauseTimeout().isZero() && busConnections.avoid(members.paused())) {
+            members.keepPausedConsumers();
+        }
         NodeInternals.of(node).beforeClose(() -> node.withState(access -> beginLeave()), this::handOver);
         node.termination().onComplete(ended -> maps.close());
         return maps.start()

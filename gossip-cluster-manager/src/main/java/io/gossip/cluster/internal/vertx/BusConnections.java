@@ -27,6 +27,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
@@ -82,6 +83,28 @@ public final class BusConnections {
                             + " network faults, and a member that does not read can exhaust the heap of this one."
                             + " Use Vert.x 5.0 to 5.2 and, on the module path, add "
                             + EventBusPrivateFieldAccessor.ADD_OPENS + ". Cause: " + inaccessible);
+        }
+    }
+
+    /**
+     * Makes the requests of a bus that has not started yet avoid the members in a thread-safe set.
+     *
+     * @return whether that is possible
+     */
+    public boolean avoid(Set<String> paused) {
+        if (!vertx.isClustered()) {
+            return false;
+        }
+        try {
+            PauseAwareSelector.install(vertx.eventBus(), paused);
+            return true;
+        } catch (ReflectiveOperationException | RuntimeException inaccessible) {
+            LOG.log(
+                    Level.WARNING,
+                    "Cannot apply pause-timeout to the event bus, so a paused member gets requests for some seconds, and then"
+                            + " misses publications. Use Vert.x 5.0 to 5.2 and, on the module path, add "
+                            + EventBusPrivateFieldAccessor.ADD_OPENS + ". Cause: " + inaccessible);
+            return false;
         }
     }
 

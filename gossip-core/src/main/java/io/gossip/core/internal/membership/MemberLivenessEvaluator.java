@@ -57,7 +57,8 @@ public final class MemberLivenessEvaluator {
                     && ((successor != null && IdentitySuccessionRule.hasTakenNodeId(successor, identity))
                             || IdentitySuccessionRule.hasTakenNodeId(self, identity));
             members.setRetired(member, retired);
-            evaluate(member, phi, phi <= phiThreshold, nowNanos);
+            boolean isExcused = member.isExcused(members.detector.silenceNanos(slot, listenedNanos));
+            evaluate(member, phi, phi <= phiThreshold || isExcused, nowNanos);
             if (mayBeOld && member.isLive() && member.maySucceed()) {
                 successor = identity;
                 successorOfSelf |= IdentitySuccessionRule.hasTakenNodeId(identity, self);

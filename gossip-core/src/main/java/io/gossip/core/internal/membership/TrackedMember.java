@@ -70,6 +70,7 @@ public final class TrackedMember {
     private boolean gone;
     private long goneSinceNanos;
     private boolean unreachable;
+    private long excusedNanos;
     private boolean scheduledForDeletion;
     private boolean lite;
     private boolean replaced;
@@ -286,6 +287,15 @@ public final class TrackedMember {
     /** Returns whether the member was retired or its host was found unreachable, and its heartbeat has not risen since. */
     boolean isUnreachable() {
         return unreachable;
+    }
+
+    /** Sets the silence up to which the member stays live, whatever its phi. */
+    public void excuse(long silenceNanos) {
+        excusedNanos = silenceNanos;
+    }
+
+    boolean isExcused(long silenceNanos) {
+        return isLive() && excusedNanos > 0 && silenceNanos < excusedNanos;
     }
 
     void markUnreachable() {

@@ -16,7 +16,7 @@ public sealed interface MemberEvent {
     }
 
     /**
-     * The member was listed, became live, was declared dead, or left.
+     * The member was listed, became live, was declared dead, left, or changed its {@link Pause}.
      *
      * @param wasLive whether it was live just before
      * @param wasEverLive whether it had been live at any time before

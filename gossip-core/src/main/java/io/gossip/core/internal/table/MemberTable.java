@@ -185,6 +185,9 @@ public final class MemberTable {
         if (event instanceof ClusterEvent.KeysChanged keys) {
             return keysChanged(member, keys);
         }
+        if (!(event instanceof ClusterEvent.MemberAlive)) { // a snapshot repeats that a paused member is live
+            member.pause = Pause.NONE;
+        }
         if (event instanceof ClusterEvent.MemberRemoved) {
             setState(member, member.hasLeft() ? MemberState.LEFT : MemberState.DEAD, nowNanos);
             remove(member);
@@ -192,11 +195,28 @@ public final class MemberTable {
         }
         MemberEvent changed = new MemberEvent.StateChanged(member, member.isLive(), member.wasEverLive);
         if (event instanceof ClusterEvent.MemberAlive || member.equals(self)) {
-            setState(member, MemberState.LIVE, nowNanos);
+            setLive(member, nowNanos);
         } else {
             setState(member, event instanceof ClusterEvent.MemberLeft ? MemberState.LEFT : MemberState.DEAD, nowNanos);
         }
         return changed;
+    }
+
+    /** Sets the pause of a member that the engine lists as live, and returns an event if that is a change. */
+    public List<MemberEvent> setPause(NodeIdentity identity, Pause pause, long nowNanos) {
+        Member member = find(identity);
+        if (member == null || !member.isLiveOrPaused() || member.pause == pause) {
+            return List.of();
+        }
+        MemberEvent changed = new MemberEvent.StateChanged(member, member.isLive(), true);
+        member.pause = pause;
+        setLive(member, nowNanos);
+        conclude();
+        return List.of(changed);
+    }
+
+    private void setLive(Member member, long nowNanos) {
+        setState(member, member.pause == Pause.LONG ? MemberState.DEAD : MemberState.LIVE, nowNanos);
     }
 
     private MemberEvent keysChanged(Member member, ClusterEvent.KeysChanged keys) {

@@ -7,6 +7,7 @@ import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.Registration;
 import io.gossip.transport.internal.vertx.PerVertx;
 import io.vertx.core.Vertx;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ public final class InProcessSnapshotPublisher {
     private final List<Consumer<SnapshotUpdate>> readers;
     private volatile @Nullable SnapshotUpdate current;
     private volatile Predicate<NodeIdentity> isRefilling = member -> false;
+    private volatile UnaryOperator<ClusterPicture> markPauses = UnaryOperator.identity();
 
     InProcessSnapshotPublisher(Vertx vertx, GossipAddresses addresses) {
         readers = readers(vertx, addresses);
@@ -55,9 +58,17 @@ public final class InProcessSnapshotPublisher {
         isRefilling = check;
     }
 
+    /** Sets the function that adds the current pauses to a snapshot. Call this before the first snapshot. */
+    public void setPauseMarker(UnaryOperator<ClusterPicture> marker) {
+        markPauses = marker;
+    }
+
     /** Replaces the snapshot with one that does not follow from the previous one, and notifies readers. */
     public void reset(ClusterPicture first) {
-        notifyReaders(first, null, refillingAmong(first.members().stream().map(MemberPicture::identity)));
+        notifyReaders(
+                markPauses.apply(first),
+                null,
+                refillingAmong(first.members().stream().map(MemberPicture::identity)));
     }
 
     /** Applies a publication to the snapshot and notifies readers. Does nothing before the first snapshot. */
@@ -71,7 +82,9 @@ public final class InProcessSnapshotPublisher {
             refilling =
                     Stream.concat(refilling.stream(), Stream.of(keys.node())).collect(Collectors.toUnmodifiableSet());
         }
-        notifyReaders(before.picture().after(publication), publication, refilling);
+        ClusterPicture next = before.picture().after(publication);
+        notifyReaders(
+                publication instanceof MembersPublication ? markPauses.apply(next) : next, publication, refilling);
     }
 
     /** Notifies readers if refills have ended. Call this between protocol steps, when the snapshot has all that the node has. */

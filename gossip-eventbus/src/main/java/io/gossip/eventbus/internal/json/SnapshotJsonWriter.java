@@ -37,12 +37,13 @@ public final class SnapshotJsonWriter {
 
     /** Writes all fields except the entries. */
     public static JsonObject header(MemberPicture member) {
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("id", JsonFieldCodec.identity(member.identity()))
                 .put("state", JsonFieldCodec.enumName(member.state()))
                 .put("since_ms", member.since().map(Instant::toEpochMilli).orElse(null))
                 .put("heartbeat", JsonFieldCodec.unsigned(member.heartbeat()))
                 .put("max_version", JsonFieldCodec.unsigned(member.maxVersion()))
                 .put("last_gc_version", JsonFieldCodec.unsigned(member.lastGcVersion()));
+        return member.isPaused() ? json.put("paused", true).put("overdue", member.isOverdue()) : json;
     }
 }

@@ -71,6 +71,11 @@ public final class ClusterChangePublisher {
         flush();
     }
 
+    /** Publishes that a pause has changed. The publication lists no change, but gives the new snapshot its sequence number. */
+    public void publishPause() {
+        bus.accept(new MembershipEventBatch().publication(++sequence, clusterId, List.copyOf(live)));
+    }
+
     private void change(ClusterEvent event) {
         if (!pending.accepts(event)) {
             flush();

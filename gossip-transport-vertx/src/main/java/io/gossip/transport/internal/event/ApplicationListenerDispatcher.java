@@ -32,6 +32,7 @@ public final class ApplicationListenerDispatcher {
     private final PrefixListeners prefixes;
     private final List<Observer> observers = new CopyOnWriteArrayList<>();
     private final List<Handler<List<MemberEvent>>> tableReaders = new CopyOnWriteArrayList<>();
+    private final List<Runnable> pauseObservers = new CopyOnWriteArrayList<>();
     private final List<Handler<Duration>> roundObservers = new CopyOnWriteArrayList<>();
     private volatile @Nullable Handler<List<ClusterEvent>> changeHandler;
     private volatile @Nullable Runnable catchUpHandler;
@@ -75,6 +76,16 @@ public final class ApplicationListenerDispatcher {
         Observer observer = new Observer(handler);
         observers.add(observer);
         return () -> observers.remove(observer);
+    }
+
+    /** Adds an observer of the members' pauses, and returns the action that removes it. */
+    public Runnable observePauses(Runnable observer) {
+        pauseObservers.add(observer);
+        return () -> pauseObservers.remove(observer);
+    }
+
+    public void pauseChanged() {
+        pauseObservers.forEach(observer -> invoke("observer", Runnable::run, observer));
     }
 
     public void observeMembers(Handler<List<MemberEvent>> reader) {

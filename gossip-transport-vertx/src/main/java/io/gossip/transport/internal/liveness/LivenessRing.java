@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ring, in identity order, of the live members that announce a liveness port. Confined to the node's context.
+ * The ring, in identity order, of the live and the paused members that announce a liveness port. Confined to the node's context.
  */
 final class LivenessRing {
     private static final Pattern DIGITS = Pattern.compile("[1-9][0-9]{0,4}");
@@ -36,7 +36,7 @@ final class LivenessRing {
     }
 
     private boolean isOtherLive(@Nullable Member member) {
-        return member != null && member.isLive() && !member.equals(members.self());
+        return member != null && member.isLiveOrPaused() && !member.equals(members.self());
     }
 
     boolean contains(Member member) {
@@ -76,6 +76,11 @@ final class LivenessRing {
                 .map(Member::identity)
                 .filter(former -> members.liveAt(address)
                         .anyMatch(other -> IdentitySuccessionRule.hasTakenAddress(other.identity(), former)));
+    }
+
+    /** {@return the other members on the ring} */
+    Stream<NodeIdentity> others() {
+        return members.others(true).filter(this::contains).map(Member::identity);
     }
 
     /** {@return whether more than one other member is live, on the ring or not} */

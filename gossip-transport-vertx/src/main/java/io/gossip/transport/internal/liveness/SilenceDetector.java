@@ -47,6 +47,7 @@ final class SilenceDetector {
     private final TcpConnectionCrashDetector.Node node;
     private final Consumer<NodeIdentity> keepAlive;
     private final Map<NodeIdentity, Watch> watches = new LinkedHashMap<>();
+    private final PauseTracker pauses;
     private long datagrams;
 
     /** Creates a detector. {@code keepAlive} sends one to a neighbour at once, if the connection allows it. */
@@ -65,6 +66,19 @@ final class SilenceDetector {
         this.reports = reports;
         this.node = node;
         this.keepAlive = keepAlive;
+        this.pauses = new PauseTracker(network, timers, ring, node, this::reportPause);
+    }
+
+    /** The report lasts just long enough for every member to try one connection. */
+    private void reportPause(NodeIdentity member) {
+        Watch watch = watches.get(member);
+        if (watch != null && watch.wasConnected) {
+            reports.add(member, overdueMillis());
+        }
+    }
+
+    void roundEnded() {
+        pauses.roundEnded();
     }
 
     /** Watches the neighbours and the reported members from now on, and no others. */
@@ -97,6 +111,7 @@ final class SilenceDetector {
     void stop() {
         watches.values().removeIf(Watch::end);
         reports.stop();
+        pauses.stop();
     }
 
     private long probeMillis() {
@@ -138,6 +153,13 @@ final class SilenceDetector {
             if (probes > 0 && !hasEnded) {
                 rest(overdueMillis());
             }
+        }
+
+        private void knocked(boolean isAccepted) {
+            if (isAccepted && probes > 0 && !hasEnded && node.silenceMillis(member) >= overdueMillis() / 2) {
+                pauses.hostAccepted(member);
+            }
+            responded();
         }
 
         private void step() {
@@ -182,7 +204,7 @@ final class SilenceDetector {
                 keepAlive.accept(member); // usually the heartbeat is merely late, and this costs least
                 return;
             }
-            network.knock(address, this::responded);
+            network.knock(address, this::knocked);
             if (isWitness) {
                 node.sendSyn(member.gossipAddress());
             }
@@ -194,7 +216,9 @@ final class SilenceDetector {
         private void rest(long millis) {
             probes = 0;
             stepAfter(millis);
-            reports.withdraw(member);
+            if (!pauses.follows(member)) {
+                reports.withdraw(member);
+            }
         }
 
         private void stepAfter(long millis) {

@@ -6,6 +6,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.internal.table.Pause;
 import io.gossip.transport.internal.peer.PeerIdentityFrame;
 import io.gossip.transport.internal.peer.PeerPortConnectionHandle;
 import io.gossip.transport.internal.timer.ExponentialBackoff;
@@ -76,6 +77,17 @@ public final class TcpConnectionCrashDetector {
         long silenceTimeoutMillis();
 
         long gossipIntervalMillis();
+
+        /** {@return the silence up to which a member may count as paused; 0 if that is turned off} */
+        long pauseTimeoutMillis();
+
+        /** {@return a member's phi divided by the threshold, or NaN} */
+        double suspicion(NodeIdentity member);
+
+        /** Keeps a member live, whatever its phi, until it has been silent for this long. */
+        void excuse(NodeIdentity member, long silenceMillis);
+
+        void setPause(NodeIdentity member, Pause pause);
     }
 
     private final PeerPortConnectionHandle.Network network;
@@ -165,6 +177,11 @@ public final class TcpConnectionCrashDetector {
                 node.write(ReservedKeys.GONE, String.join("\n", reportedCrashes));
             }
         }
+    }
+
+    /** Looks for paused members that nobody has reported. */
+    public void roundEnded() {
+        silence.roundEnded();
     }
 
     /** Records that a datagram has arrived from an address. */

@@ -118,6 +118,9 @@ public abstract class NodeInternals {
     /** Returns whether a member's keys may still be on their way after a reset. Call it on the node's context. */
     public abstract boolean isRefilling(NodeIdentity member);
 
+    /** Calls an observer on the node's context when the pause of a member has changed. Returns the action that removes it. */
+    public abstract Runnable observePauses(Runnable observer);
+
     /** Returns the node's member table, which may be read only on the node's context. */
     public abstract MemberTable members();
 

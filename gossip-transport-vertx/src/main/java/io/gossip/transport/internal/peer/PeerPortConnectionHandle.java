@@ -4,6 +4,7 @@ package io.gossip.transport.internal.peer;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.environment.Environment.PortProbe;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -56,8 +57,9 @@ public interface PeerPortConnectionHandle {
         /**
          * Opens a connection and closes it without sending anything. Runs the action later if the target's kernel accepts or
          * refuses it, or if this machine lacks a socket or a port for the attempt. Does nothing if the target is silent.
+         * The action is told whether the connection was accepted.
          */
-        void knock(GossipAddress target, Runnable notSilent);
+        void knock(GossipAddress target, Consumer<Boolean> notSilent);
 
         /** Starts a test of a UDP port. The caller must finish it. */
         PortProbe probe(GossipAddress target);

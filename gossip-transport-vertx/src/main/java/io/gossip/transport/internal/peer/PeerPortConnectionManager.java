@@ -23,6 +23,7 @@ import java.net.UnknownHostException;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -233,7 +234,7 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
     }
 
     @Override
-    public void knock(GossipAddress target, Runnable notSilent) {
+    public void knock(GossipAddress target, Consumer<Boolean> notSilent) {
         client().handler(new ChannelInboundHandlerAdapter())
                 .connect(socketAddress(target))
                 .addListener((io.netty.channel.ChannelFuture attempt) -> {
@@ -245,7 +246,7 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
                     if (attempt.isSuccess()
                             || NettyPeerPortConnection.isConnectionRefused(attempt.cause())
                             || lacksResources) {
-                        context.runOnContext(ignored -> notSilent.run());
+                        context.runOnContext(ignored -> notSilent.accept(attempt.isSuccess()));
                     }
                 });
     }

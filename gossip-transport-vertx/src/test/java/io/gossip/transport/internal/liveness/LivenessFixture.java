@@ -6,6 +6,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.internal.table.Pause;
 import io.gossip.core.state.KeyChange;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.peer.PeerIdentityFrame;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A crash detector with fake connections, virtual time and a recording node. */
@@ -139,7 +141,7 @@ final class LivenessFixture
     }
 
     @Override
-    public void knock(GossipAddress target, Runnable notSilent) {
+    public void knock(GossipAddress target, Consumer<Boolean> notSilent) {
         throw new AssertionError("the detection of lost machines is turned off");
     }
 
@@ -157,6 +159,26 @@ final class LivenessFixture
     @Override
     public long silenceTimeoutMillis() {
         return 0;
+    }
+
+    @Override
+    public long pauseTimeoutMillis() {
+        return 0;
+    }
+
+    @Override
+    public double suspicion(NodeIdentity member) {
+        return 0;
+    }
+
+    @Override
+    public void excuse(NodeIdentity member, long silenceMillis) {
+        throw new AssertionError("the detection of pauses is turned off");
+    }
+
+    @Override
+    public void setPause(NodeIdentity member, Pause pause) {
+        throw new AssertionError("the detection of pauses is turned off");
     }
 
     @Override

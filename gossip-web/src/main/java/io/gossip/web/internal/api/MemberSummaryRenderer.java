@@ -100,6 +100,9 @@ final class MemberSummaryRenderer {
 
         HostNames.of(member).ifPresent(host -> json.put("host_name", host));
         role(member).ifPresent(role -> json.put("role", role));
+        if (member.isPaused()) {
+            json.put("paused", true);
+        }
         return json.put("http", http(member).orElse(null))
                 .put(
                         "protocol_versions",
