@@ -22,7 +22,7 @@
     <gossip.killSeconds>60</gossip.killSeconds>
     <gossip.sessions>100</gossip.sessions>
     <!-- Suites of Vert.x that listen at fixed ports, such as 8080. -->
-    <gossip.leftOut>GossipSessionHandlerIT, GossipMetricsIT</gossip.leftOut>
+    <gossip.leftOut>GossipSessionHandlerIT, SessionStoreSuiteIT, GossipMetricsIT</gossip.leftOut>
   </properties>
 
   <dependencies>
@@ -169,7 +169,7 @@
             <exclude>**/*$*</exclude>
             <exclude>${gossip.leftOut}</exclude>
             <!-- These need root or the jars of a release, or take long, so `.ci/sessions` runs them. -->
-            <exclude>LossyNetworkIT, FallbackIT, LeavingIT, LiteBesideReleaseIT, MixedReleasesIT, SlowJoinIT</exclude>
+            <exclude>LossyNetworkIT, FallbackIT, LeavingIT, LiteBesideReleaseIT, MixedReleasesIT, ParallelRequestsIT, SlowJoinIT, StoreSwitchIT</exclude>
             <!-- These need root and Go, so `.ci/consistent` runs them. -->
             <exclude>io/gossip/cluster/consistent/*</exclude>
           </excludes>

@@ -121,7 +121,7 @@ jobs:
             command: .ci/consistent long -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 150
           - name: web-sessions
-            command: .ci/sessions long replacement loss upgrade blocked-port limit vertx-web -Dgossip.randomSeed=$RANDOM_SEED
+            command: .ci/sessions long replacement loss upgrade blocked-port limit parallel switch vertx-web -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 120
           - name: web-sessions-handover
             command: .ci/sessions long restart scale-down -Dgossip.randomSeed=$RANDOM_SEED

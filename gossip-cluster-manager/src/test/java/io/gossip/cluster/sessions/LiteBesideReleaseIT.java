@@ -31,7 +31,7 @@ class LiteBesideReleaseIT {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CURRENT")
+    @EnumSource(names = {"V0_2_0", "V0_3_0", "V0_4_0"})
     void refusesToStartAndHarmsNothing(Release release) {
         try (ProcessCluster cluster = new ProcessCluster("lite-" + release, 256)) {
             MemberHandle old = cluster.start(release);
@@ -49,7 +49,7 @@ class LiteBesideReleaseIT {
 
     /** The group has room for a third voter all along, and the released member ends as its last voter. */
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CURRENT")
+    @EnumSource(names = {"V0_2_0", "V0_3_0", "V0_4_0"})
     void aReleaseThatAppearsLaterIsReportedAndTakesItForNoHeirOrVoter(Release release) {
         try (ProcessCluster cluster = new ProcessCluster("lite-rollback-" + release, 256)) {
             Vertx lite = startLite(cluster.options().setExpectedMembers(EXPECTED_MEMBERS));

@@ -117,6 +117,11 @@ final class MemberHandle extends MemberJvm {
         call("close", new JsonObject());
     }
 
+    /** Starts a {@link WebShop}, and returns the HTTP port of each of its event loops. */
+    List<Integer> openShop(WebShop.Store store) {
+        return outcomes(call("shop", JsonObject.of("store", store.name())), Integer.class);
+    }
+
     long heapBytesAfterGc() {
         return call("heap", new JsonObject()).getLong("bytes");
     }

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 /**
  * The commands of a {@link MemberProgram} with web sessions.
  *
- * <p>It also runs with the jars of 0.2.0, so newer API is confined to {@link AcknowledgementProbe}.
+ * <p>It also runs with the jars of 0.2.0, so newer API is confined to {@link AcknowledgementProbe} and {@link WebShop}.
  */
 public final class SessionProcess {
     private static final String MAP = "vertx-web.sessions";
@@ -114,6 +114,9 @@ public final class SessionProcess {
                         .status()
                         .map(status ->
                                 JsonObject.of("outcomes", new JsonArray(status.voters()), "trouble", status.trouble()));
+            case "shop" ->
+                WebShop.deploy(vertx, node, WebShop.Store.valueOf(command.getString("store")))
+                        .map(ports -> JsonObject.of("outcomes", new JsonArray(ports)));
             case "close" -> vertx.close().map(new JsonObject());
             case "heap" -> vertx.executeBlocking(() -> JsonObject.of("bytes", heapAfterGc()));
             default -> throw new IllegalArgumentException("Unknown command: " + command);

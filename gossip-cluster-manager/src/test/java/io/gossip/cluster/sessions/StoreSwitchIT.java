@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.sessions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.cluster.sessions.ShopClient.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A rolling update replaces 0.5.0 and the generic store with this version and its own store, and is then rolled back. Each user
+ * sends one request at a time, because the generic store does not survive more.
+ */
+class StoreSwitchIT {
+    private static final int MEMBERS = Scale.of("members", 2, 3);
+    private static final int LOGINS_PER_STEP = Scale.of("logins", 12, 300);
+
+    private record Customer(String id, List<String> changes) {}
+
+    private final ShopClient client = new ShopClient();
+
+    /** One port of each member in service, oldest first. */
+    private final List<Integer> ports = new ArrayList<>();
+
+    private final List<Customer> active = new ArrayList<>();
+
+    /** Their sessions stay as one store has written them, until the update or the rollback is complete. */
+    private final List<Customer> idle = new ArrayList<>();
+
+    private final List<Customer> loggedOut = new ArrayList<>();
+    private int step;
+
+    @Test
+    void logsNobodyOutInAnUpdateOrItsRollback() {
+        try (client;
+                ProcessCluster cluster = new ProcessCluster("switch", 256)) {
+            for (int i = 0; i < MEMBERS; i++) {
+                ports.add(cluster.start(Release.V0_5_0)
+                        .openShop(WebShop.Store.GENERIC)
+                        .get(0));
+            }
+            replaceAll(cluster, Release.CURRENT, WebShop.Store.GOSSIP);
+            replaceAll(cluster, Release.V0_5_0, WebShop.Store.GENERIC);
+        }
+    }
+
+    private void replaceAll(ProcessCluster cluster, Release release, WebShop.Store store) {
+        for (int i = 0; i < MEMBERS; i++) {
+            MemberHandle added = cluster.launch(release);
+            browse();
+            ports.add(cluster.awaitReady(added).openShop(store).get(0));
+            browse();
+
+            MemberHandle replaced = cluster.oldest();
+            ports.remove(0);
+            cluster.beginToTerminate(replaced);
+            browse();
+            replaced.awaitEnd();
+        }
+        active.addAll(idle);
+        idle.clear();
+        browse();
+        cluster.report(release + " with the " + store + " store: " + active.size() + " users are still logged in, and "
+                + loggedOut.size() + " still logged out");
+    }
+
+    /** Users log in, change their sessions and log out. Another member reads each change. */
+    private void browse() {
+        step++;
+        List<Customer> added = client.inParallel(
+                LOGINS_PER_STEP,
+                i -> new Customer(client.call(port(i), "", "login").id(), new ArrayList<>(List.of("profile"))));
+        idle.addAll(added.subList(0, LOGINS_PER_STEP / 4));
+        active.addAll(added.subList(LOGINS_PER_STEP / 4, LOGINS_PER_STEP));
+
+        client.inParallel(active.size(), i -> {
+            Customer customer = active.get(i);
+            visit(port(i), customer, "step-" + step);
+            customer.changes().add("step-" + step);
+            return visit(port(i + 1), customer, "read");
+        });
+
+        for (int i = 0; i < LOGINS_PER_STEP / 4; i++) {
+            Customer customer = active.remove(i);
+            visit(port(i), customer, "logout");
+            loggedOut.add(customer);
+        }
+        Await.until(() -> assertThat(client.inParallel(
+                        loggedOut.size(),
+                        i -> client.stored(ports, loggedOut.get(i).id())))
+                .allSatisfy(copies -> assertThat(copies).noneMatch(Reply::isLoggedIn)));
+    }
+
+    private Reply visit(int port, Customer customer, String action) {
+        Reply reply = client.call(port, customer.id(), action);
+        assertThat(reply.id()).as("the session at %s in step %d", action, step).isEqualTo(customer.id());
+        assertThat(reply.effects()).containsAll(customer.changes());
+        assertThat(reply.failure()).isEmpty();
+        return reply;
+    }
+
+    private int port(int number) {
+        return ports.get((number + step) % ports.size());
+    }
+}
