@@ -2,7 +2,7 @@
 --
 -- The script for wrk. Each thread loads one member and goes through that member's sessions in turn.
 -- Thread i connects to the port of the URL plus i, and reads its session ids from the file DIRECTORY/sessions-i.txt.
--- Argument: DIRECTORY. The last line of the output is the result as JSON.
+-- Arguments: DIRECTORY, and paths that are separated by commas. The last line of the output is the result as JSON.
 
 local threads = 0
 
@@ -15,8 +15,17 @@ end
 local visits, position = {}, 0
 
 function init(args)
-   for id in io.lines(args[1] .. "/sessions-" .. member .. ".txt") do
-      visits[#visits + 1] = wrk.format("GET", "/visit", { Host = wrk.host, Cookie = "vertx-web.session=" .. id })
+   local paths = {}
+   for path in args[2]:gmatch("[^,]+") do
+      paths[#paths + 1] = path
+   end
+   -- The paths alternate, and each pass shifts them by one, so that every session gets every path.
+   for pass = 1, #paths do
+      local turn = pass
+      for id in io.lines(args[1] .. "/sessions-" .. member .. ".txt") do
+         turn = turn % #paths + 1
+         visits[#visits + 1] = wrk.format("GET", paths[turn], { Host = wrk.host, Cookie = "vertx-web.session=" .. id })
+      end
    end
 end
 

@@ -28,6 +28,7 @@ record RunSettings(
         int idleMaps,
         int idleAgeSeconds,
         int turns,
+        int writeEvery,
         int joins,
         int timeLimitSeconds,
         Path raw) {
@@ -73,6 +74,7 @@ record RunSettings(
                 takeNumber(options, "--idle-maps", 0, 0, Integer.MAX_VALUE),
                 takeNumber(options, "--idle-age", 0, 0, MAX_SECONDS),
                 takeNumber(options, "--turns", 0, 0, MAX_SECONDS),
+                takeNumber(options, "--write-every", 0, 0, 100),
                 takeNumber(options, "--joins", 3, 0, MAX_JOINS),
                 takeNumber(options, "--time-limit", 900, 1, MAX_SECONDS),
                 Path.of(take(options, "--raw", BenchmarkPaths.DEFAULT_RAW.toString())));
@@ -81,6 +83,13 @@ record RunSettings(
         }
         if (settings.turns() > 0 && settings.measuredSeconds() == 0) {
             throw new IllegalArgumentException("--turns needs --seconds of at least 1");
+        }
+        if (settings.writeEvery() > 0
+                && (settings.writeEvery() == 1
+                        || settings.measuredSeconds() == 0
+                        || settings.turns() + settings.idleMaps() + settings.workers() > 0)) {
+            throw new IllegalArgumentException(
+                    "--write-every must be at least 2, needs --seconds of at least 1, and excludes --turns, --idle-maps and --workers");
         }
         if (settings.idleMaps() > 0 && settings.idleSeconds() == 0) {
             throw new IllegalArgumentException("--idle-maps needs --idle of at least 1");
@@ -125,6 +134,10 @@ record RunSettings(
                 // With the default for two cores, Hazelcast starts a new thread for each asynchronous operation.
                 "-Djava.util.concurrent.ForkJoinPool.common.parallelism=" + commonPoolThreads,
                 "-Djava.net.preferIPv4Stack=true"));
+        if (writeEvery > 0) {
+            // The load would otherwise starve the JIT compilers, which prolongs the warm-up.
+            flags.addAll(List.of("-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=-10"));
+        }
         flags.addAll(extraJvmFlags);
         return flags;
     }

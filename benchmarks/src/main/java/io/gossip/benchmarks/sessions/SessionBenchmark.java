@@ -48,6 +48,10 @@ public final class SessionBenchmark {
             SideRun.takeTurns(settings, out);
             return;
         }
+        if (settings.writeEvery() > 0) {
+            out.print(BrowsingComparison.run(settings));
+            return;
+        }
         if (settings.idleMaps() > 0) {
             out.print(IdleComparison.run(settings));
             return;

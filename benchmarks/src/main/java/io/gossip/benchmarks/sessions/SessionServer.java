@@ -54,7 +54,7 @@ public final class SessionServer extends VerticleBase {
     /**
      * Joins the cluster and then opens the HTTP port. The member leaves gracefully on SIGTERM.
      *
-     * @param args the HTTP port
+     * @param args the HTTP port, followed by the side if the member runs a {@code BrowsingServer} instead
      */
     public static void main(String[] args) {
         // Without this, the threads of Vert.x would keep a member alive that has failed to start.
@@ -65,7 +65,9 @@ public final class SessionServer extends VerticleBase {
         VertxOptions options = new VertxOptions().setEventBusOptions(new EventBusOptions().setHost(HOST));
         Vertx vertx = Vertx.builder().with(options).buildClustered().await();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
-        vertx.deployVerticle(new SessionServer(Integer.parseInt(args[0]))).await();
+        int port = Integer.parseInt(args[0]);
+        vertx.deployVerticle(args.length > 1 ? new BrowsingServer(port, Side.withId(args[1])) : new SessionServer(port))
+                .await();
     }
 
     @Override

@@ -37,6 +37,9 @@ final class SessionServerProcess {
         List<String> command = javaCommand(settings);
         command.addAll(side.properties(index, seedIndex, settings));
         command.addAll(List.of("-cp", side.classPath(), SessionServer.class.getName(), Integer.toString(port())));
+        if (settings.writeEvery() > 0) {
+            command.add(side.id());
+        }
         this.process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
@@ -81,6 +84,15 @@ final class SessionServerProcess {
 
     long storedVisits(List<String> sessionIds) {
         return Long.parseLong(deadline.await(post("/stored-visits", String.join("\n", sessionIds))));
+    }
+
+    long storedVisits(BrowsingServer.Store store, List<String> sessionIds) {
+        return Long.parseLong(deadline.await(post(store.path(), String.join("\n", sessionIds))));
+    }
+
+    /** Sends a request to a {@link BrowsingServer}, and returns the id of its session. */
+    CompletableFuture<String> browse(BrowsingServer.Store store, String action, String sessionId) {
+        return send(request(store.path() + "?" + action).header("Cookie", "vertx-web.session=" + sessionId));
     }
 
     CompletableFuture<String> fill(int count) {

@@ -39,6 +39,11 @@ final class Wrk {
     }
 
     Load run(int seconds) throws IOException {
+        return run(seconds, List.of("/visit"));
+    }
+
+    /** Requests each of the paths equally often. */
+    Load run(int seconds, List<String> paths) throws IOException {
         Path log = BenchmarkPaths.LOGS.resolve("wrk.log");
         Process wrk = new ProcessBuilder(
                         "wrk",
@@ -48,7 +53,8 @@ final class Wrk {
                         "--timeout=10s",
                         "--script=" + BenchmarkPaths.WRK_SCRIPT,
                         "http://" + SessionServer.HOST + ":" + side.httpPort(0),
-                        directory.toString())
+                        directory.toString(),
+                        String.join(",", paths))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
