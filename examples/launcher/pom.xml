@@ -51,11 +51,10 @@
       <groupId>io.gossip</groupId>
       <artifactId>gossip-consistent</artifactId>
     </dependency>
-    <!-- The dashboard, health checks and metrics -->
+    <!-- The dashboard, health checks and metrics. It also brings vertx-web. -->
     <dependency>
       <groupId>io.gossip</groupId>
       <artifactId>gossip-web</artifactId>
-      <scope>runtime</scope>
     </dependency>
   </dependencies>
 

@@ -2,6 +2,7 @@
 package app;
 
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.cluster.GossipSessionStore;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.messaging.MessageNode;
@@ -13,6 +14,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Session;
 import io.vertx.ext.web.sstore.ClusteredSessionStore;
+import io.vertx.ext.web.sstore.SessionStore;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.util.Optional;
@@ -53,6 +55,15 @@ public final class Main {
             Session session = sessions.createSession(600_000).put("user", "guest");
             sessions.put(session).await();
             System.out.println("session " + sessions.get(session.id()).await().get("user"));
+
+            SessionStore store = GossipSessionStore.create(vertx);
+            store.put(store.get(session.id()).await().put("user", "ada")).await();
+            System.out.println("changed " + sessions.get(session.id()).await().get("user"));
+            Session created = store.createSession(600_000).put("cart", JsonObject.of("tea", 2));
+            store.put(created).await();
+            System.out.println("created " + store.get(created.id()).await().get("cart"));
+            store.delete(created.id()).await();
+            System.out.println("deleted " + store.get(created.id()).await());
 
             Optional<String> admin = Optional.empty();
             while (admin.isEmpty()) {

@@ -15,6 +15,7 @@ public class Shop extends VerticleBase {
         KeyedBus orders = KeyedBus.create(vertx, "orders");
         return Future.all(
                 orders.consumer(this::ship).completion(),
+                vertx.deployVerticle(new Storefront()),
                 vertx.deployVerticle(
                         new ClusterSingleton(ConsistentData.of(vertx), "customers", token -> new Customers(orders))));
     }

@@ -27,6 +27,7 @@ public class Shop {
                     })
                     .completion()
                     .await();
+            vertx.deployVerticle(new Storefront()).await();
             vertx.deployVerticle(
                             new ClusterSingleton(ConsistentData.of(vertx), "customers", token -> new Customers(orders)))
                     .await();

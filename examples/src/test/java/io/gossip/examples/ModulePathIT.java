@@ -7,60 +7,98 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compiles and runs an application on the module path, with no flag but the documented {@code --add-opens}. */
+/** Compiles and runs applications on the module path, with no flag but the documented {@code --add-opens}. */
 class ModulePathIT {
-    private static final Path SOURCES = Path.of("src", "test", "resources", "modular");
+    @TempDir
+    Path directory;
 
     @Test
-    void anApplicationRunsOnTheModulePath(@TempDir Path directory) throws IOException, InterruptedException {
-        String jars = Files.readString(Path.of("target", "class-path")).strip();
+    void anApplicationRunsOnTheModulePath() throws IOException, InterruptedException {
+        List<String> output = run(
+                "modular",
+                jars(),
+                "--add-opens=io.vertx.core/io.vertx.core.eventbus.impl.clustered=io.gossip.cluster",
+                "--add-opens=io.vertx.web/io.vertx.ext.web.sstore.impl=io.gossip.common");
+
+        assertThat(output)
+                .containsSubsequence(
+                        "module io.gossip.cluster",
+                        "reply hello",
+                        "counter 1",
+                        "map {\"n\":1}",
+                        "session guest",
+                        "changed ada",
+                        "created {\"tea\":2}",
+                        "deleted null",
+                        "admin /metrics 200",
+                        "/members 200",
+                        "/dashboard 200");
+    }
+
+    @Test
+    void theClusterManagerDoesNotNeedVertxWeb() throws IOException, InterruptedException {
+        Stream<String> jars =
+                jars().filter(jar -> !new File(jar).getName().matches("(gossip-web|vertx-web|vertx-auth)-.*"));
+
+        assertThat(run("modular-without-web", jars)).containsSubsequence("vertx-web false", "map {\"n\":1}");
+    }
+
+    private static Stream<String> jars() throws IOException {
+        return Stream.of(
+                Files.readString(Path.of("target", "class-path")).strip().split(File.pathSeparator, -1));
+    }
+
+    /** Returns the output of an application, which must succeed. */
+    private List<String> run(String name, Stream<String> jars, String... flags)
+            throws IOException, InterruptedException {
+        String modules = jars.collect(Collectors.joining(File.pathSeparator));
+        String sources = "src/test/resources/" + name;
         String classes = directory.resolve("classes").toString();
         int compiled = ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "-d", classes, "-p", jars, source("module-info.java"), source("app/Main.java"));
+                .run(
+                        null,
+                        null,
+                        null,
+                        "-d",
+                        classes,
+                        "-p",
+                        modules,
+                        sources + "/module-info.java",
+                        sources + "/app/Main.java");
         assertThat(compiled).isZero();
 
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "--module-path=" + classes + File.pathSeparator + modules));
+        command.addAll(List.of(flags));
+        command.addAll(List.of("--module=app/app.Main", secretFile(directory).toString()));
         Path output = directory.resolve("output");
-        Process application = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "--add-opens=io.vertx.core/io.vertx.core.eventbus.impl.clustered=io.gossip.cluster",
-                        "--add-opens=io.vertx.web/io.vertx.ext.web.sstore.impl=io.gossip.common",
-                        "--module-path=" + classes + File.pathSeparator + jars,
-                        "--module=app/app.Main",
-                        secretFile(directory).toString())
+        Process application = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            boolean ended = application.waitFor(3, TimeUnit.MINUTES);
-
-            assertThat(Files.readAllLines(output))
-                    .containsSubsequence(
-                            "module io.gossip.cluster",
-                            "reply hello",
-                            "counter 1",
-                            "map {\"n\":1}",
-                            "session guest",
-                            "admin /metrics 200",
-                            "/members 200",
-                            "/dashboard 200");
-            assertThat(ended).isTrue();
-            assertThat(application.exitValue()).isZero();
+            boolean succeeded = application.waitFor(3, TimeUnit.MINUTES) && application.exitValue() == 0;
+            assertThat(succeeded)
+                    .as("success, with the output %s", Files.readString(output))
+                    .isTrue();
+            return Files.readAllLines(output);
         } finally {
             application.destroyForcibly();
         }
-    }
-
-    private static String source(String name) {
-        return SOURCES.resolve(name).toString();
     }
 
     private static Path secretFile(Path directory) throws IOException {

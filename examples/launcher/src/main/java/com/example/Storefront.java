@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package com.example;
+
+import io.gossip.cluster.GossipSessionStore;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.handler.SessionHandler;
+import java.util.Objects;
+
+/** Counts a browser's visits in a web session that all members share. It listens only if HTTP_PORT is set. */
+class Storefront extends VerticleBase {
+    @Override
+    public Future<?> start() {
+        String port = System.getenv("HTTP_PORT");
+        if (port == null) {
+            return Future.succeededFuture();
+        }
+        SessionHandler sessions = SessionHandler.create(GossipSessionStore.create(vertx));
+        Router router = Router.router(vertx);
+        router.get("/").handler(sessions).handler(context -> {
+            int visits = Objects.requireNonNullElse(context.session().<Integer>get("visits"), 0) + 1;
+            context.session().put("visits", visits);
+            sessions.flush(context)
+                    .onSuccess(stored -> context.end("visit " + visits + "\n"))
+                    .onFailure(context::fail);
+        });
+        return vertx.createHttpServer().requestHandler(router).listen(Integer.parseInt(port), "127.0.0.1");
+    }
+}
