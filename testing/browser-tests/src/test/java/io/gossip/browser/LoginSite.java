@@ -9,17 +9,17 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import io.vertx.ext.web.handler.CSRFHandler;
-import io.vertx.ext.web.handler.FormLoginHandler;
 import io.vertx.ext.web.handler.SessionHandler;
+import io.vertx.ext.web.handler.SimpleAuthenticationHandler;
 
-/** A site with vertx-web's own handlers for a form login, and a route that its page polls. No handler waits for the store. */
+/** A site with vertx-web's own handlers for a form login, and a route that its page polls. */
 final class LoginSite extends VerticleBase {
     private static final String PAGE = """
             <!doctype html><title>Shop</title><link rel="icon" href="data:,">
             <h1>%s</h1>
             <form method="post" action="%s">
               <input type="hidden" name="X-XSRF-TOKEN" value="%s">
-              <input name="username" value="ada"><input name="password" value="secret"><button>Go</button>
+              <input name="username" value="ada"><button>Go</button>
             </form>
             """;
 
@@ -50,17 +50,17 @@ final class LoginSite extends VerticleBase {
     public Future<?> start() {
         Router router = Router.router(vertx);
         router.route().handler(BodyHandler.create(false));
-        router.route()
-                .handler(SessionHandler.create(GossipSessionStore.create(vertx)).setLazySession(lazy));
+SessionHandler sessions = SessionHandler.create(GossipSessionStore.create(vertx)).setLazySession(lazy);
+router.route().handler(sessions);
         if (poll != Poll.BEHIND_CSRF) {
             router.get("/poll").handler(this::poll);
         }
         router.route().handler(CSRFHandler.create(vertx, "the secret of all members"));
         router.get("/poll").handler(this::poll);
-        router.post("/login")
-                .handler(FormLoginHandler.create(credentials -> Future.succeededFuture(
-                                User.fromName(credentials.toJson().getString("username"))))
-                        .setDirectLoggedInOKURL("/"));
+// FormLoginHandler would redirect before the session is stored, and a stalled machine could outlast the retry.
+router.post("/login").handler(SimpleAuthenticationHandler.create().authenticate(request -> Future.succeededFuture(User.fromName(request.request().getFormAttribute("username")))))
+.handler(request -> sessions.flush(request).onComplete(stored -> request.redirect("/"), request::fail));
+router.get("/").handler(request -> sessions.flush(request).onComplete(stored -> request.next(), request::fail));
         router.post("/logout").handler(request -> request.userContext().logout("/"));
         router.get("/")
                 .handler(request -> request.response()
