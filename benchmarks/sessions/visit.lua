@@ -15,16 +15,16 @@ end
 local visits, position = {}, 0
 
 function init(args)
-   local paths = {}
+   local heads = {}
    for path in args[2]:gmatch("[^,]+") do
-      paths[#paths + 1] = path
+      heads[#heads + 1] = "GET " .. path .. " HTTP/1.1\r\nHost: " .. wrk.host .. "\r\nCookie: vertx-web.session="
    end
    -- The paths alternate, and each pass shifts them by one, so that every session gets every path.
-   for pass = 1, #paths do
+   for pass = 1, #heads do
       local turn = pass
       for id in io.lines(args[1] .. "/sessions-" .. member .. ".txt") do
-         turn = turn % #paths + 1
-         visits[#visits + 1] = wrk.format("GET", paths[turn], { Host = wrk.host, Cookie = "vertx-web.session=" .. id })
+         turn = turn % #heads + 1
+         visits[#visits + 1] = heads[turn] .. id .. "\r\n\r\n"
       end
    end
 end

@@ -7,14 +7,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,14 +36,16 @@ final class BrowsingComparison {
     /** One in {@code writeEvery} requests changes its session. */
     private record Workload(Store store, int writeEvery) {}
 
-    private record Row(Side side, Workload workload, double rate, String otherCells) {}
+    /** The results of one store on one side. A rate that was not measured is NaN. */
+    private record Column(
+            String title, boolean isPeer, double rate, double writingRate, String warmUp, long errors, String undone) {}
 
     private final Side side;
     private final RunSettings settings;
     private final Deadline deadline;
     private final SessionCluster cluster;
     private final Map<Store, List<List<String>>> sessionIds = new EnumMap<>(Store.class);
-    private final Map<Workload, Long> errors = new HashMap<>();
+    private final Map<Store, Long> errors = new EnumMap<>(Store.class);
     private final List<Workload> workloads = new ArrayList<>();
 
     private BrowsingComparison(Side side, RunSettings settings) {
@@ -59,50 +61,47 @@ final class BrowsingComparison {
 
     /** Returns a Markdown table. */
     static String run(RunSettings settings) throws IOException {
-        List<Row> rows = new ArrayList<>();
+        List<Column> columns = new ArrayList<>();
         for (Side side : settings.sides()) {
-            List<Row> measured = new BrowsingComparison(side, settings).measure();
+            List<Column> measured = new BrowsingComparison(side, settings).measure();
             measured.forEach(System.err::println);
-            rows.addAll(measured);
+            columns.addAll(measured);
         }
-        rows.sort(Comparator.comparingInt(row -> -row.workload().writeEvery()));
-        StringBuilder table = new StringBuilder(
-                "| cluster manager and store | writes | requests per second | ratio | warm-up | failed requests | undone logouts |\n");
-        table.append("| --- ".repeat(7)).append("|\n");
-        for (Row row : rows) {
-            table.append(String.format(
-                    Locale.ROOT,
-                    "| %s, %s | %s | %,.0f | %s | %s |\n",
-                    row.side().title(),
-                    row.workload().store().title,
-                    writes(row.workload()),
-                    row.rate(),
-                    ratio(row, rows),
-                    row.otherCells()));
-        }
-        return table.toString();
+        double bestPeer = columns.stream()
+                .filter(Column::isPeer)
+                .mapToDouble(Column::rate)
+                .max()
+                .orElse(Double.NaN);
+        return row(
+                        settings.members() + " members, 1 in " + settings.writeEvery() + " requests writes",
+                        columns,
+                        Column::title)
+                + row("---", columns, column -> "---")
+                + row("requests per second", columns, column -> format("%,.0f", column.rate()))
+                + row("ratio to the best peer", columns, column -> format("%.2f", column.rate() / bestPeer))
+                + row("the rate if every request writes", columns, column -> format("%,.0f", column.writingRate()))
+                + row("undone logouts", columns, Column::undone)
+                + row("duration of the warm-up", columns, Column::warmUp)
+                + row("failed requests, warm-up included", columns, column -> Long.toString(column.errors()));
     }
 
-    private static String writes(Workload workload) {
-        if (workload.store() == Store.NONE) {
-            return "–";
-        }
-        return workload.writeEvery() == 1 ? "all" : "1 in " + workload.writeEvery();
+    private static String row(String label, List<Column> columns, Function<Column, String> cell) {
+        return columns.stream().map(cell).collect(Collectors.joining(" | ", "| " + label + " | ", " |\n"));
     }
 
-    /** Compares with the best peer or, where all requests write, with the generic store. */
-    private static String ratio(Row row, List<Row> rows) {
-        return rows.stream()
-                .filter(other -> row.workload().writeEvery() == 1
-                        ? other.workload().equals(new Workload(Store.GENERIC, 1))
-                        : other.side().isPeer())
-                .map(Row::rate)
-                .max(Double::compare)
-                .map(base -> String.format(Locale.ROOT, "%.2f", row.rate() / base))
-                .orElse("–");
+    private static String format(String pattern, double value) {
+        return Double.isNaN(value) ? "–" : String.format(Locale.ROOT, pattern, value);
     }
 
-    private List<Row> measure() throws IOException {
+    private String title(Store store) throws IOException {
+        return switch (store) {
+            case GOSSIP -> side.title();
+            case GENERIC -> side == Side.GOSSIP ? "with `ClusteredSessionStore`" : side.title();
+            case NONE -> "without sessions";
+        };
+    }
+
+    private List<Column> measure() throws IOException {
         try (cluster) {
             cluster.start();
             for (Store store : Store.of(side)) {
@@ -122,15 +121,19 @@ final class BrowsingComparison {
                 }
             }
             checkUpdates();
-            List<Row> rows = new ArrayList<>();
-            for (Workload workload : workloads) {
-                String undone = workload.store() == Store.NONE || workload.writeEvery() == 1
-                        ? "–"
-                        : undoneLogouts(workload.store());
-                rows.add(new Row(
-                        side, workload, rates[rows.size()], warmUp + " | " + errors.get(workload) + " | " + undone));
+            List<Column> columns = new ArrayList<>();
+            for (Store store : Store.of(side)) {
+                int writing = workloads.indexOf(new Workload(store, 1));
+                columns.add(new Column(
+                        title(store),
+                        side.isPeer(),
+                        rates[workloads.indexOf(new Workload(store, settings.writeEvery()))],
+                        writing < 0 ? Double.NaN : rates[writing],
+                        warmUp,
+                        errors.getOrDefault(store, 0L),
+                        store == Store.NONE ? "–" : undoneLogouts(store)));
             }
-            return rows;
+            return columns;
         }
     }
 
@@ -179,7 +182,7 @@ final class BrowsingComparison {
         Wrk.Load load = new Wrk(side, settings, deadline, Objects.requireNonNull(sessionIds.get(workload.store())))
                 .run(seconds, paths);
         deadline.pollUntil(POLL_INTERVAL, () -> counter("pending") == 0);
-        errors.merge(workload, load.errors(), Long::sum);
+        errors.merge(workload.store(), load.errors(), Long::sum);
         return load.perSecond();
     }
 

@@ -24,15 +24,9 @@ final class BrowsingServer extends VerticleBase {
     private static final String VISITS = "visits";
 
     enum Store {
-        GOSSIP("`GossipSessionStore`"),
-        GENERIC("`ClusteredSessionStore`"),
-        NONE("no sessions");
-
-        final String title;
-
-        Store(String title) {
-            this.title = title;
-        }
+        GOSSIP,
+        GENERIC,
+        NONE;
 
         static List<Store> of(Side side) {
             return side == Side.GOSSIP ? List.of(values()) : List.of(GENERIC);
