@@ -25,11 +25,8 @@ class ModulePathIT {
 
     @Test
     void anApplicationRunsOnTheModulePath() throws IOException, InterruptedException {
-        List<String> output = run(
-                "modular",
-                jars(),
-                "--add-opens=io.vertx.core/io.vertx.core.eventbus.impl.clustered=io.gossip.cluster",
-                "--add-opens=io.vertx.web/io.vertx.ext.web.sstore.impl=io.gossip.common");
+        List<String> output =
+                run("modular", jars(), "--add-opens=io.vertx.web/io.vertx.ext.web.sstore.impl=io.gossip.common");
 
         assertThat(output)
                 .containsSubsequence(
@@ -82,6 +79,7 @@ class ModulePathIT {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "--add-opens=io.vertx.core/io.vertx.core.eventbus.impl.clustered=io.gossip.cluster",
                 "--module-path=" + classes + File.pathSeparator + modules));
         command.addAll(List.of(flags));
         command.addAll(List.of("--module=app/app.Main", secretFile(directory).toString()));

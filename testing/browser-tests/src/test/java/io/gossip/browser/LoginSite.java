@@ -50,17 +50,21 @@ final class LoginSite extends VerticleBase {
     public Future<?> start() {
         Router router = Router.router(vertx);
         router.route().handler(BodyHandler.create(false));
-SessionHandler sessions = SessionHandler.create(GossipSessionStore.create(vertx)).setLazySession(lazy);
-router.route().handler(sessions);
+        SessionHandler sessions =
+                SessionHandler.create(GossipSessionStore.create(vertx)).setLazySession(lazy);
+        router.route().handler(sessions);
         if (poll != Poll.BEHIND_CSRF) {
             router.get("/poll").handler(this::poll);
         }
         router.route().handler(CSRFHandler.create(vertx, "the secret of all members"));
         router.get("/poll").handler(this::poll);
-// FormLoginHandler would redirect before the session is stored, and a stalled machine could outlast the retry.
-router.post("/login").handler(SimpleAuthenticationHandler.create().authenticate(request -> Future.succeededFuture(User.fromName(request.request().getFormAttribute("username")))))
-.handler(request -> sessions.flush(request).onComplete(stored -> request.redirect("/"), request::fail));
-router.get("/").handler(request -> sessions.flush(request).onComplete(stored -> request.next(), request::fail));
+        // FormLoginHandler would redirect before the session is stored, and a stalled machine could outlast the retry.
+        router.post("/login")
+                .handler(SimpleAuthenticationHandler.create()
+                        .authenticate(request -> Future.succeededFuture(
+                                User.fromName(request.request().getFormAttribute("username")))))
+                .handler(request -> sessions.flush(request).onComplete(stored -> request.redirect("/"), request::fail));
+        router.get("/").handler(request -> sessions.flush(request).onComplete(stored -> request.next(), request::fail));
         router.post("/logout").handler(request -> request.userContext().logout("/"));
         router.get("/")
                 .handler(request -> request.response()
