@@ -190,7 +190,8 @@ public class GossipClusterManager implements ClusterManager {
     @Override
     public void join(Completable<Void> promise) {
         Vertx owner = Objects.requireNonNull(vertx, "Call init before join");
-        SharedKeyedBusState keyedBusState = new SharedKeyedBusState(owner.getOrCreateContext(), this);
+        SharedKeyedBusState keyedBusState = new SharedKeyedBusState(
+                owner.getOrCreateContext(), this, () -> registry().reachable());
         keyed = keyedBusState;
         Workers.IO
                 .call(owner, options::get) // it may read a file
@@ -258,10 +259,14 @@ public class GossipClusterManager implements ClusterManager {
         return registry().ownNodeId();
     }
 
+    /**
+     * {@return the node ids that the {@link NodeListener} has been told of, and this member's} A member that was declared dead is
+     * included during its {@linkplain GossipNodeOptions#setNodeLeftDelay delay}, although no message is routed to it.
+     */
     @Override
     public List<String> getNodes() {
         EventBusMemberAndConsumerRegistry registry = members;
-        return registry == null ? List.of() : registry.present();
+        return registry == null ? List.of() : registry.roster().nodeIds();
     }
 
     @Override

@@ -103,9 +103,10 @@ public interface TestCluster {
     Fault partition(TestMember... side);
 
     /**
-     * Ends all faults and the injection of random ones, and waits until the running members see each other and no others. Members that a
+     * Ends all faults and the injection of random ones, and waits until the running members reach each other and no others. Members that a
      * random fault has ended are restarted, but not those that the test has ended. The maps and Raft may need more time to catch up.
      * In a {@link RandomFaultTest}, wait for that with {@code await}, because {@link #runFor} begins the random faults again.
+     * {@code getNodes()} may {@linkplain GossipNodeOptions#setNodeLeftDelay still list} a member that has lost power.
      */
     void heal();
 

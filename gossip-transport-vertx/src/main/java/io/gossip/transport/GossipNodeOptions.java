@@ -919,6 +919,25 @@ public class GossipNodeOptions {
         return setMillis(PAUSE_TIMEOUT, value);
     }
 
+    /** {@return how long a cluster manager still lists a silent member that was declared dead} */
+    public Duration getNodeLeftDelay() {
+        return Duration.ofMillis(values.get(NODE_LEFT_DELAY));
+    }
+
+    /**
+     * Sets how long a cluster manager keeps a silent member in {@code getNodes()} after it was declared dead, before it calls
+     * {@code nodeLeft}. A member that returns in time causes no event. A leave, a confirmed crash and a restart are reported at
+     * once, and routing never waits. Code that takes a leader from {@code getNodes()} reacts later to a lost machine. A change
+     * needs a restart.
+     *
+     * @param value 0 (the default) to 1 day; {@code nodeLeftDelayMillis} in JSON. The {@linkplain #setDefaults defaults} 0.6
+     *     select 60 s.
+     * @return these options
+     */
+    public GossipNodeOptions setNodeLeftDelay(Duration value) {
+        return setMillis(NODE_LEFT_DELAY, value);
+    }
+
     /** {@return the TCP port for connections between members; 0 for any free port} */
     public int getPeerPort() {
         return Objects.requireNonNullElse(values.find(PEER_PORT), values.get(LIFE_LINE_PORT));

@@ -429,6 +429,18 @@ public final class NodeOptionTable {
                             + "sidecar, is declared dead later. It needs the life line, and a `silence-timeout` above 0.")
             .fixed();
 
+    static final Option<Long> NODE_LEFT_DELAY = OPTIONS.define(
+                    FAILURE_DETECTION, "nodeLeftDelayMillis", Form.millis(0, 24 * HOUR))
+            .scopes(CLUSTER_MANAGER)
+            .defaultValue(0L)
+            .defaultSince("0.6", 60_000L)
+            .defaultText("0; with defaults=0.6, 1m")
+            .description(
+                    "The time for which a silent member stays in getNodes() after it was declared dead, before nodeLeft is called.")
+            .guidance("A leave, a confirmed crash and a restart are reported at once, and routing never waits."
+                    + " Code that takes a leader from `getNodes()` reacts to a lost machine later by this time.")
+            .fixed();
+
     static final Option<Integer> PEER_PORT = OPTIONS.define(NETWORK, "peerPort", Form.whole(0, 65_535))
             .defaultText("any free port")
             .description(

@@ -25,6 +25,7 @@ class DefaultsTest {
                 .map(option -> NodeOptionTable.OPTIONS.setting(option) + "=" + options.values.find(option))
                 .containsExactlyInAnyOrderElementsOf("""
                         defaults=0.6
+                        node-left-delay=60000
                         pause-timeout=16000
                         """.lines().toList());
     }

@@ -71,6 +71,7 @@ class GossipNodeOptionsTest {
             .put("defaults", "0.6")
             .put("pauseTimeoutMillis", 26_000L)
             .put("peerPort", 24)
+            .put("nodeLeftDelayMillis", 27_000L)
             .put("lifeLinePort", 20)
             .put("busPort", 25)
             .put("localDiscovery", false)

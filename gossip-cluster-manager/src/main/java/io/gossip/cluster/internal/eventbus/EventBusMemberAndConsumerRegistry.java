@@ -12,10 +12,10 @@ import io.gossip.core.internal.table.Pause;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.transport.internal.timer.TimerScheduler;
 import io.vertx.core.spi.cluster.NodeInfo;
-import io.vertx.core.spi.cluster.NodeListener;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The registry of the clustered event bus's consumers. It also tells Vert.x which members of the member table are on the bus.
+ * The registry of the clustered event bus's consumers. It also tells the {@link Roster} which members of the member table are on the bus.
  *
  * <p>A member is <em>present</em> while it is live and has joined the bus. Only the consumers of present members are
  * indexed, because the index takes more heap than their keys. It is built from the keys whenever a member becomes present.
@@ -78,6 +78,7 @@ public final class EventBusMemberAndConsumerRegistry {
     private final MemberTable members;
     private final BiFunction<NodeIdentity, String, List<KeyMutation>> keysByPrefix;
     private final Roles roles;
+    private final Roster roster;
     private final String ownNodeId;
     private final LongSupplier nanoClock;
     private final TimerScheduler timers;
@@ -103,7 +104,6 @@ public final class EventBusMemberAndConsumerRegistry {
     /** The crowded addresses that wait for an update. A timer runs while there are any. */
     private final Set<String> delayed = new LinkedHashSet<>();
 
-    private final List<Runnable> membershipNotifications = new ArrayList<>();
     private final Map<String, Pause> pauses = new ConcurrentHashMap<>();
     private volatile boolean keepsPausedConsumers;
     private boolean isAcknowledgementDue;
@@ -111,16 +111,17 @@ public final class EventBusMemberAndConsumerRegistry {
     private volatile List<String> present = List.of();
     private volatile @Nullable RegistrationListener registrationListener;
     private volatile @Nullable RegistrationListener keyedRoutes;
-    private volatile @Nullable NodeListener nodeListener;
 
     public EventBusMemberAndConsumerRegistry(
             MemberTable members,
             BiFunction<NodeIdentity, String, List<KeyMutation>> keysByPrefix,
+            Duration nodeLeftDelay,
             LongSupplier nanoClock,
             TimerScheduler timers) {
         this.members = members;
         this.keysByPrefix = keysByPrefix;
         this.roles = new Roles(members);
+        this.roster = new Roster(members.self(), nodeLeftDelay, timers);
         this.nanoClock = nanoClock;
         this.timers = timers;
         this.ownNodeId = nodeId(members.self());
@@ -152,8 +153,8 @@ public final class EventBusMemberAndConsumerRegistry {
         keyedRoutes = routes;
     }
 
-    public void nodeListener(@Nullable NodeListener listener) {
-        nodeListener = listener;
+    public Roster roster() {
+        return roster;
     }
 
     /**
@@ -175,7 +176,7 @@ public final class EventBusMemberAndConsumerRegistry {
             present = List.copyOf(notified.values());
             isAcknowledgementDue = true;
         }
-        notifyListeners();
+        roster.endStep(this::notifyListeners);
     }
 
     /** {@return a thread-safe view of the Vert.x node ids of the paused members} */
@@ -186,6 +187,13 @@ public final class EventBusMemberAndConsumerRegistry {
     /** Lists the consumers of a member in a long pause too, because the bus can keep requests away from them. */
     public void keepPausedConsumers() {
         keepsPausedConsumers = true;
+    }
+
+    /** {@return the present members that are not in a long pause} Any thread may call this method. */
+    public List<String> reachable() {
+        return present.stream()
+                .filter(nodeId -> pauses.get(nodeId) != Pause.LONG)
+                .toList();
     }
 
     private int presentAndRunning() {
@@ -391,10 +399,7 @@ public final class EventBusMemberAndConsumerRegistry {
             allAddressesChanged(member);
             forgetConsumers(member);
         }
-        NodeListener listener = nodeListener;
-        if (listener != null && isOther(member)) {
-            membershipNotifications.add(isPresent ? () -> listener.nodeAdded(nodeId) : () -> listener.nodeLeft(nodeId));
-        }
+        roster.presenceChanged(member, isPresent);
         return true;
     }
 
@@ -410,9 +415,6 @@ public final class EventBusMemberAndConsumerRegistry {
                 updateBus(address);
             }
         });
-        List<Runnable> notifications = List.copyOf(membershipNotifications);
-        membershipNotifications.clear();
-        notifications.forEach(Runnable::run);
     }
 
     private void updateBusLater(String address) {

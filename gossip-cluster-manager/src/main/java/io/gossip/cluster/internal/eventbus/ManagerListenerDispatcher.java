@@ -169,6 +169,6 @@ public final class ManagerListenerDispatcher implements NodeListener, Registrati
     /** Subscribes to both kinds of change. The manager cannot do this itself, because it has to link with Vert.x 4 to reject it. */
     public void listenTo(EventBusMemberAndConsumerRegistry members) {
         members.registrationListener(this);
-        members.nodeListener(this);
+        members.roster().listener(this);
     }
 }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /**
  * Delays the unregistration of a consumer that has given up its keys until no member uses it. A fixed delay would lose
@@ -32,14 +33,17 @@ public final class PreUnregisterDrainBarrier {
     private final Context context;
     private final Environment environment;
     private final ClusterManager manager;
+    private final Supplier<List<String>> reachable;
     private final KeyedBusRoutingRegistry routes;
     private final AtomicBoolean responding = new AtomicBoolean();
 
-    PreUnregisterDrainBarrier(Context context, ClusterManager manager, KeyedBusRoutingRegistry routes) {
+    PreUnregisterDrainBarrier(
+            Context context, ClusterManager manager, Supplier<List<String>> reachable, KeyedBusRoutingRegistry routes) {
         this.vertx = context.owner();
         this.context = context;
         this.environment = Environment.of(context.owner());
         this.manager = manager;
+        this.reachable = reachable;
         this.routes = routes;
     }
 
@@ -57,7 +61,7 @@ public final class PreUnregisterDrainBarrier {
         long deadlineNanos = environment.nanoTime() + TIMEOUT.toNanos();
         Promise<Void> drained = Promise.promise();
         context.runOnContext(now -> {
-            List<Future<Void>> senders = manager.getNodes().stream()
+            List<Future<Void>> senders = reachable.get().stream()
                     .map(member -> Future.<Void>future(done -> poll(member, consumerAddress, deadlineNanos, done)))
                     .toList();
             Future.join(senders).<Void>mapEmpty().onComplete(drained);
@@ -73,7 +77,7 @@ public final class PreUnregisterDrainBarrier {
                     boolean unused = response.succeeded()
                             ? Boolean.FALSE.equals(response.result().body())
                             : isNoSender(response.cause());
-                    if (unused || !manager.getNodes().contains(member)) {
+                    if (unused || !reachable.get().contains(member)) {
                         done.complete();
                     } else if (environment.nanoTime() - deadlineNanos >= 0) {
                         done.fail(new TimeoutException("Member " + member + " did not confirm within "

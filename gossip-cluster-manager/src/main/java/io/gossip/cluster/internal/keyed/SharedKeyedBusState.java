@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The state that all keyed buses of one member share: the routing tables and the member's own consumers.
@@ -33,9 +34,9 @@ public final class SharedKeyedBusState {
     private final Map<String, Map<Integer, LocalConsumer>> consumersByName = new HashMap<>();
 
     /** Creates the state of a joining member, given a context that belongs to no verticle. */
-    public SharedKeyedBusState(Context context, ClusterManager manager) {
+    public SharedKeyedBusState(Context context, ClusterManager manager, Supplier<List<String>> reachable) {
         vertx = context.owner();
-        unregistrationBarrier = new PreUnregisterDrainBarrier(context, manager, routes);
+        unregistrationBarrier = new PreUnregisterDrainBarrier(context, manager, reachable, routes);
     }
 
     /** {@return the clustered Vert.x instance} */

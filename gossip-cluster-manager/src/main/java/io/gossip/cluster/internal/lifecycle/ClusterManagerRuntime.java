@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.lifecycle;
 import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.EventBusReconnectTrigger;
 import io.gossip.cluster.internal.eventbus.LocalConsumerIdTable;
+import io.gossip.cluster.internal.eventbus.Reachable;
 import io.gossip.cluster.internal.maps.EventuallyConsistentMap;
 import io.gossip.cluster.internal.maps.LocalReplicaMapAccess;
 import io.gossip.cluster.internal.maps.MapByteBudgetCalculator;
@@ -180,6 +181,7 @@ public final class ClusterManagerRuntime {
                             EventBusMemberAndConsumerRegistry members = new EventBusMemberAndConsumerRegistry(
                                     NodeInternals.of(node).members(),
                                     NodeInternals.of(node)::keys,
+                                    options.getNodeLeftDelay(),
                                     environment::nanoTime,
                                     (millis, task) -> TimerHandleFactory.setTimer(context, millis, task));
                             onCreated.accept(members);
@@ -196,6 +198,7 @@ public final class ClusterManagerRuntime {
         if (!node.options().getPauseTimeout().isZero() && busConnections.avoid(members.paused())) {
             members.keepPausedConsumers();
         }
+        NodeInternals.of(node).attach(Reachable.class, members::reachable);
         NodeInternals.of(node).beforeClose(() -> node.withState(access -> beginLeave()), this::handOver);
         node.termination().onComplete(ended -> maps.close());
         return maps.start()

@@ -13,6 +13,7 @@ import io.gossip.core.state.NodeState;
 import io.vertx.core.spi.cluster.NodeListener;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ class EventBusMemberAndConsumerRegistryTest implements NodeListener {
     private final NodeState stored = new NodeState(other);
     private final Queue<Runnable> timers = new ArrayDeque<>();
     private final EventBusMemberAndConsumerRegistry members = new EventBusMemberAndConsumerRegistry(
-            table, (member, prefix) -> stored.visible(prefix), () -> 0, (millis, task) -> {
+            table, (member, prefix) -> stored.visible(prefix), Duration.ofMinutes(1), () -> 0, (millis, task) -> {
                 timers.add(task);
                 return () -> timers.remove(task);
             });
@@ -46,7 +47,7 @@ class EventBusMemberAndConsumerRegistryTest implements NodeListener {
 
     @BeforeEach
     void addOtherMember() {
-        members.nodeListener(this);
+        members.roster().listener(this);
         members.changed(table.apply(List.of(new ClusterEvent.MemberAlive(other)), 0));
         keys(false, 2, 0, joining);
     }

@@ -77,9 +77,9 @@ final class SimulatedMember implements TestMember {
         return !process.hasEnded();
     }
 
-    /** {@return whether the cluster manager lists that many members} */
+    /** {@return whether the cluster manager reaches that many members} */
     boolean sees(long members) {
-        return process.manager().getNodes().size() == members;
+        return process.reachable().size() == members;
     }
 
     /** {@return empty without consistent data} */

@@ -2,11 +2,13 @@
 package io.gossip.junit.internal.simulation;
 
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.cluster.internal.eventbus.Reachable;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.vertx.VertxLauncher;
 import io.gossip.junit.internal.vertx.VirtualProcess;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -15,6 +17,7 @@ import io.vertx.core.Vertx;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
@@ -144,6 +147,14 @@ public final class Member {
     /** {@return the gossip node; null before it has started, and after a cluster manager has left} */
     public @Nullable GossipNode node() {
         return manager == null ? plainNode : manager.node();
+    }
+
+    /** {@return the Vert.x node ids of the members that the cluster manager reaches} {@code getNodes()} may also list silent ones. */
+    public List<String> reachable() {
+        return Optional.ofNullable(node())
+                .flatMap(node -> NodeInternals.of(node).extension(Reachable.class))
+                .map(Reachable::nodeIds)
+                .orElse(List.of());
     }
 
     /**

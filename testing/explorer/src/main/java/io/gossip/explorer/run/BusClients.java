@@ -80,7 +80,7 @@ final class BusClients {
         BusMessage.Mode[] modes = BusMessage.Mode.values();
         BusMessage message =
                 new BusMessage(modes[random.nextInt(modes.length)], application.life(), address, cluster.now());
-        List<String> listed = application.member().manager().getNodes();
+        List<String> listed = application.member().reachable();
         history.lives.stream()
                 .filter(life -> life.hasCrashed() && vertxIds.containsKey(life) && !listed.contains(vertxIds.get(life)))
                 .forEach(message.knownCrashes::add);

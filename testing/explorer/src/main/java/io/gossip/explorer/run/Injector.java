@@ -198,8 +198,8 @@ final class Injector {
         List<Application> members = cluster.running();
         return cluster.faultsEnd() + Checker.SETTLE_MILLIS < cluster.now()
                 && members.stream()
-                        .allMatch(each -> each.isServing()
-                                && each.member().manager().getNodes().size() == members.size())
+                        .allMatch(each ->
+                                each.isServing() && each.member().reachable().size() == members.size())
                 && clients.suspendDuring(() -> ballast.filter(burst).isPresent());
     }
 

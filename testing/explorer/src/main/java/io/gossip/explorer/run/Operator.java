@@ -118,7 +118,7 @@ final class Operator {
             if (!application.isServing()) {
                 return application.life() + " is not ready";
             }
-            int known = application.member().manager().getNodes().size();
+            int known = application.member().reachable().size();
             if (known != members.size()) {
                 return application.life() + " knows " + known + " of " + members.size() + " members";
             }

@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.junit.ClusterTest;
+import io.gossip.junit.TestCluster;
+import io.gossip.junit.TestMember;
+import io.vertx.core.Future;
+import io.vertx.core.spi.cluster.NodeInfo;
+import io.vertx.core.spi.cluster.NodeListener;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What {@code getNodes()} and a {@code NodeListener} say about a member that fails. */
+class NodeLeftTest {
+    private record Watch(TestMember observer, TestMember victim, String id, List<String> events)
+            implements NodeListener {
+        @Override
+        public void nodeAdded(String nodeId) {
+            events.add(nodeId.equals(id) ? "added" : "added another");
+        }
+
+        @Override
+        public void nodeLeft(String nodeId) {
+            events.add(nodeId.equals(id) ? "left" : "another left");
+        }
+
+        boolean isListed() {
+            return observer.manager().getNodes().contains(id);
+        }
+    }
+
+    private static Watch start(TestCluster cluster, @Nullable String defaults) {
+        cluster.options().setDefaults(defaults).setExpectedMembers(null);
+        List<TestMember> members = cluster.start();
+        cluster.runFor(ofSeconds(10));
+        Watch watch = new Watch(
+                members.get(0), members.get(2), members.get(2).manager().getNodeId(), new ArrayList<>());
+        watch.observer.manager().nodeListener(watch);
+        return watch;
+    }
+
+    @ClusterTest
+    void aSilentMemberLosesItsRoutesButStaysListed(TestCluster cluster) {
+        Watch watch = start(cluster, "0.6");
+        cluster.await(watch.victim
+                .vertx()
+                .eventBus()
+                .consumer("echo", message -> message.reply(""))
+                .completion());
+
+        cluster.partition(watch.victim);
+        cluster.runFor(ofSeconds(6));
+        assertThat(cluster.await(watch.observer
+                        .vertx()
+                        .eventBus()
+                        .request("echo", "")
+                        .map("")
+                        .otherwise(Object::toString)))
+                .contains("NO_HANDLERS");
+        cluster.runFor(ofSeconds(45));
+        assertThat(watch.isListed()).isTrue();
+        assertThat(cluster.await(
+                        Future.<NodeInfo>future(info -> watch.observer.manager().getNodeInfo(watch.id, info))))
+                .isEqualTo(watch.victim.manager().getNodeInfo());
+
+        cluster.heal();
+        cluster.await(watch.observer.vertx().eventBus().request("echo", ""));
+        cluster.runFor(ofSeconds(70));
+        assertThat(watch.events).isEmpty();
+    }
+
+    @ClusterTest
+    void aMemberLeavesAfterTheDelayAndMayStillReturn(TestCluster cluster) {
+        Watch watch = start(cluster, "0.6");
+
+        cluster.partition(watch.victim);
+        cluster.runFor(ofSeconds(60));
+        assertThat(watch.events).isEmpty();
+        cluster.runFor(ofSeconds(6));
+        assertThat(watch.events).containsExactly("left");
+        assertThat(watch.isListed()).isFalse();
+
+        cluster.heal();
+        cluster.runFor(ofSeconds(1));
+        assertThat(watch.events).containsExactly("left", "added");
+    }
+
+    @ClusterTest
+    void withoutTheDefaultsAMemberLeavesWhenItIsDeclaredDead(TestCluster cluster) {
+        Watch watch = start(cluster, null);
+
+        cluster.partition(watch.victim);
+        cluster.runFor(ofSeconds(6));
+
+        assertThat(watch.events).containsExactly("left");
+    }
+
+    @ClusterTest
+    void aLeaveAndACrashAreReportedAtOnce(TestCluster cluster) {
+        Watch watch = start(cluster, "0.6");
+
+        cluster.await(watch.victim.stop());
+        cluster.runFor(ofSeconds(1));
+        assertThat(watch.events).containsExactly("left");
+
+        cluster.members().get(1).kill();
+        cluster.runFor(ofSeconds(1));
+        assertThat(watch.events).containsExactly("left", "another left");
+    }
+
+    @ClusterTest
+    void aNewGenerationEndsTheWait(TestCluster cluster) {
+        Watch watch = start(cluster, "0.6");
+        watch.victim.powerOff();
+        cluster.heal();
+        assertThat(watch.isListed()).isTrue();
+
+        cluster.await(watch.victim.restart());
+        cluster.runFor(ofSeconds(1));
+
+        assertThat(watch.events).containsExactly("left", "added another");
+    }
+
+    @ClusterTest
+    void aPauseOfTheObserverDoesNotUseUpTheDelay(TestCluster cluster) {
+        Watch watch = start(cluster, "0.6");
+        cluster.partition(watch.victim);
+        cluster.runFor(ofSeconds(10));
+
+        watch.observer.pause();
+        cluster.runFor(ofSeconds(70));
+        cluster.heal();
+        cluster.runFor(ofSeconds(5));
+
+        assertThat(watch.events).isEmpty();
+    }
+
+    @ClusterTest
+    void aRollingUpdateAdoptsTheDefaults(TestCluster cluster) {
+        List<TestMember> members = cluster.start();
+        cluster.options().setDefaults("0.6");
+        long count = 0;
+        for (TestMember member : members) {
+            cluster.await(member.stop());
+            cluster.await(member.restart());
+            assertThat(cluster.<Long>await(member.vertx()
+                            .sharedData()
+                            .getCounter("starts")
+                            .compose(starts -> starts.incrementAndGet())))
+                    .isEqualTo(++count);
+        }
+
+        cluster.partition(members.get(2));
+        cluster.runFor(ofSeconds(20));
+
+        assertThat(members)
+                .allSatisfy(member -> assertThat(member.manager().getNodes()).hasSize(3));
+    }
+}
