@@ -122,6 +122,9 @@ final class LeaderClientRequestHandler {
 
     /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}. Only silence ends a session: a member that seems gone may be running. */
     void tick(boolean leads) {
+        relayedMembers
+                .keySet()
+                .removeIf(member -> state.sessions().stream().map(state::owner).noneMatch(member::equals));
         responseBytes.clear();
         pager.dropIdle();
         order.retain(state.sessions());
@@ -141,7 +144,6 @@ final class LeaderClientRequestHandler {
     }
 
     private void endSession(long session) {
-        relayedMembers.remove(state.owner(session));
         raft.replicate(RaftLogRequest.byLeader(clock.millis(), new EndSession(session)));
     }
 
@@ -162,7 +164,7 @@ final class LeaderClientRequestHandler {
             decline(from, request);
             return;
         }
-        if (command instanceof KeepAlive) {
+        if (command instanceof KeepAlive || command instanceof Acquire) {
             noteRoute(from);
         }
         boolean isControl = switch (command.verb()) {
