@@ -93,6 +93,11 @@ jobs:
               for hold in seeds members; do mvn -pl testing/explorer -am test -Dtest=RolloutSweepTest -Dsurefire.failIfNoSpecifiedTests=false
               -Dgossip.rollouts=all -Dgossip.rollouts.hold=$hold -Dgossip.randomSeed=$RANDOM_SEED || exit; done
             minutes: 60
+          - name: aging
+            command: >-
+              mvn -pl testing/explorer -am test -Dtest=AgingTest -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.aging=long -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 20
           - name: autoscaling
             command: >-
               mvn -pl testing/explorer -am test -Dtest=AutoscalingTest -Dsurefire.failIfNoSpecifiedTests=false
