@@ -148,12 +148,20 @@ public class GossipNodeOptions {
     /**
      * Creates options from JSON. Missing and null values keep their defaults.
      *
+     * <p>{@link #toJson} also lists the defaults. In such a complete list, an initial interval of 5 s therefore counts as not set, and
+     * the cluster manager may shorten it.
+     *
      * @param json the values by option name; the setter of the same name documents the type and the bounds
      * @throws IllegalArgumentException if a name is unknown, or a value has the wrong type or is out of bounds
      */
     public GossipNodeOptions(JsonObject json) {
         this();
         values.read(json);
+        if (getInitialIntervalMillis() == DEFAULT_INITIAL_INTERVAL_MILLIS
+                && json.fieldNames()
+                        .containsAll(new GossipNodeOptions().toJson().fieldNames())) {
+            values.set(INITIAL_INTERVAL, null);
+        }
     }
 
     /**

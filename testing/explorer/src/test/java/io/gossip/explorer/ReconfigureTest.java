@@ -11,6 +11,7 @@ import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -85,5 +86,13 @@ class ReconfigureTest {
             simulation.await(member.ready());
             return Objects.requireNonNull(member.node()).options().getInitialIntervalMillis();
         });
+    }
+
+    @Test
+    void aCopyThroughJsonDoesNotSetTheInitialInterval() {
+        assertThat(initialIntervalMillis(new GossipNodeOptions(new GossipNodeOptions().toJson())))
+                .isEqualTo(2_000);
+        assertThat(initialIntervalMillis(new GossipNodeOptions(JsonObject.of("initialIntervalMillis", 5_000))))
+                .isEqualTo(5_000);
     }
 }
