@@ -118,7 +118,6 @@ public final class ClusterManagerRuntime {
                 Environment.of(vertx)::nanoTime, () -> ticks.beat(MapReplicator.REST_TICK_MILLIS));
         controlKeys = new ControlKeyWriter(node, context);
         Environment environment = Environment.of(vertx);
-        // A queued message also keeps its body, which can take several times the heap of its encoding.
         busBacklog =
                 BusBacklog.of(node.options().getMaxBusQueueBytes(), environment.maxHeapBytes(), environment::nanoTime);
         busConnections = new BusConnections(vertx, busBacklog);

@@ -43,6 +43,7 @@ public final class BusBacklog implements BusUsage.Source {
     private final AtomicLong rejectedMessages = new AtomicLong();
     private final Map<String, Long> rejectedAtNanos = new ConcurrentHashMap<>();
     private final Map<String, Long> silentAtNanos = new ConcurrentHashMap<>();
+    private volatile @Nullable String missingFlag;
 
     private BusBacklog(long limitBytes, long burstLimitBytes, LongSupplier nanoClock) {
         this.limitBytes = limitBytes;
@@ -98,6 +99,11 @@ public final class BusBacklog implements BusUsage.Source {
         public void close() {
             totalBytes.addAndGet(-Math.max(0, bytes.getAndSet(CLOSED)));
         }
+    }
+
+    /** Records that no connection can use the burst limit without a JVM flag, which rejections then name. */
+    public void burstsNeed(String flag) {
+        missingFlag = flag;
     }
 
     public boolean isFull() {
@@ -157,8 +163,13 @@ public final class BusBacklog implements BusUsage.Source {
     }
 
     private String limitReached() {
+        boolean isDefault = burstLimitBytes > limitBytes;
+        String flag = missingFlag;
         return "the queued messages have reached max-bus-queue-bytes (" + limitBytes
-                + (burstLimitBytes > limitBytes ? ", or up to " + burstLimitBytes + " in a burst" : "")
-                + "). Check for blocked event loops at both ends, send more slowly, or raise the limit";
+                + (isDefault && flag == null ? ", or up to " + burstLimitBytes + " in a burst" : "")
+                + "). Check for blocked event loops at both ends, send more slowly, or raise the limit"
+                + (isDefault && flag != null
+                        ? ". On the module path, bursts may exceed the limit only with " + flag
+                        : "");
     }
 }

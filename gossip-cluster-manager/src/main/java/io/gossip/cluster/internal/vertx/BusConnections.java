@@ -153,6 +153,9 @@ public final class BusConnections {
                     .getDeclaredField("remoteNodeId");
             memberOfHolder.setAccessible(true);
             bodies = SentBodies.of(bus);
+            if (bodies == null) {
+                backlog.burstsNeed(SentBodies.ADD_OPENS);
+            }
         }
 
         private Object invoke(Method method, Object[] arguments) throws Throwable {

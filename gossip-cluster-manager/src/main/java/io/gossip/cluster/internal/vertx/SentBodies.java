@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> thread-safe.
  */
 final class SentBodies {
+    static final String ADD_OPENS = "--add-opens io.vertx.core/io.vertx.core.eventbus.impl=io.gossip.cluster";
+
     private final EventBus bus;
     private final Field messageOfPromise;
     private final Constructor<?> emptyMessage;

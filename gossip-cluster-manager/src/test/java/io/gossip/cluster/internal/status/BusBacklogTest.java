@@ -78,4 +78,15 @@ class BusBacklogTest {
 
         assertThat(backlog.usage().queuedBytes()).isZero();
     }
+
+    @Test
+    void aRejectionNamesTheMissingFlagIfThatWouldAllowBursts() {
+        BusBacklog byDefault = BusBacklog.of(null, 8L * LIMIT, () -> 0);
+        byDefault.burstsNeed("--flag");
+        backlog.burstsNeed("--flag");
+
+        assertThat(byDefault.rejected("b")).contains("--flag").doesNotContain(String.valueOf(2 * LIMIT));
+        assertThat(byDefault.problem().orElseThrow().message()).contains("--flag");
+        assertThat(backlog.rejected("b")).doesNotContain("--flag");
+    }
 }
