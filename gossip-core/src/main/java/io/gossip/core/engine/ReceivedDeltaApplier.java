@@ -80,7 +80,12 @@ final class ReceivedDeltaApplier {
                     readAhead.advanced(member);
                     hasReadAhead = true;
                 }
-                sender = member.identity().gossipAddress().equals(source) ? member : sender;
+                if (member.identity().gossipAddress().equals(source)) {
+                    sender = member;
+                    if (Long.compareUnsigned(member.node.maxVersion(), nodeDelta.maxVersion()) < 0) {
+                        leave.skipped(member, nodeDelta, nowNanos);
+                    }
+                }
             }
         }
         if (isReceipt && sender != null) {

@@ -160,4 +160,25 @@ class ConfirmedLeaveTest {
                     .doesNotContain(node(members.get(0)).self().toString());
         });
     }
+
+    @Test
+    void theYoungestMemberGetsAllLastWritesIfAllOthersLeave() {
+        Simulation.run(1, simulation -> {
+            List<Member> leavers = cluster(simulation, 30, new GossipNodeOptions());
+            Member youngest = simulation
+                    .addHost("young")
+                    .startNode(new GossipNodeOptions()
+                            .setSeedNodes(List.of(leavers.get(0).host().gossipAddress())));
+            simulation.await(youngest.ready());
+            simulation.sleep(ofSeconds(10));
+
+            simulation.await(Future.all(leavers.stream()
+                    .map(leaver -> writeAndClose(simulation, leaver, 100))
+                    .toList()));
+
+            leavers.forEach(leaver ->
+                    assertKnowsLeave(simulation, youngest, node(leaver).self(), 100));
+            assertThat(simulation.timeline().toString()).doesNotContain(WARNING);
+        });
+    }
 }

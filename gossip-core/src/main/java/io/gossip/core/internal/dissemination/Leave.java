@@ -3,13 +3,16 @@ package io.gossip.core.internal.dissemination;
 
 import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.EngineStats.DatagramType;
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
+import io.gossip.core.state.NodeDelta;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,8 +30,9 @@ import java.util.function.Supplier;
  * that has left, and which adapt to a lossy path.
  *
  * <p>When members stop together, none may wait for one that has gone. So the last versions go to all live members, and those
- * that have just left get a receipt. A witness may also be leaving behind a backlog of its own, and then relays nothing. So the
- * oldest members, which a scale-down usually keeps, are asked too, but are awaited only once they have responded.
+ * that have just left get a receipt. A witness may also be leaving behind a backlog of its own, and then relays nothing. Its last
+ * versions show that, although they cannot be applied yet, and it no longer counts. A witness may still leave just after it has confirmed.
+ * So the oldest members, which a scale-down usually keeps, are asked too, but are awaited only once they have responded.
  */
 public final class Leave {
     /** A delta is rejected unless it begins at or below the receiver's version, which is not known. */
@@ -47,7 +51,7 @@ public final class Leave {
     private static final int MAX_STALLS = 2;
 
     /** Versions are unsigned. */
-    private static final class Witness {
+    private final class Witness {
         final TrackedMember member;
         boolean isRequired;
         boolean usesReceipts;
@@ -81,6 +85,10 @@ public final class Leave {
     private final List<Witness> witnesses = new ArrayList<>();
     private final Set<TrackedMember> notified = new HashSet<>();
     private final Set<TrackedMember> released = new HashSet<>();
+
+    /** The members whose leave has recently arrived ahead of their backlog. */
+    private final Map<TrackedMember, Long> closingSinceNanos = new HashMap<>();
+
     private long reviewedPeersVersion = -1;
 
     /** The version to confirm, or 0 before the leave. */
@@ -108,8 +116,17 @@ public final class Leave {
         addWitnesses(nowNanos);
     }
 
+    /** Reads a delta that a member has sent about itself, and that could not be applied. */
+    public void skipped(TrackedMember member, NodeDelta delta, long nowNanos) {
+        boolean leaves = delta.mutations().stream()
+                .anyMatch(entry ->
+                        entry.key().equals(ReservedKeys.STATE) && entry.value().equals(ReservedKeys.LEAVING));
+        if (leaves && member.isLive() && closingSinceNanos.put(member, nowNanos) == null) {
+            reviewedPeersVersion = -1;
+        }
+    }
+
     private void addWitnesses(long nowNanos) {
-        List<GossipAddress> targets = selectTargets.get();
         long from = lastVersionsFrom();
         byte[] lastVersions = push(from).datagram();
         witnesses.removeIf(witness -> !witness.isRequired);
@@ -117,18 +134,44 @@ public final class Leave {
                 .filter(member -> mayBeRunning(member, nowNanos))
                 .sorted(Comparator.comparing(member -> member.identity().generation(), Long::compareUnsigned))
                 .toList();
+        List<GossipAddress> targets = targetsAmong(oldestFirst);
         for (int i = 0; i < oldestFirst.size(); i++) {
             TrackedMember member = oldestFirst.get(i);
             Witness witness = new Witness(member, from, nowNanos);
             witness.isRequired = targets.contains(addressOf(member));
             if (witness.isRequired || (witness.usesReceipts && i < OLDEST_WITNESSES)) {
                 witnesses.add(witness);
-                send(witness.usesReceipts ? receiptRequest(witness) : lastVersions, member);
-            } else if (notified.add(member)) {
+                if (witness.usesReceipts) {
+                    send(receiptRequest(witness), member);
+                    if (outgoing.wasRequestWhole(member, from)) {
+                        notified.add(member);
+                    }
+                }
+            }
+        }
+        // A receipt request has less room than a push, and may have ended before the leave.
+        for (TrackedMember member : members.inOrder()) {
+            if ((mayBeRunning(member, nowNanos) || closingSinceNanos.containsKey(member)) && notified.add(member)) {
                 send(lastVersions, member);
             }
         }
         targets.forEach(target -> sendSyn.accept(target, nowNanos));
+    }
+
+    /** {@return random members, or the oldest candidates if all of those are closing} */
+    private List<GossipAddress> targetsAmong(List<TrackedMember> candidates) {
+        List<GossipAddress> random = selectTargets.get();
+        List<GossipAddress> staying = candidates.stream()
+                .filter(TrackedMember::isLive)
+                .map(Leave::addressOf)
+                .toList();
+        return staying.isEmpty() || staying.stream().anyMatch(random::contains)
+                ? random
+                : staying.stream().limit(random.size()).toList();
+    }
+
+    private boolean stays(TrackedMember member) {
+        return member.isLive() && !hasEnded(member);
     }
 
     /** {@return the version after which the rest fits into one packet} */
@@ -161,6 +204,9 @@ public final class Leave {
     /** Versions count only here, because a receipt corrects the digest of a read-ahead request in the same datagram. */
     public void stepEnds(long nowNanos) {
         if (version == 0) {
+            if (!closingSinceNanos.isEmpty()) {
+                closingSinceNanos.values().removeIf(since -> nowNanos - since >= RECENT_NANOS);
+            }
             return;
         }
         witnesses.forEach(witness -> witness.hasConfirmed |= Long.compareUnsigned(witness.shown, version) >= 0);
@@ -184,8 +230,8 @@ public final class Leave {
             }
         }
         // In a scale-down, all witnesses may leave too, and then tell nobody.
-        if (witnesses.stream().noneMatch(witness -> witness.isRequired && witness.member.isLive())
-                && members.inOrder().stream().anyMatch(TrackedMember::isLive)) {
+        if (witnesses.stream().noneMatch(witness -> witness.isRequired && stays(witness.member))
+                && members.inOrder().stream().anyMatch(this::stays)) {
             addWitnesses(nowNanos);
         }
     }
@@ -237,8 +283,12 @@ public final class Leave {
         return (member.isLive() || isJoining) && !hasEnded(member) && members.isPeerAddress(addressOf(member));
     }
 
-    private static boolean hasEnded(TrackedMember member) {
-        return member.isLeaving() || member.isGone() || member.isRetired() || member.isUnlisted();
+    private boolean hasEnded(TrackedMember member) {
+        return member.isLeaving()
+                || member.isGone()
+                || member.isRetired()
+                || member.isUnlisted()
+                || closingSinceNanos.containsKey(member);
     }
 
     private byte[] receiptRequest(Witness witness) {

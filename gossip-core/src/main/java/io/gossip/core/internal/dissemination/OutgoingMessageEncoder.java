@@ -321,6 +321,11 @@ public final class OutgoingMessageEncoder {
         return writer.finish();
     }
 
+    /** Returns whether the receipt request that was just encoded with these arguments has all later local versions. */
+    boolean wasRequestWhole(TrackedMember member, long ownFromVersion) {
+        return !isDownloading(member, ownFromVersion) && !deltas.wasCut();
+    }
+
     /** Returns whether a member is still fetching the local state, of which receipt requests would send it a second copy. */
     private boolean isDownloading(TrackedMember member, long ownVersion) {
         return DeltaContentPolicy.isLarge(members.self)
