@@ -159,7 +159,7 @@ public final class Health {
                 problem(
                         Kind.OFFLINE,
                         "The gossip socket is broken and being reopened: "
-                                + transport.lastError().orElse("unknown cause")
+                                + transport.lastError().map(Explanation::name).orElse("unknown cause")
                                 + ". If this lasts, check the network interface, and that no other process has the port");
         };
     }

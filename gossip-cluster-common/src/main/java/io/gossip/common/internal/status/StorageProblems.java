@@ -33,14 +33,15 @@ public final class StorageProblems {
             problems.add(
                     new Problem(
                             Kind.LOG_DAMAGED,
-                            "This member found its Raft log damaged at the start: " + facts.damage()
+                            "This member found its Raft log damaged at the start: " + Explanation.name(facts.damage())
                                     + ". Check the disk, and keep that file. The other voters replace the replica if they have a quorum"));
         }
         Durability.Log log = facts.log();
         if (log != null && log.use() == Durability.Use.PARKED) {
             problems.add(new Problem(
                     Kind.LOG_PARKED,
-                    "This member has stored data of the Raft group " + log.group() + " (term " + log.term() + ", index "
+                    "This member has stored data of the Raft group " + Explanation.name(log.group()) + " (term "
+                            + log.term() + ", index "
                             + log.index() + ") and does not vote, because other members work in another group."
                             + " To continue with the stored data, run 'gossip group restart --url URL --node ID' at this member."
                             + " To continue with the other group, run that command at its leader"));

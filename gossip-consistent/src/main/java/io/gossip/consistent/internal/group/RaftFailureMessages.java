@@ -55,11 +55,12 @@ public final class RaftFailureMessages {
     }
 
     public static String parked(String own, String rival) {
-        return "this member has stored the Raft group " + own + ", but found other members working in the group "
-                + rival
+        return "this member has stored the Raft group " + Explanation.name(own)
+                + ", but found other members working in the group "
+                + Explanation.name(rival)
                 + ", so its replica does not vote. Stop no member until you have chosen a group. To continue with the stored"
                 + " data, run 'gossip group restart --url URL --node ID' at this member. To continue with the data of "
-                + rival
+                + Explanation.name(rival)
                 + ", run it at the leader of that group" + OTHER_GROUP;
     }
 
@@ -106,7 +107,7 @@ public final class RaftFailureMessages {
     }
 
     public static String twoGroups(String one, String other) {
-        return "the cluster has two groups, " + one + " and " + other
+        return "the cluster has two groups, " + Explanation.name(one) + " and " + Explanation.name(other)
                 + " (split brain), and both have a quorum."
                 + " Choose a voter of the group whose data you want to keep, and run"
                 + " 'gossip group restart --url URL --node ID' with its URL and node id (or call ConsistentData.restart there)"
@@ -114,15 +115,16 @@ public final class RaftFailureMessages {
     }
 
     public static String stranded(String own, String working) {
-        return "this member has the data of the Raft group " + own
-                + ", which has no quorum, and other members work in the group " + working
+        return "this member has the data of the Raft group " + Explanation.name(own)
+                + ", which has no quorum, and other members work in the group " + Explanation.name(working)
                 + ". Stop no member until you have chosen a group. To continue with this member's data, run"
-                + " 'gossip group restart --url URL --node ID' at a voter of " + own
-                + ". To continue with the data of " + working + ", run it at the leader of that group" + OTHER_GROUP;
+                + " 'gossip group restart --url URL --node ID' at a voter of " + Explanation.name(own)
+                + ". To continue with the data of " + Explanation.name(working) + ", run it at the leader of that group"
+                + OTHER_GROUP;
     }
 
     public static String idleRival(String rival, List<String> voters) {
-        return "Live members belong to another Raft group, " + rival
+        return "Live members belong to another Raft group, " + Explanation.name(rival)
                 + ", which has no quorum, so their operations fail."
                 + (voters.isEmpty() ? "" : " Its data is at " + Explanation.names(voters) + ".")
                 + " Choose the data to continue with: run 'gossip group restart' at one of those members, or at the"

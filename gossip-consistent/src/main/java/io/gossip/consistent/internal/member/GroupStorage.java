@@ -2,6 +2,7 @@
 package io.gossip.consistent.internal.member;
 
 import io.gossip.common.internal.status.Durability;
+import io.gossip.common.internal.status.Explanation;
 import io.gossip.consistent.internal.group.GroupSuccession.Group;
 import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
@@ -130,7 +131,7 @@ public final class GroupStorage {
     /** {@return why this member takes no part in a bootstrap, or null if it does} */
     @Nullable
     String bootstrapObstacle() {
-        return failure != null ? failure : damage;
+        return failure != null || damage == null ? failure : Explanation.name(damage);
     }
 
     /** {@return the latest group that this member may name to others} */

@@ -2,6 +2,7 @@
 package io.gossip.consistent.internal.member;
 
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
+import io.gossip.common.internal.status.Explanation;
 import io.gossip.consistent.internal.client.LockAcquireReleaseTracker;
 import io.gossip.consistent.internal.client.RaftGroupClient;
 import io.gossip.consistent.internal.group.GroupSuccession;
@@ -111,8 +112,9 @@ final class GroupSwitcher {
     void resume(Journal.Opened opened) {
         Journal journal = opened.journal();
         storage.open(opened, this::publish);
-        journal.onFailure(failure -> withdraw("its consistent-data-dir has failed: " + failure.getMessage()
-                + ". Repair or enlarge the disk, and keep its files"));
+        journal.onFailure(failure ->
+                withdraw("its consistent-data-dir has failed: " + Explanation.name(String.valueOf(failure.getMessage()))
+                        + ". Repair or enlarge the disk, and keep its files"));
         StoredGroup stored = journal.group();
         if (stored == null) {
             return;
