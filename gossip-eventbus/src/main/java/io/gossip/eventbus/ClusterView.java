@@ -21,7 +21,8 @@ import java.util.function.Predicate;
  * <p><b>Threads:</b> all methods can be called from any thread. Handlers run, and futures complete, on the context on
  * which the view was created. Handlers that are registered directly in the callback of {@link #follow} miss no change.
  * A handler that blocks or awaits delays only its own view, so give slow work its own view in a worker or
- * virtual-thread verticle. When a thousand publications, or 32 MiB of them, are waiting, the view skips to the latest
+ * virtual-thread verticle. When the handlers have run for 1 s while a thousand publications are waiting, or when
+ * the backlog takes 32 MiB, the view skips to the latest
  * snapshot: it reports the latest value of each key, but not the intermediate ones.
  */
 public interface ClusterView {
@@ -74,7 +75,8 @@ public interface ClusterView {
      * key events; use {@link #onMembers} to detect it.
      *
      * <p>After a long partition, the node may fetch a member's keys anew, and {@link #current()} lacks some of them meanwhile. The
-     * handler receives only those that have changed, and the deleted ones as expired once the transfer has ended.
+     * handler receives only those that have changed, and the deleted ones as expired once the transfer has ended. Keys that the node
+     * evicts at its state limit are reported as expired too.
      *
      * @param prefix the key prefix, which may be empty. Reserved keys match only if it begins with {@code gossip:}
      * @param handler runs on the view's context, and receives each key without the prefix

@@ -272,7 +272,7 @@ class ClusterViewHandlersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"WORKER, 3000, 1", "EVENT_LOOP, 3000, 1", "WORKER, 700, 60000"})
+    @CsvSource({"WORKER, 40000, 1", "EVENT_LOOP, 40000, 1", "WORKER, 700, 60000"})
     void aBlockedViewSkipsToTheLatestSnapshot(ThreadingModel model, long last, int valueLength) throws Exception {
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch blocked = new CountDownLatch(1);
@@ -294,6 +294,27 @@ class ClusterViewHandlersTest {
         node.assertCatchesUp(view);
         assertThat(seen).containsExactly(1L, last);
         assertThat(reported).extracting(KeyEvent::version).containsExactly(last);
+    }
+
+    @Test
+    void aSlowViewSkipsAThousandSmallChanges() throws Exception {
+        CountDownLatch entered = new CountDownLatch(1);
+        CountDownLatch blocked = new CountDownLatch(1);
+        List<Long> seen = Collections.synchronizedList(new ArrayList<>());
+        BlockingViewer viewer = new BlockingViewer(entered, blocked, seen);
+        Waiting.result(
+                node.vertx.deployVerticle(viewer, new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER)));
+        ClusterView view = Waiting.result(viewer.view.future());
+        node.publish(Samples.joined(1, B));
+        assertThat(entered.await(Waiting.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
+
+        for (long sequence = 2; sequence <= 1_001; sequence++) {
+            node.publish(Samples.keys(sequence, B, Samples.set("k", "v", sequence)));
+        }
+        node.vertx.setTimer(1_100, slow -> blocked.countDown());
+
+        node.assertCatchesUp(view);
+        assertThat(seen).containsExactly(1L, 1_001L);
     }
 
     /** A verticle that blocks when it receives its first snapshot. */

@@ -89,6 +89,24 @@ class SubscriberTest {
         });
     }
 
+    @Test
+    void aFastViewReceivesEveryChangeOfABurst() {
+        Simulation.run(1, simulation -> {
+            Host host = simulation.addHost("a");
+            Member member = start(simulation, host, host, ProtocolChoice.AUTO);
+            List<Long> sequences = new ArrayList<>();
+
+            simulation.await(member.call(vertx -> ClusterView.follow(vertx, "gossip")
+                    .compose(view -> {
+                        view.onPublication(publication -> sequences.add(publication.sequence()));
+                        return write(vertx, 0, new Random(1));
+                    })));
+            simulation.sleep(Duration.ofSeconds(1));
+
+            assertThat(sequences).hasSizeGreaterThanOrEqualTo(KEYS);
+        });
+    }
+
     private static Member start(Simulation simulation, Host host, Host seed, ProtocolChoice protocol) {
         Member member = host.startVertx();
         simulation.await(member.ready());

@@ -2,10 +2,12 @@
 package io.gossip.eventbus.internal.inprocess;
 
 import io.gossip.core.state.KeyChange;
+import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
+import java.util.List;
 
 /** Estimates the bytes of heap that a change retains while it waits for a reader. */
 public final class Footprint {
@@ -15,6 +17,10 @@ public final class Footprint {
     private static final long PUBLICATION_BYTES = 128;
     private static final long CHANGE_BYTES = 96;
     private static final long REFERENCE_BYTES = 4;
+    private static final long SNAPSHOT_BYTES = 768;
+
+    /** A member's share of the member table and of the service indexes, which a membership change replaces. */
+    private static final long MEMBER_BYTES = 128;
 
     private Footprint() {}
 
@@ -30,17 +36,26 @@ public final class Footprint {
         return bytes;
     }
 
-    /** Includes the chunks of the key table that the snapshot does not share with the previous one. */
+    /** Includes what the snapshot does not share with the previous one. */
     public static long of(SnapshotUpdate update) {
         ClusterPublication publication = update.publication();
         if (publication instanceof KeysPublication keys) {
-            int entries = update.picture()
-                    .member(keys.node())
-                    .map(member -> member.entries().size())
-                    .orElse(0);
-            long copied = Math.min(entries, (long) keys.changes().size() * ImmutableMemberEntryTable.MAX_CHUNK);
-            return of(keys) + REFERENCE_BYTES * copied;
+            return of(keys)
+                    + SNAPSHOT_BYTES
+                    + update.picture()
+                            .member(keys.node())
+                            .map(member -> copiedBytes(member.entries(), keys))
+                            .orElse(0L);
         }
-        return publication == null ? PUBLICATION_BYTES : of(publication);
+        return (publication == null ? 0 : of(publication))
+                + SNAPSHOT_BYTES
+                + MEMBER_BYTES * update.picture().members().size();
+    }
+
+    /** A change copies its chunk of the key table, and two arrays with an element for each chunk. */
+    private static long copiedBytes(List<KeyMutation> entries, KeysPublication keys) {
+        long copied = Math.min(entries.size(), (long) keys.changes().size() * ImmutableMemberEntryTable.MAX_CHUNK);
+        return REFERENCE_BYTES
+                * (copied + 2L * ImmutableMemberEntryTable.chunksOf(entries).size());
     }
 }

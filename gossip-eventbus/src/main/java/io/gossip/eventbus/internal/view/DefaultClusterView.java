@@ -13,6 +13,7 @@ import io.gossip.eventbus.internal.inprocess.Footprint;
 import io.gossip.eventbus.internal.inprocess.InProcessSnapshotPublisher;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.vertx.Mailbox;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -36,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * context.
  */
 public final class DefaultClusterView implements ClusterView {
-    /** Makes the limit in bytes also limit the number of updates. */
-    private static final long MIN_UPDATE_BYTES = Footprint.MAX_BYTES / Mailbox.CAPACITY + 1;
+    /** A long backlog may be a mere burst. The handlers count as slow once they have spent this time on it. */
+    private static final long SLOW_NANOS = 1_000_000_000;
 
     private final Vertx vertx;
     private final Context context;
@@ -55,6 +56,8 @@ public final class DefaultClusterView implements ClusterView {
     private @Nullable FallbackClusterViewSynchronizer fallbackSynchronizer;
     private volatile @Nullable SnapshotUpdate latest;
     private volatile boolean closed;
+    private volatile long publishedSequence;
+    private long behindNanos;
 
     private DefaultClusterView(Vertx vertx, Context context, GossipAddresses addresses) {
         this.vertx = vertx;
@@ -83,13 +86,17 @@ public final class DefaultClusterView implements ClusterView {
     }
 
     private void start() {
+        Environment clock = Environment.of(vertx);
         Mailbox<SnapshotUpdate> mailbox = new Mailbox<>(
                 task -> context.runOnContext(nothing -> task.run()),
-                this::onUpdate,
+                update -> read(update, clock),
                 update -> addresses,
                 Footprint.MAX_BYTES,
-                update -> Math.max(MIN_UPDATE_BYTES, Footprint.of(update)));
-        updates = InProcessSnapshotPublisher.follow(vertx, addresses, mailbox::add);
+                Footprint::of);
+        updates = InProcessSnapshotPublisher.follow(vertx, addresses, update -> {
+            publishedSequence = update.picture().sequence();
+            mailbox.add(update);
+        });
         // This consumer receives nothing. Its end is how the public API of Vert.x reports that the view's owner has
         // ended.
         MessageConsumer<Object> consumer =
@@ -97,6 +104,17 @@ public final class DefaultClusterView implements ClusterView {
         lifetime = consumer;
         consumer.endHandler(undeployed -> end());
         consumer.completion().onComplete(registered -> begin(), first::tryFail);
+    }
+
+    private void read(SnapshotUpdate update, Environment clock) {
+        long startNanos = clock.nanoTime();
+        onUpdate(update);
+        boolean isBehind = publishedSequence - update.picture().sequence() >= Mailbox.CAPACITY;
+        behindNanos = isBehind ? behindNanos + clock.nanoTime() - startNanos : 0;
+        if (behindNanos >= SLOW_NANOS) {
+            behindNanos = 0;
+            VertxLocalMemberRegistry.latest(vertx, addresses).ifPresent(this::onUpdate);
+        }
     }
 
     private void begin() {

@@ -72,7 +72,7 @@ public final class Mailbox<T> {
     private synchronized boolean store(T item, long itemWeight) {
         boolean overflows = weight >= maxWeight;
         if (overflows) {
-            waiting.forEach(earlier -> latest.put(subject.apply(earlier.item()), earlier.item()));
+            waiting.forEach(earlier -> replace(earlier.item()));
             waiting.clear();
             weight = 0;
         }
@@ -80,9 +80,15 @@ public final class Mailbox<T> {
             waiting.add(new Waiting<>(item, itemWeight));
             weight += itemWeight;
         } else {
-            latest.put(subject.apply(item), item);
+            replace(item);
         }
         return overflows;
+    }
+
+    private void replace(T item) {
+        Object key = subject.apply(item);
+        latest.remove(key); // so that the item does not overtake earlier ones
+        latest.put(key, item);
     }
 
     private void schedule() {

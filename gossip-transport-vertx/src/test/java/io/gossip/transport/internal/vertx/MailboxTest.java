@@ -73,4 +73,12 @@ class MailboxTest {
         runTasks();
         assertThat(read).containsExactly(3, 2);
     }
+
+    @Test
+    void theItemsThatSurviveAnOverflowStayInOrder() {
+        Mailbox<Integer> mailbox = new Mailbox<>(context::add, read::add, item -> item == 5);
+        IntStream.range(0, 2_000).forEach(mailbox::add);
+        runTasks();
+        assertThat(read).containsExactly(5, 1_999);
+    }
 }

@@ -21,7 +21,7 @@ import java.util.function.Function;
 
 /**
  * Renders the body of {@code GET /} from one cached fragment per member. A fragment is split at the heartbeat, which is
- * the only value that changes without a publication. It refers to the JSON that each {@link EntryChunk} keeps, so a change
+ * the only value that changes without a publication. It refers to the JSON that each {@code EntryChunk} keeps, so a change
  * encodes only its own chunk again.
  *
  * <p><b>Threads:</b> calls must be sequential.

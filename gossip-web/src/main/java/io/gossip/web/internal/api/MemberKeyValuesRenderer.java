@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Renders the keys of one member that match a query, and reuses the body until the member changes. Each
- * {@link EntryChunk} keeps its JSON and its digest, so a change encodes only its own chunk again.
+ * {@code EntryChunk} keeps its JSON and its digest, so a change encodes only its own chunk again.
  *
  * <p><b>Threads:</b> calls must be sequential.
  */
