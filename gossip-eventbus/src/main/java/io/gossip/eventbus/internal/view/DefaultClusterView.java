@@ -57,6 +57,7 @@ public final class DefaultClusterView implements ClusterView {
     private volatile @Nullable SnapshotUpdate latest;
     private volatile boolean closed;
     private volatile long publishedSequence;
+    private volatile @Nullable Long readingSinceNanos;
     private long behindNanos;
 
     private DefaultClusterView(Vertx vertx, Context context, GossipAddresses addresses) {
@@ -92,7 +93,7 @@ public final class DefaultClusterView implements ClusterView {
                 update -> read(update, clock),
                 update -> addresses,
                 Footprint.MAX_BYTES,
-                Footprint::of);
+                update -> weigh(update, clock));
         updates = InProcessSnapshotPublisher.follow(vertx, addresses, update -> {
             publishedSequence = update.picture().sequence();
             mailbox.add(update);
@@ -106,9 +107,18 @@ public final class DefaultClusterView implements ClusterView {
         consumer.completion().onComplete(registered -> begin(), first::tryFail);
     }
 
+    /** A blocked view will skip anyway, so its mailbox is full after a thousand more updates, however small they are. */
+    private long weigh(SnapshotUpdate update, Environment clock) {
+        Long since = readingSinceNanos;
+        boolean isBlocked = since != null && clock.nanoTime() - since >= SLOW_NANOS;
+        return Math.max(Footprint.of(update), isBlocked ? Footprint.MAX_BYTES / Mailbox.CAPACITY : 0);
+    }
+
     private void read(SnapshotUpdate update, Environment clock) {
         long startNanos = clock.nanoTime();
+        readingSinceNanos = startNanos;
         onUpdate(update);
+        readingSinceNanos = null;
         boolean isBehind = publishedSequence - update.picture().sequence() >= Mailbox.CAPACITY;
         behindNanos = isBehind ? behindNanos + clock.nanoTime() - startNanos : 0;
         if (behindNanos >= SLOW_NANOS) {
