@@ -22,6 +22,7 @@ import io.gossip.transport.internal.discovery.PeriodicSeedRefresher;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.event.ApplicationListenerDispatcher;
 import io.gossip.transport.internal.event.NodeActivityLogger;
+import io.gossip.transport.internal.liveness.ResumeCheck;
 import io.gossip.transport.internal.liveness.TcpConnectionCrashDetector;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
@@ -87,6 +88,7 @@ final class EngineDriver {
     private final ApplicationListenerDispatcher listeners;
     private final @Nullable NodeStateRecorder persistence;
     private final @Nullable TcpConnectionCrashDetector liveness;
+    private final ResumeCheck resumeCheck;
     private final Logger logger;
     private final RateLimitedLog rateLimitedLog;
     private final NodeActivityLogger log;
@@ -133,6 +135,7 @@ final class EngineDriver {
                 ? null
                 : new TcpConnectionCrashDetector(
                         members, livenessPort, context, environment::nanoTime, jitter, new LivenessActions());
+        this.resumeCheck = new ResumeCheck(members, livenessPort, context, new LivenessActions(), engine::heartbeat);
         this.logger = logger;
         this.health = newHealth(isAddressFromRoutes);
         this.roundPulse = health.loop().add(FIRST_LOOKUP_MILLIS);
@@ -225,6 +228,7 @@ final class EngineDriver {
 
     private void received(Datagram datagram) {
         handle(new Input.Received(datagram.bytes(), datagram.source()));
+        resumeCheck.datagramReceived();
         if (liveness != null) {
             liveness.datagramReceived(datagram.source());
         }
@@ -254,6 +258,7 @@ final class EngineDriver {
 
     private void round() {
         long startNanos = environment.nanoTime();
+        resumeCheck.roundBegan(startNanos);
         handle(new Input.RoundDue());
         rounds.next(engine.nextRoundNanos());
         roundPulse.beat(maxRoundGapMillis());
@@ -562,6 +567,7 @@ final class EngineDriver {
     Future<Void> close() {
         if (phase == Phase.RUNNING) {
             phase = Phase.LEAVING;
+            resumeCheck.stop();
             health.close();
             rounds.stop();
             seeds.stop();
@@ -604,6 +610,7 @@ final class EngineDriver {
             phase = Phase.STOPPED;
             health.close();
             timers.cancelAll();
+            resumeCheck.stop();
             pendingAcks
                     .values()
                     .forEach(waiting -> waiting.fail(new IllegalStateException(

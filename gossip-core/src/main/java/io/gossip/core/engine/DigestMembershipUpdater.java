@@ -284,6 +284,8 @@ final class DigestMembershipUpdater {
         if (!ordinary) {
             TrackedMember member = members.index.at(slot);
             member.markHeard();
+            boolean mayBeStale = !isDirect && !member.isLive() && isOld(member.deadSinceNanos(), context.nowNanos());
+            members.revivalProbes.heartbeatRose(member, mayBeStale, context.nowNanos());
             expireLeave(member, context.nowNanos());
             if (member.isGone() && (isOld(member.goneSinceNanos(), context.nowNanos()) || isSender(member, context))) {
                 members.processReturned(member, context.listenedNanos(), context.nowNanos());

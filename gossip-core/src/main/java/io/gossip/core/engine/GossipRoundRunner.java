@@ -149,6 +149,7 @@ final class GossipRoundRunner {
         messagesInRound = 0;
         acksInRound = 0;
         catchUp.roundBegins();
+        members.revivalProbes.roundBegins();
         Peers peers = peers();
         PeerSelection targets = selector.select(peers, members.config().fanout(), random);
         members.hearing().roundBegan(nowNanos, peers.live().size());

@@ -274,6 +274,12 @@ public final class Gossiper {
                 : members.detector.silenceNanos(known.slot(), members.hearing().listenedNanos(nowNanos));
     }
 
+    /** {@return the last accepted heartbeat of another member, unsigned; 0 if the member is unknown} */
+    public long heartbeat(NodeIdentity member) {
+        TrackedMember known = members.find(member);
+        return known == null ? 0 : members.heartbeats.accepted(known.slot());
+    }
+
     /**
      * Returns the suspicion level of a member.
      *
@@ -395,6 +401,9 @@ public final class Gossiper {
     }
 
     private List<Effect> stepEnds(long nowNanos) {
+        for (GossipAddress doubted : members.revivalProbes.takeDue()) {
+            rounds.request(doubted, nowNanos);
+        }
         verification.stepEnds(nowNanos);
         catchUp.stepEnds(nowNanos);
         if (signature.defer(nowNanos)) {

@@ -20,7 +20,7 @@ class StaleHeartbeatTest {
     private final NodeIdentity other = place.identity("other", 5);
 
     @ParameterizedTest
-    @CsvSource({"500, 0", "500, 15", "5, 2"})
+    @CsvSource({"500, 0", "500, 5", "5, 2"})
     void takesTwoRelayedIncreases(long heartbeat, int knownSeconds) {
         seed.syn(node, entry(other, heartbeat));
         cluster.run(Duration.ofSeconds(knownSeconds));
@@ -30,6 +30,21 @@ class StaleHeartbeatTest {
         assertThat(node.live()).doesNotContain("other");
 
         seed.syn(node, entry(other, heartbeat + 6));
+        assertThat(node.live()).contains("other");
+    }
+
+    @Test
+    void aMemberThatHasLongBeenDeadNeedsRelayedIncreasesForThreeRounds() {
+        seed.syn(node, entry(other, 500));
+        cluster.run(Duration.ofSeconds(15));
+
+        for (int round = 1; round <= 3; round++) {
+            seed.syn(node, entry(other, 500 + 3 * round));
+            cluster.run(VirtualCluster.INTERVAL);
+            assertThat(node.live()).doesNotContain("other");
+        }
+        seed.syn(node, entry(other, 512));
+
         assertThat(node.live()).contains("other");
     }
 

@@ -42,6 +42,7 @@ public final class MemberLifecycleRegistry {
     public final NonLiveMemberKeyEvictor evicted = new NonLiveMemberKeyEvictor(this);
     public final DepartedMembers departed = new DepartedMembers(this);
     public final AgeReports ages = new AgeReports(this);
+    public final RevivalProbes revivalProbes = new RevivalProbes(this);
     public final DigestSenderIdentifier sender;
 
     private Hearing hearing;
@@ -222,6 +223,7 @@ public final class MemberLifecycleRegistry {
                 || member.isLive()
                 || member.isLeaving()
                 || member.isGone()
+                || member.doubt != null
                 || !detector.isLive(member.slot(), listenedNanos)) {
             return;
         }
@@ -306,7 +308,7 @@ public final class MemberLifecycleRegistry {
     public void processReturned(TrackedMember member, long listenedNanos, long nowNanos) {
         member.markReturned();
         boolean beats = detector.isLive(member.slot(), listenedNanos);
-        if (beats && !member.isLive() && !member.isLeaving() && !member.isRetired()) {
+        if (beats && member.doubt == null && !member.isLive() && !member.isLeaving() && !member.isRetired()) {
             becomeLive(member, nowNanos);
         }
     }

@@ -71,6 +71,7 @@ public final class TrackedMember {
     private long goneSinceNanos;
     private boolean unreachable;
     private long excusedNanos;
+    RevivalProbes.@Nullable Doubt doubt;
     private boolean scheduledForDeletion;
     private boolean lite;
     private boolean replaced;
@@ -284,9 +285,9 @@ public final class TrackedMember {
         gone = false;
     }
 
-    /** Returns whether the member was retired or its host was found unreachable, and its heartbeat has not risen since. */
+    /** Returns whether the member was retired or its host was found unreachable, and its heartbeat has not risen since, or is in doubt. */
     boolean isUnreachable() {
-        return unreachable;
+        return unreachable || doubt != null;
     }
 
     /** Sets the silence up to which the member stays live, whatever its phi. */

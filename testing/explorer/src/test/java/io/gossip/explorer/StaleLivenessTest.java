@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.junit.Fault;
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Simulation;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.GossipNodeOptions;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A member that has missed the end of another one, in a pause or behind a partition, does not take it for live. */
+@Tag("slow")
+class StaleLivenessTest {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aResumedMemberSoonFindsTheMachineThatWasLostMeanwhile(boolean hasLifeLine) {
+        Simulation.run(1, simulation -> {
+            List<Member> members = start(simulation, 5, hasLifeLine);
+            NodeIdentity lost = node(members.get(3)).self();
+            members.get(1).pause().endAfter(ofSeconds(30));
+            simulation.sleep(ofSeconds(3));
+            members.get(3).host().powerOff();
+            simulation.sleep(ofMillis(27_000 + 2_500));
+
+            assertThat(live(simulation, members.get(1))).hasSize(4).doesNotContain(lost);
+        });
+    }
+
+    @Test
+    void membersThatResumeOneAfterTheOtherStayLive() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = start(simulation, 4, true);
+            members.subList(0, 3).forEach(member -> member.pause().endAfter(ofSeconds(30)));
+            members.get(3).pause();
+            simulation.sleep(ofSeconds(33));
+
+            assertThat(live(simulation, members.get(1))).hasSize(4);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 5})
+    void aMemberThatEndedBehindAPartitionIsNotRevivedByItsLastHeartbeats(int gapSeconds) {
+        Simulation.run(1, simulation -> {
+            List<Member> members = start(simulation, 8, true);
+            NodeIdentity lost = node(members.get(7)).self();
+            // Each of three sides ends up with another last heartbeat.
+            Fault first = simulation
+                    .network()
+                    .partition(members.subList(0, 4).stream().map(Member::host).toList());
+            simulation.sleep(ofSeconds(15));
+            Fault second = simulation
+                    .network()
+                    .partition(List.of(members.get(6).host(), members.get(7).host()));
+            simulation.sleep(ofSeconds(15));
+            members.get(7).host().powerOff();
+            simulation.sleep(ofSeconds(40));
+            first.end();
+            second.endAfter(ofSeconds(gapSeconds));
+
+            List<Member> running = members.subList(0, 7);
+            for (int round = 0; round < 15; round++) {
+                simulation.sleep(ofSeconds(1));
+                running.forEach(member -> assertThat(live(simulation, member)).doesNotContain(lost));
+            }
+            running.forEach(member -> assertThat(live(simulation, member)).hasSize(7));
+        });
+    }
+
+    private static List<Member> start(Simulation simulation, int size, boolean hasLifeLine) {
+        List<Host> hosts = IntStream.range(0, size)
+                .mapToObj(number -> simulation.addHost("m" + number))
+                .toList();
+        GossipNodeOptions options = new GossipNodeOptions()
+                .setLifeLine(hasLifeLine)
+                .addSeedNode(hosts.get(0).gossipAddress());
+        List<Member> members =
+                hosts.stream().map(host -> host.startNode(options)).toList();
+        simulation.sleep(ofSeconds(30));
+        return members;
+    }
+
+    private static GossipNode node(Member member) {
+        return Objects.requireNonNull(member.node());
+    }
+
+    private static List<NodeIdentity> live(Simulation simulation, Member observer) {
+        return simulation.await(observer.call(vertx -> node(observer).liveNodes()));
+    }
+}
